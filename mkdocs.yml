@@ -43,6 +43,8 @@ nav:
   - Tutorials:
       - tutorials/first-job.md
       - tutorials/python.md
+      - tutorials/python-corpus.md
+      - tutorials/python-inference.md
       - tutorials/csv-to-parquet.md
       - tutorials/joins-and-iteration.md
       - tutorials/failover.md

@@ -10,7 +10,7 @@ case ${1:-} in
   '') ;;
   --scripts)
     export JANGADA_IMAGE=${JANGADA_IMAGE:-jangada:scripts} JANGADA_BASE_IMAGE=${JANGADA_BASE_IMAGE:-jangada-base-scripts}
-    export JANGADA_BASE_PACKAGES=${JANGADA_BASE_PACKAGES:-python3,nodejs,ca-certificates}
+    export JANGADA_BASE_PACKAGES=${JANGADA_BASE_PACKAGES:-python3,python3-cloudpickle,nodejs,ca-certificates}
     ;;
   *) echo "usage: build.sh [--scripts]" >&2; exit 2 ;;
 esac

@@ -24,10 +24,9 @@ class JobError extends Error {
   }
 }
 
-/** The plan of one job, and the kind of stage that each of its call nodes runs. */
+/** The plan of one job. Consecutive stages share a call node, and so a process. */
 class Plan {
   nodes = [];
-  stages = {};
 
   constructor(name) {
     this.name = name;
@@ -38,9 +37,15 @@ class Plan {
   }
 
   call(stage, input, method = stage) {
-    const node = this.add('call', input, {pairs: true, method});
-    this.stages[node] = stage;
-    return node;
+    const previous = this.nodes[input];
+    if (previous.op !== 'call') return this.add('call', input, {functions: [stage], method});
+    previous.functions.push(stage);
+    previous.method += `, ${method}`;
+    return input;
+  }
+
+  write(input) {
+    this.add('write', this.call('lines', input, 'write'), {format: 'json'});
   }
 
   save(input, name, append) {
@@ -78,6 +83,14 @@ function launch(words) {
   });
 }
 
+/** Adds the content of a shipped file or directory to a hash. The command reports a file that is missing. */
+function addFile(hash, name) {
+  const file = fs.existsSync(name) ? name : name.replace(/#[^#]*$/, '');
+  if (!fs.existsSync(file)) return hash;
+  if (!fs.statSync(file).isDirectory()) return hash.update(fs.readFileSync(file));
+  return fs.readdirSync(file).sort().reduce((sum, each) => addFile(sum.update(each), path.join(file, each)), hash);
+}
+
 /**
  * Runs a plan. With `collect`, the job's output is returned as pairs.
  * `rows` are written to a file, which becomes the job's input.
@@ -91,13 +104,15 @@ async function submit(plan, settings, {sources = {}, context = null, files = [],
   try {
     const isRemote = settings.masters || process.env.JANGADA_MASTERS;
     const command = [settings.node ?? (isRemote ? 'node' : process.execPath), `${SHIPPED}/worker.js`];
-    const planText = values.stringify({protocol: 1, name: plan.name, command, context: plan.stages, nodes: plan.nodes, ...flags});
-    // The path of the rows differs in each call, so this hash tells a repeated call from a different one.
-    const rowsHash = rows ? crypto.createHash('sha256').update(rows).digest('hex') : null;
+    const job = values.stringify({sources, context, isChecked: !flags.non_deterministic});
+    // The hash tells a repeated call from a different one, whose plan may otherwise be the same.
+    const code = files.reduce(addFile, crypto.createHash('sha256').update(job).update(rows ?? '')).digest('hex');
+    const nodes = plan.nodes.map((node) => node.op === 'call' ? {...node, code} : node);
+    const planText = values.stringify({protocol: 2, name: plan.name, command, context: {}, nodes, ...flags});
     const resultFile = path.join(directory, 'result');
     const status = JSON.parse(await launch([
       'run', '--json', `--plan=${write('plan.json', planText)}`,
-      `--file=${write('job.json', values.stringify({sources, context, rowsHash, isChecked: !flags.non_deterministic}))}#${SHIPPED}/job.json`,
+      `--file=${write('job.json', job)}#${SHIPPED}/job.json`,
       ...['package.json', 'values.js', 'worker.js'].map((name) => `--file=${path.join(__dirname, name)}#${SHIPPED}/${name}`),
       ...files.map((file) => `--file=${file}`),
       ...['masters', 'warehouse', 'priority'].filter((name) => settings[name]).map((name) => `--${name}=${settings[name]}`),
@@ -117,7 +132,7 @@ async function submit(plan, settings, {sources = {}, context = null, files = [],
 /** Returns the objects of a data set as pairs. */
 async function read(name, keys, settings) {
   const plan = new Plan(`read-${name}`);
-  plan.add('write', plan.add('load', null, {name, keys}), {format: 'json'});
+  plan.write(plan.add('load', null, {name, keys}));
   return (await submit(plan, {...settings, token: null, options: []}, {collect: true})).pairs;
 }
 
@@ -156,7 +171,7 @@ async function execute(config) {
   if (config.out) {
     plan.save(node, config.out, false);
   } else {
-    plan.add('write', node, {format: 'json'});
+    plan.write(node);
   }
   const flags = {in_memory: Boolean(config.memory), non_deterministic: config.deterministic === false};
   const {context = null, files} = config;

@@ -43,7 +43,14 @@ function parse(text) {
       }
     }
   }
-  return JSON.parse(text);
+  return JSON.parse(text, text.includes('{"\\u0000') ? untag : undefined);
+}
+
+/** The engine tags the values of a data set that JSON has no type for. A map becomes an object, and a decimal or a date a string. */
+function untag(name, value) {
+  const [tag, content] = isPlainObject(value) ? Object.entries(value)[0] ?? [] : [];
+  if (tag === '\0map') return content.every(([key]) => typeof key !== 'object') ? Object.fromEntries(content) : content;
+  return tag === '\0float' && Number.isFinite(Number(content)) ? Number(content) : tag?.startsWith('\0') ? content : value;
 }
 
 /** Returns whether an integer is the value of a number, or is how JavaScript prints one. */

@@ -19,44 +19,72 @@ const ROUNDING = 1e-5;
 const PROGRESS_MILLIS = 500;
 const MAX_UNAWAITED_MILLIS = 1000;
 
-function* readLines() {
-  const decoder = new TextDecoder('utf-8', {fatal: true});
-  const buffer = Buffer.alloc(64 << 10);
-  let pending = '';
-  for (let count; (count = fs.readSync(3, buffer)) > 0;) {
-    let text;
-    try {
-      text = decoder.decode(buffer.subarray(0, count), {stream: true});
-    } catch {
-      throw new TypeError('a key or a value is not UTF-8, so it cannot be a JavaScript string: convert the data');
-    }
-    const lines = text.split('\n');
-    lines[0] = pending + lines[0];
-    pending = lines.pop();
-    yield* lines;
+const decoder = new TextDecoder('utf-8', {fatal: true});
+
+function readBytes(length) {
+  const bytes = Buffer.allocUnsafe(length);
+  for (let done = 0, count; done < length; done += count) {
+    count = fs.readSync(3, bytes, done, length - done);
+    if (count === 0) throw new Error('the input from the engine is incomplete');
   }
+  return bytes;
 }
 
-function writeLine(text) {
-  const bytes = Buffer.from(text + '\n');
+/** Returns the letter and the payload of the next frame. */
+function readFrame() {
+  const head = readBytes(5);
+  return [String.fromCharCode(head[0]), readBytes(head.readUInt32BE(1))];
+}
+
+function number(value) {
+  const bytes = Buffer.allocUnsafe(4);
+  bytes.writeUInt32BE(value);
+  return bytes;
+}
+
+function writeFrame(letter, parts) {
+  const bytes = Buffer.concat([Buffer.from(letter), number(parts.reduce((sum, part) => sum + part.length, 0)), ...parts]);
   for (let done = 0; done < bytes.length;) done += fs.writeSync(4, bytes, done);
 }
 
-/** The last stage. It converts each record at once, so that a function may reuse its objects. */
+function parse(bytes) {
+  let text;
+  try {
+    text = decoder.decode(bytes);
+  } catch {
+    throw new TypeError('a key or a value is not UTF-8, so it cannot be a JavaScript string: convert the data');
+  }
+  return values.parse(text);
+}
+
+/** Returns the key and the value of a pair. The key is undefined if the pair continues a group. */
+function parsePair(bytes) {
+  const end = 4 + bytes.readUInt32BE(0);
+  return [end === 4 ? undefined : parse(bytes.subarray(4, end)), parse(bytes.subarray(end))];
+}
+
+/** The last stage. It converts each pair at once, so that a function may reuse its objects. */
 class Output {
   batch = [];
   length = 0;
   count = 0;
 
-  accept(record) {
-    const json = values.stringify(record);
-    this.batch.push(json);
-    this.length += json.length;
+  accept(pair) {
+    if (values.isPlainObject(pair[0])) {
+      throw new TypeError(`${values.describe(pair[0])} cannot be a key: use a string, a number, a boolean, null, or an array of these`);
+    }
+    const [key, value] = pair.map((each) => Buffer.from(values.stringify(each)));
+    this.add(Buffer.concat([number(key.length), key, value]));
+  }
+
+  add(record) {
+    this.batch.push(record);
+    this.length += record.length;
     if (this.batch.length === MAX_BATCH_RECORDS || this.length >= MAX_BATCH_LENGTH) this.finish();
   }
 
   finish() {
-    if (this.batch.length > 0) writeLine(`[${this.batch.join(',')}]`);
+    writeFrame('B', [number(this.batch.length), ...this.batch.map((record) => number(record.length)), ...this.batch]);
     this.count += this.batch.length;
     this.batch = [];
     this.length = 0;
@@ -190,18 +218,32 @@ const STAGES = {
   },
 
   reduce(functions, next) {
+    let key;
     let all = [];
+    const flush = () => {
+      state.key = key;
+      return all.length === 0 ? undefined : call('reduce', functions.reduce, key, all, next);
+    };
     return {
-      accept([key, piece, continues]) {
-        for (const value of piece) all.push(value);
-        if (continues) return undefined;
-        const group = all;
-        all = [];
-        return call('reduce', functions.reduce, key, group, next);
+      accept([newKey, value]) {
+        if (newKey === undefined) return void all.push(value);
+        const pending = flush();
+        [key, all] = [newKey, [value]];
+        return pending;
       },
-      finish: () => next.finish(),
+      async finish() {
+        state.isBusy = true;
+        await flush();
+        state.isBusy = false;
+        return next.finish();
+      },
     };
   },
+
+  lines: (functions, output) => ({
+    accept: (pair) => output.add(Buffer.from(values.stringify(pair))),
+    finish: () => output.finish(),
+  }),
 
   // The keys of a data set are strings, like those of an object.
   stringKeys: (functions, next) => ({
@@ -251,9 +293,9 @@ function load(header) {
   const job = JSON.parse(fs.readFileSync(path.join(__dirname, 'job.json'), 'utf8'));
   const scope = {require: createRequire(path.resolve('job.js')), context: job.context, count};
   const functions = Object.fromEntries(Object.entries(job.sources).map(([name, text]) => [name, compile(name, text, scope)]));
-  if (job.isChecked && header.functions.some((id) => header.context[id] === 'compact')) functions.isolated = isolate(job);
+  if (job.isChecked && header.functions.includes('compact')) functions.isolated = isolate(job);
   const output = new Output();
-  return [header.functions.reduceRight((next, id) => STAGES[header.context[id]](functions, next), output), output];
+  return [header.functions.reduceRight((next, stage) => STAGES[stage](functions, next), output), output];
 }
 
 /** Gives work that a function has not awaited the chance to fail the task. */
@@ -265,18 +307,20 @@ function unawaitedWork() {
 }
 
 async function main() {
-  const lines = readLines();
-  const [first, output] = load(JSON.parse(lines.next().value));
+  const header = JSON.parse(readFrame()[1]);
+  const [first, output] = load(header);
+  const decode = header.functions[0] === 'entries' ? parse : parsePair;
   let reported = Date.now();
-  for (const line of lines) {
-    const message = values.parse(line);
-    if (!Array.isArray(message)) {
-      if (message.end !== state.record + 1) break;
+  for (let [letter, payload] = readFrame(); ; [letter, payload] = readFrame()) {
+    if (letter === 'E') {
+      if (Number(payload) !== state.record + 1) break;
       await first.finish();
       await unawaitedWork();
-      return {end: output.count, counters: Object.fromEntries(state.counters)};
+      return {count: output.count, counters: Object.fromEntries(state.counters)};
     }
-    for (const record of message) {
+    const count = letter === 'B' ? payload.readUInt32BE(0) : 0;
+    for (let i = 0, at = 4 + 4 * count; i < count; i++) {
+      const record = decode(payload.subarray(at, at += payload.readUInt32BE(4 + 4 * i)));
       state.record++;
       state.key = record[0];
       state.isBusy = true;
@@ -293,7 +337,7 @@ async function main() {
 }
 
 function end(last) {
-  writeLine(JSON.stringify(last));
+  writeFrame('E', [Buffer.from(JSON.stringify(last))]);
   process.exit(last.error ? 1 : 0); // Timers and sockets of user code must not keep the process alive.
 }
 

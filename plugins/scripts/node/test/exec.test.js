@@ -20,6 +20,12 @@ test('the store keeps any JSON', async () => {
   await assert.rejects(books.store.get('missing'), /missing/);
 });
 
+test('a number selects the key with its digits', async () => {
+  const years = group('years', {warehouse});
+  await years.store.putAll({0: 'a', 106: 'b', 7: 'c'});
+  assert.deepEqual(await years.mr.exec({keys: [0, 106], map: (key, value) => ({[value]: key})}), [{a: '0'}, {b: '106'}]);
+});
+
 test('methods, promises, compact, context and counters work', async () => {
   const counts = await books.mr.exec({
     context: {weight: 2},

@@ -11,12 +11,21 @@ A script defines its job in a function, and passes that function to `run`::
         run(define)
 
 Run it with ``python3 wordcount.py books --output counts``. Test it with `jangada.testing.run_local`.
+
+A notebook or a program with several jobs uses a session::
+
+    with jangada.connect() as session:
+        counts = session.read_text("books").flat_map(str.split).count_by_value().collect()
 """
 
 from ._aggregates import Aggregates
+from ._builder import JobBuilder
+from ._calls import Options
 from ._errors import DefinitionError, JobFailed
-from ._graph import Broadcast, Counter, DataSet, Iteration, JobBuilder, Joined, KeyedDataSet, KeyedJoined
+from ._graph import Broadcast, DataSet, Iteration, Joined, KeyedDataSet, KeyedJoined
+from ._session import JobHandle, Session, connect
 from ._submit import Result, run, submit
+from ._task import Counter
 
 __version__ = "0.1.0"
 
@@ -29,10 +38,14 @@ __all__ = [
     "Iteration",
     "JobBuilder",
     "JobFailed",
+    "JobHandle",
     "Joined",
     "KeyedDataSet",
     "KeyedJoined",
+    "Options",
     "Result",
+    "Session",
+    "connect",
     "run",
     "submit",
 ]

@@ -1,11 +1,13 @@
-"""The aggregates of ``aggregate``. An accumulator is a JSON value, and None until it has seen a value."""
+"""The aggregates of ``aggregate``. An accumulator is None until it has seen a value."""
 
 from __future__ import annotations
 
+import decimal
+import math
 from typing import Any, Callable, Generic, TypeVar
 
-from . import _values
 from ._errors import DefinitionError
+from ._task import describe
 
 T = TypeVar("T")
 
@@ -25,11 +27,11 @@ class Aggregates(Generic[T]):
         return self._with("count", value)
 
     def sum(self, number: Callable[[T], Any]) -> Aggregates[T]:
-        """Adds ints and floats exactly, and rounds once."""
+        """Adds ints, floats or decimals exactly, and rounds once."""
         return self._with("sum", number)
 
     def average(self, number: Callable[[T], Any]) -> Aggregates[T]:
-        """Divides the exact sum by the count, which gives a float."""
+        """Divides the exact sum by the count, which gives a float, or a decimal for decimals."""
         return self._with("average", number)
 
     def min(self, value: Callable[[T], Any]) -> Aggregates[T]:
@@ -42,7 +44,7 @@ class Aggregates(Generic[T]):
 
     def _with(self, kind: str, function: Any) -> Aggregates[T]:
         if not callable(function):
-            raise DefinitionError(f"{kind} needs a function of a record, but got {_values.describe(function)}")
+            raise DefinitionError(f"{kind} needs a function of a record, but got {describe(function)}")
         return Aggregates((*self._kinds, kind), (*self._functions, function))
 
 
@@ -54,34 +56,69 @@ def listed(describe: Callable[[Aggregates[Any]], Any]) -> tuple[tuple, tuple]:
     return result._kinds, result._functions
 
 
+#: The exact sum of some floats is a list of a numerator, a denominator that is a power of two, and the sum of the infinities
+#: and NaNs. Ints and decimals are their own exact sums.
+_EXACT = decimal.Context(prec=decimal.MAX_PREC, Emax=decimal.MAX_EMAX, Emin=decimal.MIN_EMIN, traps=[])
+
+
+def _addend(kind: str, value: Any) -> Any:
+    if type(value).__module__ == "numpy" and value.shape == () and value.dtype.kind in "biuf":
+        value = value.item()
+    if isinstance(value, float):
+        return [*value.as_integer_ratio(), 0.0] if math.isfinite(value) else [0, 1, value]
+    if not isinstance(value, (int, decimal.Decimal)):
+        raise TypeError(f"{kind} needs ints, floats or decimals, but a value is {describe(value)}: convert it, or use reduce")
+    return int(value) if isinstance(value, int) else value
+
+
+def _add(first: Any, second: Any) -> Any:
+    kinds = type(first), type(second)
+    if kinds == (int, int):
+        return first + second
+    if decimal.Decimal in kinds:
+        if list in kinds:
+            raise TypeError("a sum has both floats and decimals: convert the values to one of these")
+        return _EXACT.add(first, second)
+    first, second = ([each, 1, 0.0] if type(each) is int else each for each in (first, second))
+    denominator = max(first[1], second[1])
+    numerator = first[0] * (denominator // first[1]) + second[0] * (denominator // second[1])
+    return [numerator, denominator, first[2] + second[2]]
+
+
+def _extreme(kind: str, first: Any, second: Any) -> Any:
+    """As in SQL, NaN is larger than any number. Python's own answer would depend on the order."""
+    if first != first or second != second:
+        return first if (first != first) == (kind == "max") else second
+    return min(first, second) if kind == "min" else max(first, second)
+
+
 def start(kind: str, value: Any) -> Any:
-    """Returns the accumulator of one value. That of a sum is a numerator, a denominator, a count and whether it is a float."""
+    """Returns the accumulator of one value."""
     if value is None or kind in ("min", "max"):
         return value
     if kind == "count":
         return 1
-    if type(value) not in (int, float):
-        raise TypeError(f"{kind} needs ints or floats, but a value is {_values.describe(value)}: convert it first")
-    return [*value.as_integer_ratio(), 1, type(value) is float]
+    addend = value if type(value) is int else _addend(kind, value)
+    return addend if kind == "sum" else (addend, 1)
 
 
 def merge(kind: str, first: Any, second: Any) -> Any:
     if first is None or second is None:
         return second if first is None else first
-    if kind == "count":
-        return first + second
     if kind in ("min", "max"):
-        return min(first, second) if kind == "min" else max(first, second)
-    denominator = max(first[1], second[1])  # Both are powers of two.
-    numerator = first[0] * (denominator // first[1]) + second[0] * (denominator // second[1])
-    return [numerator, denominator, first[2] + second[2], first[3] or second[3]]
+        return _extreme(kind, first, second)
+    return (_add(first[0], second[0]), first[1] + second[1]) if kind == "average" else _add(first, second)
 
 
 def finish(kind: str, total: Any) -> Any:
     if total is None:
         return 0 if kind == "count" else None
-    if kind == "average":
-        return total[0] / (total[1] * total[2])
-    if kind == "sum":
-        return total[0] / total[1] if total[3] else total[0]
-    return total
+    if kind not in ("sum", "average"):
+        return total
+    total, count = total if kind == "average" else (total, 1)
+    if type(total) is not list:
+        return total / count if kind == "average" else total
+    try:
+        return total[2] or total[0] / (total[1] * count)
+    except OverflowError:
+        return math.inf if total[0] > 0 else -math.inf

@@ -10,8 +10,9 @@ import itertools
 import math
 from typing import Any, Callable, Iterable, Iterator, NamedTuple
 
-from . import _copies, _functions, _values
+from . import _copies, _keys
 from ._errors import DefinitionError
+from ._task import describe
 
 _STATE_RECORDS = 8
 _MAX_RESULTS = 100
@@ -24,33 +25,28 @@ _ROUNDING = 1e-5
 _SORTS = ("order_by", "sort_by_key")
 #: The operators whose results do not depend on the order of their input, and do not keep it.
 _UNORDERED = frozenset(
-    "distinct count count_by_value union join left_join full_join semi_join anti_join sum min max average".split()
+    "distinct count count_by_value union join left_join full_join semi_join anti_join sum min max average repartition".split()
 )
 
 
-def call_of(node: dict) -> str:
-    return f"{node['method']} ({node['line']})"
-
-
-def check_order(nodes: list[dict]) -> None:
+def check_order(sinks: list, readers: dict) -> None:
     """Refuses the last sort before an output if nothing uses its order. The rule is that of the planner's LostOrder."""
-    inputs = [each for node in nodes for each in node["inputs"]]
     # Each node on the way to an output, with the later node that discards its order, if there is one.
-    pending: list[tuple[dict, dict | None]] = [(node, None) for node in nodes if node["op"] in ("write", "save", "discard")]
+    pending: list[tuple[Any, Any]] = [(node, None) for node in sinks]
     while pending:
         node, loss = pending.pop()
-        if node["op"] == "sort":
-            if loss is not None and node["limit"] is None:
+        if node.op == "sort":
+            if loss is not None and node.members["limit"] is None:
                 raise DefinitionError(
-                    f"{call_of(node)} has no effect, because {call_of(loss)} does not keep the order:"
+                    f"{node.label} has no effect, because {loss.label} does not keep the order:"
                     " sort once, with all sort keys, after the other operators"
                 )
             loss = node
-        elif node["method"] in _UNORDERED or node["method"] == "map_partitions" or node["op"] != "call":
-            if loss is not None and loss["method"] in _SORTS:
+        elif node.method in _UNORDERED or node.method in ("map_partitions", "map_batches") or node.op != "call":
+            if loss is not None and loss.method in _SORTS:
                 continue  # Whatever happens before this node, the output is sorted.
-            loss = node if node["method"] in _UNORDERED else None
-        pending += [(nodes[each], loss) for each in node["inputs"] if inputs.count(each) == 1]
+            loss = node if node.method in _UNORDERED else None
+        pending += [(each, loss) for each in node.inputs if len(readers[each]) == 1]
 
 
 class Context(NamedTuple):
@@ -62,7 +58,6 @@ class Context(NamedTuple):
     """
 
     call: str
-    counters: Iterable[Any]
     samples: dict
 
 
@@ -86,7 +81,7 @@ def state(function: Any, arguments: Callable = lambda record: (record,), outcome
     """
 
     def watch(context: Context, records: Iterator[Any], sides: list) -> Iterator[Any]:
-        before = _copies.Copier(context.counters)
+        before = _copies.Copier(True)
         try:
             copy, side_copies = before.copy((function, tuple(sides)))
         except Exception:
@@ -106,7 +101,7 @@ def state(function: Any, arguments: Callable = lambda record: (record,), outcome
 
         def tail() -> Iterator[Any]:
             try:
-                changed = samples if _has_changed(before, (function, tuple(sides)), context) else ()
+                changed = samples if _has_changed(before, (function, tuple(sides))) else ()
                 results = ((result(sample), result(sample)) for sample in changed)
                 found = next((pair for pair in results if _differ(*pair)), None)
             except Exception:
@@ -114,7 +109,7 @@ def state(function: Any, arguments: Callable = lambda record: (record,), outcome
             if found:
                 raise DefinitionError(
                     f"the function of {context.call} remembers earlier records, so its result depends on the splits: the"
-                    f" same record gives {_values.describe(found[0])} and then {_values.describe(found[1])}; use distinct,"
+                    f" same record gives {describe(found[0])} and then {describe(found[1])}; use distinct,"
                     " map_groups or map_partitions, or job.non_deterministic() if this is intended"
                 )
             yield from ()
@@ -126,12 +121,12 @@ def state(function: Any, arguments: Callable = lambda record: (record,), outcome
 
 def _differ(first: Any, second: Any) -> bool:
     """Compares two results. NaN is not equal to itself, and a plain object is equal only to itself."""
-    one, other = _copies.Copier(None), _copies.Copier(None)
+    one, other = _copies.Copier(False), _copies.Copier(False)
     return one.copy(first) != other.copy(second) and repr(one.contents) != repr(other.contents)
 
 
-def _has_changed(before: _copies.Copier, original: Any, context: Context) -> bool:
-    after = _copies.Copier(context.counters)
+def _has_changed(before: _copies.Copier, original: Any) -> bool:
+    after = _copies.Copier(True)
     try:
         after.copy(original)
     except Exception:  # The variables have grown too large, or now hold other objects.
@@ -148,9 +143,9 @@ def merge_of_pairs(merge: Any) -> Callable:
         def head() -> Iterator[tuple]:
             budget = _MAX_SAMPLED_ELEMENTS
             for key, value in itertools.islice(pairs, _MERGE_RECORDS):
-                copier = _copies.Copier(None)
+                copier = _copies.Copier(False)
                 try:
-                    values = context.samples.setdefault(_functions.key_identity(key), [])
+                    values = context.samples.setdefault(_keys.encode(key), [])
                     values[:] = [*values[-2:], copier.copy(value)]
                 except Exception:
                     context.samples.clear()
@@ -192,7 +187,7 @@ class _MergeTrials:
         self._call = context.call
         self._last = None
         try:
-            self._merge = _copies.Copier(context.counters).copy(merge)
+            self._merge = _copies.Copier(True).copy(merge)
             self.remaining = _MERGE_TRIALS
         except Exception:
             self.remaining = 0
@@ -214,7 +209,7 @@ class _MergeTrials:
             return
         raise DefinitionError(
             f"the function of {self._call} is not associative, so its result depends on the splits: the values"
-            f" {_values.describe(values)} give {_values.describe(left)} or {_values.describe(right)}; use count, sum or"
+            f" {describe(values)} give {describe(left)} or {describe(right)}; use count, sum or"
             " average, or map_groups to process the values one by one"
         )
 

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import dataclasses
 import datetime
 import decimal
+import math
 import re
+import types
+import typing
 from typing import Any, Mapping
 
-from . import _values
 from ._errors import DefinitionError
+from ._task import describe
 
 _SCHEMAS = {
     str: "string",
@@ -22,14 +26,41 @@ _SCHEMAS = {
 }
 #: A decimal in the text of a schema, and its optional precision and scale.
 DECIMAL = re.compile(r"(?<=[(:,])decimal(?:\((\d+), ?(\d+)\))?(?=[,)])")
-#: What a column accepts besides its own type. The strings are those that reading a table gives.
+#: What a column accepts besides its own type. The strings are those of CSV and JSON files.
 _OTHER_FORMS: dict[type, tuple] = {
-    float: (int, str),
-    bytes: (str,),
+    float: (int,),
     decimal.Decimal: (str, int, float),
     datetime.date: (str,),
     datetime.datetime: (str,),
 }
+
+
+def declared(kind: Any) -> Any:
+    """Turns annotations and the classes of records into plain types, lists and dicts."""
+    origin, arguments = typing.get_origin(kind), [each for each in typing.get_args(kind) if each is not type(None)]
+    if origin is typing.Annotated:
+        return next((each for each in arguments[1:] if isinstance(each, str)), None) or declared(arguments[0])
+    if origin in (typing.Union, getattr(types, "UnionType", typing.Union), list) and len(arguments) == 1:
+        return [declared(arguments[0])] if origin is list else declared(arguments[0])
+    if isinstance(kind, type) and (dataclasses.is_dataclass(kind) or issubclass(kind, (tuple, dict))) and kind not in (tuple, dict):
+        hints = typing.get_type_hints(kind, include_extras=True)
+        kind = {each.name: hints[each.name] for each in dataclasses.fields(kind)} if dataclasses.is_dataclass(kind) else hints
+    if isinstance(kind, Mapping):
+        return {name: declared(each) for name, each in kind.items()}
+    return [declared(each) for each in kind] if isinstance(kind, list) else kind
+
+
+def as_row(record: Any, names: Any = None) -> Any:
+    """Returns a record as a dict if it has named fields, or is a tuple with a value for each name."""
+    if isinstance(record, dict):
+        return record
+    if hasattr(record, "_asdict"):
+        return record._asdict()
+    if dataclasses.is_dataclass(record):
+        return {each.name: getattr(record, each.name) for each in dataclasses.fields(record)}
+    if names is not None and isinstance(record, (tuple, list)) and len(record) == len(names):
+        return dict(zip(names, record))
+    return record
 
 
 def schema_of(kind: Any) -> str:
@@ -55,14 +86,13 @@ def record_schema(columns: Mapping[str, Any], wrapper: str) -> str:
 
 
 def typed(value: Any, kind: Any, column: str = "value") -> Any:
-    """Converts a value to JSON for a declared type. The engine would drop a member that the type does not have."""
+    """Checks a value against its declared type, and prepares it for JSON. The engine would drop a member that the type does not have."""
+    if type(value).__module__ == "numpy":
+        value = value.tolist()
     if isinstance(kind, Mapping) and value is not None:
-        if hasattr(value, "_asdict"):
-            value = value._asdict()
-        elif isinstance(value, (tuple, list)) and len(value) == len(kind):
-            value = dict(zip(kind, value))
+        value = as_row(value, kind)
         if not isinstance(value, dict) or value.keys() != kind.keys():
-            raise ValueError(f"{_values.describe(value)} does not have exactly the columns {list(kind)}")
+            raise ValueError(f"{describe(value)} does not have exactly the columns {list(kind)}")
         return {name: typed(item, kind[name], name) for name, item in value.items()}
     if isinstance(kind, list) and isinstance(value, (tuple, list)):
         return [typed(item, kind[0], column) for item in value]
@@ -71,6 +101,8 @@ def typed(value: Any, kind: Any, column: str = "value") -> Any:
             raise TypeError(f'{column!r} has a time zone, which the type datetime cannot store: declare it as "instant"')
         if type(value) is not kind and type(value) not in _OTHER_FORMS.get(kind, ()):
             raise TypeError(
-                f"{column!r} is declared as {kind.__name__}, but is the {type(value).__name__} {_values.describe(value)}"
+                f"{column!r} is declared as {kind.__name__}, but is the {type(value).__name__} {describe(value)}"
             )
-    return _values.export(value, allows_text_forms=True)
+    if type(value) is float and not math.isfinite(value):
+        return "NaN" if value != value else "Infinity" if value > 0 else "-Infinity"
+    return value

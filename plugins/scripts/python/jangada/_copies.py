@@ -13,9 +13,9 @@ import dis
 import itertools
 import re
 import types
-from typing import Any, Iterable, Iterator
+from typing import Any, Iterator
 
-from . import _values
+from . import _task, _values
 
 _MAX_ELEMENTS = 10_000
 _IS_HEAP_TYPE = 1 << 9
@@ -45,7 +45,7 @@ def _refuse(*arguments: Any) -> None:
 
 def data(value: Any) -> Any:
     """Copies a value that consists of scalars, standard containers and plain objects. The objects keep their classes."""
-    return Copier(None).copy(value)
+    return Copier(False).copy(value)
 
 
 class Copier:
@@ -56,9 +56,8 @@ class Copier:
         has_state: Whether anything that was copied can change.
     """
 
-    def __init__(self, counters: Iterable[Any] | None) -> None:
-        """Takes the job's counters, or None to refuse functions."""
-        self._counters = None if counters is None else {id(counter) for counter in counters}
+    def __init__(self, copies_code: bool) -> None:
+        self._copies_code = copies_code
         self._copies: dict[int, Any] = {}
         self._classes: dict[type, type] = {}
         self.contents: list = []
@@ -66,15 +65,15 @@ class Copier:
 
     def fork(self) -> Copier:
         """Returns a copier whose objects get the classes that this one has copied."""
-        result = Copier(None)
-        result._counters, result._classes = self._counters, self._classes
+        result = Copier(False)
+        result._copies_code, result._classes = self._copies_code, self._classes
         return result
 
     def copy(self, value: Any) -> Any:
         kind = type(value)
         if len(self.contents) > _MAX_ELEMENTS:
             raise NotCopied
-        if kind in _values.SCALARS or kind is bytes:
+        if kind in _values.IMMUTABLE:
             self.contents.append(value)
             return value
         if kind in (tuple, frozenset):
@@ -87,12 +86,12 @@ class Copier:
             return self._container(value)
         if _is_named_tuple(kind):
             return kind._make(self.copy(tuple(value)))
-        if _is_plain(kind) and id(value) not in (self._counters or ()):
+        if _is_plain(kind) and kind is not _task.Counter:
             return self._object(value)
         return self._code(value)
 
     def _object(self, value: Any) -> Any:
-        result = self._copies[id(value)] = object.__new__(type(value) if self._counters is None else self.copy(type(value)))
+        result = self._copies[id(value)] = object.__new__(self.copy(type(value)) if self._copies_code else type(value))
         vars(result).update(self.copy(vars(value)))
         return result
 
@@ -129,10 +128,10 @@ class Copier:
 
     def _code(self, value: Any) -> Any:
         kind = type(value)
-        if self._counters is None:
+        if not self._copies_code:
             raise NotCopied
         self.contents.append(repr(value) if kind is itertools.count else None)
-        if id(value) in self._counters:
+        if kind is _task.Counter:
             return types.SimpleNamespace(add=_ignore)
         if value is print:
             return _ignore

@@ -1,17 +1,24 @@
 """The exceptions of the package."""
 
+from __future__ import annotations
+
 
 class DefinitionError(Exception):
-    """Reports a mistake in the definition of a job or in its arguments."""
+    """Reports a mistake in the definition of a job or in its arguments. Another attempt would not help."""
 
 
 class JobFailed(Exception):
-    """Reports that a job has failed or was refused. The command has already printed the reason.
+    """Reports that a job has failed, was cancelled or was refused.
 
     Attributes:
         exit_code: The exit code of ``jangada run``.
+        job: The id of the job, or None if it was refused.
     """
 
-    def __init__(self, message: str, exit_code: int) -> None:
+    def __init__(self, message: str, exit_code: int, job: str | None = None) -> None:
         super().__init__(message)
         self.exit_code = exit_code
+        self.job = job
+
+    def __reduce__(self) -> tuple:
+        return JobFailed, (str(self), self.exit_code, self.job)

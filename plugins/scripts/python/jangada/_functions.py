@@ -5,10 +5,13 @@ They use generators and never the built-in ``map``, which would take a StopItera
 
 from __future__ import annotations
 
-from typing import Any, Callable, Iterable, Iterator, NamedTuple
+import itertools
+import json
+from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 
-from . import _values
+from . import _calls, _keys, _task, _text, _values
 from ._errors import DefinitionError
+from ._task import describe
 
 Stage = Callable[..., Iterable[Any]]
 
@@ -16,9 +19,10 @@ Stage = Callable[..., Iterable[Any]]
 _MAX_KEYS = 100_000
 _MAX_PAIRS = 2_000_000
 _PEEKED_VALUES = 100
-#: The flags CO_GENERATOR, CO_COROUTINE and CO_ASYNC_GENERATOR of the module inspect, which is slow to import.
+#: The values of a key are decoded in pieces of about this size.
+_PIECE_BYTES = 64 << 10
+#: The flag CO_GENERATOR of the module inspect.
 _GENERATOR_FLAG = 0x20
-_ASYNC_FLAGS = 0x80 | 0x200
 
 
 class Function(NamedTuple):
@@ -26,48 +30,243 @@ class Function(NamedTuple):
 
     Attributes:
         stage: Receives an iterator of records and the values of the broadcast variables, and returns the output records.
-        reads: ``records``, ``pairs`` or ``groups``. It matters only for the first function of a process.
-        pack: Converts an output record to JSON. It matters only for the last function of a process.
-        side_inputs: The ids of the broadcast variables, each with the function that converts its JSON value.
-        has_tags: False if the input comes from outside the job.
+        pack: Converts an output record to bytes. It matters only for the last function of a process.
+        sides: For each broadcast variable, the function that computes its value from its records.
         watch: Receives the input records and the values of the broadcast variables, and returns the same records. It checks
             the job's function on a few of them.
+        caller: Has the options of the call, if there are any.
+        skips: Whether the function may add rejects.
+        uses_store: Whether the function needs the job's store.
     """
 
     stage: Stage
+    pack: Callable[[Any], bytes]
+    sides: tuple = ()
+    watch: Callable[..., Iterator[Any]] | None = None
+    caller: _calls.Caller | None = None
+    skips: bool = False
+    uses_store: bool = False
+
+
+class Chain(NamedTuple):
+    """The functions that share a process.
+
+    Attributes:
+        reads: The form of the input records, which is a key of `DECODERS`.
+        labels: The operator and line of each function.
+        is_checked: Whether the watches run.
+    """
+
     reads: str
-    pack: Callable[[Any], Any]
-    side_inputs: tuple = ()
-    has_tags: bool = True
-    watch: Callable[[Any, list], Iterator[Any]] | None = None
+    functions: tuple
+    labels: tuple
+    is_checked: bool
+
+    def run(self, batches: Iterable[tuple[list, Sequence[int]]], sides: Sequence[list], samples: dict) -> Iterator[bytes]:
+        """Passes batches of encoded records and their offsets through the functions, and yields encoded records."""
+        from . import _checks
+
+        task = _task.current()
+        decode = DECODERS[self.reads]
+        records: Iterator[Any]
+        if self.reads == "groups":
+            records = _groups(_pieces(itertools.chain.from_iterable(batch for batch, _ in batches)))
+        else:
+            records = itertools.chain.from_iterable(task.follow(decode(batch), offsets) for batch, offsets in batches)
+        stages = []
+        side_records = iter(sides)
+        for function, label in zip(self.functions, self.labels):
+            values = [convert(next(side_records)) for convert in function.sides]
+            if function.watch is not None and self.is_checked:
+                records = function.watch(_checks.Context(label, samples), records, values)
+            records = iter(function.stage(records, *values))
+            stages.append(records)
+        pack = self.functions[-1].pack
+        try:
+            if any(function.skips for function in self.functions):
+                for record in records:
+                    yield b"\0" + pack(record)
+                    if task.rejects:
+                        yield from _rejects(task)
+                yield from _rejects(task)
+            else:
+                for record in records:
+                    yield pack(record)
+        finally:
+            for stage in stages:  # A stage before the one that failed must store what it remembers.
+                getattr(stage, "close", int)()
 
 
-def compose(functions: list[Function], records: Iterable[Any], side_values: dict) -> Iterator[Any]:
-    """Passes parsed JSON records through functions, and returns records that are ready for `_values.dumps`."""
-    records = _READERS[functions[0].reads](iter(records))
-    for function in functions:
-        sides = [convert(side_values[str(node)]) for node, convert in function.side_inputs]
-        if function.watch is not None:
-            records = function.watch(records, sides)
-        records = iter(function.stage(records, *sides))
-    pack = functions[-1].pack
-    if pack is _values.pack or pack is _values.pack_key:  # A call for each word would double the time of a word count.
-        return (record if type(record) is str else pack(record) for record in records)
-    return (pack(record) for record in records)
+def _rejects(task: _task.Task) -> list[bytes]:
+    taken, task.rejects = task.rejects, []
+    return [b"\1" + _values.pack_pair(each) for each in taken]
 
 
-def _pairs(arrays: Iterator[Any]) -> Iterator[tuple]:
-    return ((key if type(key) is str else _values.unpack_key(key), value) for key, value in arrays)
+def _each(decode: Callable[[bytes], Any]) -> Callable[[list], list]:
+    return lambda batch: [decode(record) for record in batch]
+
+
+#: Converts a batch of records, by the form in which the engine sends them.
+DECODERS: dict[str, Callable[[list], list]] = {
+    "bytes": lambda batch: batch,
+    "text": lambda batch: [line.decode("utf-8", "surrogateescape") for line in batch],
+    "records": _each(_values.unpack),
+    "pairs": _each(_values.unpack_pair),
+    "matches": _each(_values.unpack_match),
+    "groups": lambda batch: batch,
+}
+
+
+def _pieces(pairs: Iterator[bytes]) -> Iterator[tuple]:
+    """Yields a key, some of its values, and whether more follow. A pair with an empty key continues the last key."""
+    key, values, size = None, [], 0
+    for pair in pairs:
+        encoded, content = _values.split(pair)
+        if values and (encoded or size >= _PIECE_BYTES):
+            yield key, values, not encoded
+            values, size = [], 0
+        if encoded:
+            key, value = _values.restore(encoded, content)
+        else:
+            value = _values.unpack_value(content)
+        values.append(value)
+        size += len(content)
+    if values:
+        yield key, values, False
 
 
 def _groups(pieces: Iterator[Any]) -> Iterator[tuple]:
+    task = _task.current()
     for key, first, continues in pieces:
+        next(task.follow([key]))
         group = _Group(first, continues, pieces)
-        yield _values.unpack_key(key), group
+        yield key, group
         group.expire()
+    task.follow([])
 
 
-_READERS: dict[str, Callable[[Iterator[Any]], Iterator[Any]]] = {"records": iter, "pairs": _pairs, "groups": _groups}
+def rows(parse: Callable[[bytes], Any], rejects: _calls.Rejects | None, file_column: str | None = None) -> Stage:
+    """Returns the first function after a reader. It acts on the reader's notices, and parses the other records.
+
+    Args:
+        parse: Returns a record, or None for a blank line.
+    """
+
+    def stage(records: Iterator[bytes]) -> Iterator[Any]:
+        notices = Notices(rejects, file_column)
+        for record in records:
+            if record[:1] == b"\n":
+                notices.take(record)
+                continue
+            try:
+                row = parse(record)
+            except ValueError as error:
+                if notices.reject is None:
+                    setattr(error, "_jangada_advice", 'to leave out bad rows, read with on_error="skip"')
+                    raise
+                notices.reject(error, record.decode("utf-8", "surrogateescape"), notices.task.place())
+                continue
+            if type(row) is dict:
+                row.update(notices.columns(row))
+            if row is not None:
+                yield row
+
+    return stage
+
+
+class Notices:
+    """Acts on the notices of the engine's reader; see docs/internals/formats/scripts.md."""
+
+    def __init__(self, rejects: _calls.Rejects | None, file_column: str | None) -> None:
+        self.task = _task.current()
+        self.reject = rejects.recorder() if rejects else None
+        self._file_column = file_column
+        self._file: str | None = None
+        self._directories: dict = {}
+
+    def take(self, notice: bytes) -> None:
+        text = notice[2:].decode("utf-8", "replace")
+        if notice[1:2] == b"P":
+            self._file, self._directories = self.task.file, json.loads(text)
+        elif self.reject:
+            self.reject(text, None, self.task.place() if notice[1:2] == b"R" else _task.Place(self.task.file))
+
+    def columns(self, stored: Any) -> dict:
+        """Returns the columns that the path of the current file adds to those that are stored in it."""
+        added = self._directories if self._file == self.task.file else {}
+        if self._file_column is None:
+            return added
+        if self._file_column in stored:
+            raise DefinitionError(f"the table has a column '{self._file_column}' already: choose another file_column")
+        return {**added, self._file_column: self.task.file}
+
+
+def json_row(line: bytes) -> dict | None:
+    if not line.strip():
+        return None
+    row = json.loads(line.decode())
+    if type(row) is not dict:
+        raise ValueError("the row is not a JSON object")
+    return row
+
+
+def csv_row(types: Mapping[str, Callable[[str], Any]]) -> Callable[[bytes], dict]:
+    def parse(line: bytes) -> dict:
+        row = _text.loads(line)
+        for name, convert in types.items():
+            if name not in row:
+                raise DefinitionError(f"types names the column '{name}', but the file has the columns {describe(list(row))}")
+            try:
+                row[name] = None if row[name] in ("", None) else convert(row[name])
+            except (ArithmeticError, KeyError, ValueError) as error:
+                raise ValueError(f"the value {describe(row[name])} of the column '{name}' cannot be converted: {error}") from None
+        return row
+
+    return parse
+
+
+def lists(records: Iterator[Any], size: int) -> Iterator[list]:
+    """Collects copies of records in lists of a size. The last list may be shorter."""
+    return iter(lambda: [_values.snapshot(record) for record in itertools.islice(records, size)], [])
+
+
+def flat_map_calls(caller: _calls.Caller, kind: Any, items: Iterator[Any], *sides: Any) -> Iterator[Any]:
+    for _, results in caller.results(items, sides, lambda result: [_values.snapshot(each) for each in several("flat_map", result)], kind):
+        yield from results
+
+
+def map_lists(caller: _calls.Caller, size: int, records: Iterator[Any], *sides: Any) -> Iterator[Any]:
+    def convert(result: Any) -> list:
+        if hasattr(result, "columns"):
+            raise TypeError(f'with format="list", the function of map_batches must return a list, not a {type(result).__name__}')
+        return list(several("map_batches", result))
+
+    for _, results in caller.results(lists(records, size), sides, convert, _calls.Lists):
+        yield from results
+
+
+def cogroup(groups: Iterator[tuple]) -> Iterator[tuple]:
+    for key, values in groups:
+        both: tuple[list, list] = [], []
+        for side, value in values:
+            both[side].append(value)
+        yield key, both
+
+
+def count_early(keys: Iterator[Any]) -> Iterator[tuple]:
+    """Counts equal keys before the shuffle."""
+    counts: dict = {}
+    unhashable: dict[bytes, list] = {}
+    for key in keys:
+        try:
+            count = counts[key] = counts.get(key, 0) + 1
+        except TypeError:
+            entry = unhashable.setdefault(_keys.encode(key), [_values.snapshot(key), 0])
+            count = entry[1] = entry[1] + 1
+        if count == 1 and len(counts) + 10 * len(unhashable) >= _MAX_KEYS:
+            yield from itertools.chain(counts.items(), map(tuple, unhashable.values()))
+            counts, unhashable = {}, {}
+    yield from itertools.chain(counts.items(), map(tuple, unhashable.values()))
 
 
 class _Group:
@@ -133,7 +332,7 @@ def several(method: str, result: Any) -> Iterable[Any]:
     """Checks the result of a function that returns any number of records."""
     if result is None or isinstance(result, (str, bytes, dict)):
         raise TypeError(
-            f"the function of {method} must return a list or yield its records, but returned {_values.describe(result)}"
+            f"the function of {method} must return a list or yield its records, but returned {describe(result)}"
         )
     return result
 
@@ -149,7 +348,7 @@ def flat_map(function: Callable[..., Any]) -> Stage:
 
 def as_pair(record: Any) -> tuple:
     if not isinstance(record, (tuple, list)) or len(record) != 2:
-        raise TypeError(f"as_pairs needs records of a key and a value, but got {_values.describe(record)}")
+        raise TypeError(f"as_pairs needs records of a key and a value, but got {describe(record)}")
     return record[0], record[1]
 
 
@@ -160,12 +359,12 @@ def merge_early(merge: Callable[[Any, Any], Any]) -> Stage:
         table: dict[Any, list] = {}
         count = 0
         for key, value in pairs:
-            identity = key if type(key) is str else key_identity(key)
-            if type(value) not in _values.SCALARS:
-                value = _copy(value)
+            identity = key if type(key) is str else _keys.encode(key)
+            if type(value) not in _values.IMMUTABLE:
+                value = _values.snapshot(value)
             entry = table.get(identity)
             if entry is None:
-                table[identity] = [key, value]
+                table[identity] = [_values.snapshot(key), value]
             else:
                 entry[1] = merge(entry[1], value)
                 if entry[1] is None:
@@ -181,27 +380,8 @@ def merge_early(merge: Callable[[Any, Any], Any]) -> Stage:
 
 
 def _check_merged_to_none(value: Any) -> None:
-    if type(value) in (list, dict):
+    if isinstance(value, (list, dict, set)):
         raise TypeError("the function of reduce returned None, as extend and update do: return the merged value")
-
-
-def _copy(value: Any) -> Any:
-    kind = type(value)
-    if kind is list or kind is tuple:
-        return kind([item if type(item) in _values.SCALARS else _copy(item) for item in value])
-    if kind is dict:
-        return {name: _copy(item) for name, item in value.items()}
-    _values.pack(value)  # Refuses what could not be shuffled.
-    return value
-
-
-def key_identity(key: Any) -> Any:
-    """Returns a hashable value that is equal for equal keys. Unlike Python, the engine distinguishes True from 1."""
-    if type(key) is bool:
-        return (bool, key)
-    if type(key) is tuple:
-        return tuple([key_identity(item) for item in key])
-    return _values.pack_key(key)
 
 
 def merge_groups(merge: Callable[[Any, Any], Any]) -> Stage:
@@ -218,16 +398,16 @@ def merge_groups(merge: Callable[[Any, Any], Any]) -> Stage:
     return stage
 
 
-def check(function: Any) -> Any:
+def check(function: Any, may_be_async: bool = False) -> Any:
     if not callable(function):
-        raise DefinitionError(f"an operator needs a function, but got {_values.describe(function)}")
-    if _flags(function) & _ASYNC_FLAGS:
-        raise DefinitionError("a function of a job cannot be async: call it with asyncio.run in a plain function")
+        raise DefinitionError(f"an operator needs a function, but got {describe(function)}")
+    if not may_be_async and _calls.is_async(function):
+        raise DefinitionError("the function of this operator cannot be async: use map, flat_map, filter or map_batches")
     return function
 
 
 def check_condition(condition: Any) -> None:
-    if _flags(check(condition)) & _GENERATOR_FLAG:
+    if _flags(check(condition, may_be_async=True)) & _GENERATOR_FLAG:
         raise DefinitionError("the condition of filter yields, so it would always be true: use return, or flat_map")
 
 
@@ -238,8 +418,7 @@ def _flags(function: Any) -> int:
 def as_dict(pairs: list) -> dict:
     result = {}
     for key, value in pairs:
-        key = _values.unpack_key(key)
         if key in result:
-            raise ValueError(f"broadcast_map has two values for the key {_values.describe(key)}: reduce them to one first")
+            raise ValueError(f"broadcast_map has two values for the key {describe(key)}: reduce them to one first")
         result[key] = value
     return result

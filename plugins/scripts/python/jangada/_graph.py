@@ -3,16 +3,33 @@
 from __future__ import annotations
 
 import functools
-import hashlib
 import os
-import sys
-import types
-from typing import Any, Callable, Generic, Iterable, Iterator, Mapping, Sequence, TypeVar, overload
+import re
+from typing import TYPE_CHECKING, Any, AsyncIterable, Awaitable, Callable, Coroutine, Generic, Iterable, Iterator, Literal, Mapping, Sequence
+from typing import TypedDict, TypeVar, Union, overload
 
-from . import _aggregates, _checks, _columns, _functions, _values, _variables
+from . import _aggregates, _calls, _checks, _columns, _functions, _keys, _plan, _tables, _task, _text, _values
 from ._aggregates import Aggregates
+from ._calls import Needs, Options
 from ._errors import DefinitionError
 from ._functions import Function, Stage, as_dict, check, check_condition
+from ._plan import Node
+from ._tables import Origin
+from ._task import Counter, describe
+
+if TYPE_CHECKING:
+    from typing_extensions import TypeVarTuple, Unpack
+
+    from ._builder import Sources
+
+    #: The broadcast variables after a function. Each stands for its value, so a type checker must accept it as anything.
+    Sides = TypeVarTuple("Sides")
+    from typing import Any as _Value
+else:
+
+    class _Value:
+        pass
+
 
 T = TypeVar("T")
 R = TypeVar("R")
@@ -21,200 +38,42 @@ V = TypeVar("V")
 W = TypeVar("W")
 U = TypeVar("U")
 E = TypeVar("E", bound="_Elements")
+Several = Union[Iterable[R], AsyncIterable[R], Awaitable[Iterable[R]]]
+Output = Union[str, "os.PathLike[str]", None]
 
-_PACKAGE = os.path.dirname(__file__)
-_REQUIRED: Any = object()
+#: What users of PySpark, Dask and Ray Data try first.
+_EQUIVALENTS = {
+    "reduce_by_key": "as_pairs().reduce(f)", "group_by_key": "as_pairs().map_groups(lambda key, values: ...)",
+    "groupby": "key_by(f), and then aggregate, reduce or map_groups", "group_by": "key_by(f), and then aggregate, reduce or map_groups",
+    "count_by_key": "as_pairs().count()", "sort_by": "order_by(key)", "sort": "order_by(key)", "sort_by_key": "as_pairs().sort_by_key()",
+    "map_values": "as_pairs().map_values(f)", "top": "order_by(key, reverse=True, limit=n)", "topk": "order_by(key, reverse=True, limit=n)",
+    "take_ordered": "order_by(key, limit=n).collect()", "frequencies": "count_by_value()", "compute": "collect()",
+    "take_all": "collect()", "collect_as_map": "dict(pairs.collect())", "save_as_text_file": "write_text(path)", "flatten": "flat_map(list)",
+    "sum": "aggregate(lambda all: all.sum(f))", "mean": "aggregate(lambda all: all.average(f))", "max": "aggregate(lambda all: all.max(f))",
+    "min": "aggregate(lambda all: all.min(f))", "reduce": "key_by(lambda record: 0).reduce(f)", "coalesce": "repartition(n)",
+    "drop_duplicates": "key_by(f).first().values()", "subtract": "anti_join", "left_outer_join": "left_join", "full_outer_join": "full_join",
+    "cache": "write_parquet(path) and read_parquet(path); within one job, a data set is computed only once",
+    "persist": "write_parquet(path) and read_parquet(path); within one job, a data set is computed only once",
+}
 
 
-class JobBuilder:
-    """The argument of a job's ``define`` function. It provides the arguments, sources and counters.
+class WriteOptions(TypedDict, total=False):
+    """The options of a write method in a session, where it runs a job and returns its `JobHandle`.
 
-    ``define`` runs once when the job is submitted and again in each task, so no function is ever pickled. It must describe
-    the same job each time: it may depend only on `arg` and on shipped files.
-
-    A read method without names reads the unnamed inputs. With names, it reads the inputs that are given as ``NAME=PATH``.
+    Attributes:
+        wait: Whether the method waits for the job, and raises `JobFailed` if it fails. The default is True.
+        overwrite: Whether the job may replace an existing output.
+        resume: The id of a failed job, which is resumed with the present functions.
+        options: Further options of ``jangada run``.
     """
 
-    def __init__(self, arguments: Mapping[str, str]) -> None:
-        self._arguments = dict(arguments)
-        self._known_arguments: set[str] = set()
-        self._nodes: list[dict[str, Any]] = []
-        self._functions: dict[int, Function] = {}
-        self._cells: list[tuple] = []
-        self._watches: dict[int, Callable] = {}
-        self._counters: dict[str, Counter] = {}
-        self._options: dict[str, bool] = {}
-        self._is_defined = False
-
-    @overload
-    def arg(self, name: str) -> str: ...
-
-    @overload
-    def arg(self, name: str, default: None) -> str | None: ...  # type: ignore
-
-    @overload
-    def arg(self, name: str, default: T) -> T: ...
-
-    def arg(self, name: str, default: Any = _REQUIRED) -> Any:
-        """Returns the value of ``--arg NAME=VALUE``. If the default is an int, float or bool, the value is converted.
-
-        A job is refused if it is given an argument that ``define`` does not read.
-
-        Raises:
-            DefinitionError: If the argument is missing and has no default, or cannot be converted.
-        """
-        self._known_arguments.add(name)
-        if name not in self._arguments:
-            if default is _REQUIRED:
-                raise DefinitionError(f"argument '{name}' is missing: give --arg {name}=VALUE")
-            return default
-        text = self._arguments[name]
-        try:
-            if type(default) is bool:
-                return {"true": True, "false": False}[text.lower()]
-            return type(default)(text) if type(default) in (int, float) else text
-        except (KeyError, ValueError):
-            raise DefinitionError(f"argument '{name}' is '{text}', but must be of type {type(default).__name__}") from None
-
-    def read_text(self, *inputs: str) -> DataSet[str]:
-        """Reads lines without their LF or CRLF. Bytes that are not UTF-8 become surrogate escapes, as in PEP 383."""
-        return DataSet(self, self._add("read", format="text", names=inputs))
-
-    def read_documents(self, *inputs: str) -> DataSet[tuple[str, str]]:
-        """Reads each file as one record of its name and its text. Each file must fit in memory."""
-        return DataSet[list](self, self._add("read", format="documents", names=inputs)).map(lambda file: (file[0], file[1]))
-
-    def read_csv(
-        self,
-        *inputs: str,
-        separator: str = ",",
-        columns: Sequence[str] = (),
-        encoding: str = "UTF-8",
-        backslash_escapes: bool = False,
-    ) -> DataSet[dict[str, Any]]:
-        """Reads each row of CSV files as a dict of strings.
-
-        Args:
-            columns: The names of the columns, for files without a header.
-            encoding: UTF-8, or an encoding with one byte for each character.
-            backslash_escapes: Whether a backslash escapes a quote, as in the files of Spark.
-        """
-        return self._read_rows(
-            "csv", inputs, separator=separator, columns=_names(columns), encoding=encoding,
-            backslash_escapes=backslash_escapes,
-        )
-
-    def read_json(self, *inputs: str) -> DataSet[dict[str, Any]]:
-        """Reads files with one JSON object on each line."""
-        return self._read_rows("json", inputs)
-
-    def read_parquet(self, *inputs: str) -> DataSet[dict[str, Any]]:
-        """Reads each row of Parquet files as a dict. Decimals, dates and times are strings, and bytes are Base64."""
-        return self._read_rows("parquet", inputs)
-
-    def read_avro(self, *inputs: str) -> DataSet[dict[str, Any]]:
-        """Reads each row of Avro files as a dict, like `read_parquet`."""
-        return self._read_rows("avro", inputs)
-
-    def read_table(self, *inputs: str) -> DataSet[dict[str, Any]]:
-        """Reads CSV, JSON lines, Parquet and Avro, and recognizes the format of each file."""
-        return self._read_rows("table", inputs)
-
-    def _read_rows(self, kind: str, inputs: Sequence[str], **options: Any) -> DataSet[dict[str, Any]]:
-        rows = self._add("read", format=kind, names=inputs, **options)
-        return DataSet(self, self._call(rows, Function(iter, "records", _values.pack, has_tags=False)))
-
-    def load(self, name: str, keys: Iterable[Any] | None = None) -> KeyedDataSet[Any, Any]:
-        """Reads a named data set. A Java record becomes a dict.
-
-        Args:
-            keys: The keys to read, or None for all. The job fails if one of them is missing.
-        """
-        selected = None if keys is None else [_values.pack_key(key) for key in _names(keys)]
-        objects = self._add("load", name=name, keys=selected)
-        return KeyedDataSet(self, self._call(objects, Function(iter, "pairs", _values.pack_pair, has_tags=False), True))
-
-    def of(self, records: Iterable[T]) -> DataSet[T]:
-        """Creates a data set from a few records. They are part of the job's plan, which may have about 1 MB."""
-        return DataSet(self, self._add("of", records=[_values.pack(record) for record in records]))
-
-    def counter(self, name: str) -> Counter:
-        """Returns the counter with a name of 1 to 100 characters. A job may have 100 counters."""
-        if name not in self._counters:
-            self._counters[name] = Counter(self, name, self._add("counter", name=name))
-        return self._counters[name]
-
-    def non_deterministic(self) -> JobBuilder:
-        """Declares that functions may give other results when they run again, as with random numbers or web requests.
-
-        Tasks then do not check that the function of ``reduce`` is associative, or that functions remember no records.
-        """
-        self._options["non_deterministic"] = True
-        return self
-
-    def in_memory(self) -> JobBuilder:
-        """Asks workers to keep intermediate data in memory while they have room. This does not change the result."""
-        self._options["in_memory"] = True
-        return self
-
-    def _add(self, op: str, *inputs: int, **members: Any) -> int:
-        if self._is_defined:
-            raise DefinitionError("a function calls an operator or job.counter: call these only in define itself")
-        frame = sys._getframe(1)
-        method = op
-        while frame.f_back is not None and os.path.dirname(frame.f_code.co_filename) == _PACKAGE:
-            method, frame = frame.f_code.co_name, frame.f_back
-        line = f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
-        self._nodes.append({"op": op, "inputs": list(inputs), **members, "method": method, "line": line})
-        return len(self._nodes) - 1
-
-    def _call(self, source: int, function: Function, gives_pairs: bool = False) -> int:
-        node = self._add("call", source, pairs=gives_pairs, side_inputs=[side for side, _ in function.side_inputs])
-        self._functions[node] = function
-        self._cells += [(node, *cell) for cell in _variables.cells(function.stage)]
-        return node
-
-    def _check_cells(self) -> None:
-        """Refuses a variable that was assigned after a function captured it, such as the variable of a for loop."""
-        for node, name, cell, value in self._cells:
-            if _variables.is_assigned(cell, value):
-                raise DefinitionError(
-                    f"the function at {self._nodes[node]['line']} uses the variable '{name}', which define assigns again: "
-                    f"functions run later and see only its last value, so bind it, as in lambda record, {name}={name}: ..."
-                )
-
-    def _install_watches(self, samples: dict) -> None:
-        for node, watch in () if self._options.get("non_deterministic") else self._watches.items():
-            context = _checks.Context(_checks.call_of(self._nodes[node]), self._counters.values(), samples)
-            self._functions[node] = self._functions[node]._replace(watch=functools.partial(watch, context))
-
-    def _checksums(self, root: str) -> dict[str, str]:
-        stages = (function.stage for function in self._functions.values())
-        return _variables.checksums((stage for stage in stages if isinstance(stage, types.FunctionType)), root)
-
-    def _digest(self) -> str:
-        """Hashes the plan. Line numbers are left out, because Python versions disagree about them."""
-        nodes = [{name: value for name, value in node.items() if name != "line"} for node in self._nodes]
-        return hashlib.sha256(_values.dumps([nodes, self._options])).hexdigest()[:16]
+    wait: bool
+    overwrite: bool
+    resume: str
+    options: Sequence[str]
 
 
-def build(define: Callable[[JobBuilder], object], arguments: Mapping[str, str]) -> JobBuilder:
-    """Calls a definition, and checks that it has read all arguments."""
-    job = JobBuilder(arguments)
-    define(job)
-    job._is_defined = True
-    job._check_cells()
-    unknown = sorted(set(arguments) - job._known_arguments)
-    if unknown:
-        takes = ", ".join(f"'{name}'" for name in sorted(job._known_arguments)) or "none"
-        raise DefinitionError(f"unknown job argument '{unknown[0]}': the job takes {takes}")
-    if not any(node["op"] in ("write", "save", "discard") for node in job._nodes):
-        raise DefinitionError("the job has no output: call write_text(), another write method, save() or discard()")
-    _checks.check_order(job._nodes)
-    return job
-
-
-class Broadcast(Generic[T]):
+class Broadcast(_Value, Generic[T]):
     """A small value that the job computes, and that later functions can read. It may have 64 MiB.
 
     Pass it after a function, which then receives the value as a further argument::
@@ -223,49 +82,46 @@ class Broadcast(Generic[T]):
         words.filter(lambda word, stop: word not in stop, stop_words)
     """
 
-    def __init__(self, node: int, convert: Callable[[Any], T]) -> None:
+    def __init__(self, node: Node, convert: Callable[[list], T]) -> None:
         self._node = node
         self._convert = convert
 
     def then(self, function: Callable[[T], R]) -> Broadcast[R]:
         """Returns a broadcast variable whose value is computed from this one once in each task, as in ``broadcast_list().then(set)``."""
-        return Broadcast(self._node, lambda value: function(self._convert(value)))
+        convert = self._convert
+        return Broadcast(self._node, lambda records: function(convert(records)))
 
     def __bool__(self) -> bool:
         raise DefinitionError("a broadcast variable has no value here: pass it after the function, as in map(function, broadcast)")
 
+    def __reduce__(self) -> tuple:
+        raise DefinitionError("a function captures a broadcast variable: pass it after the function, as in map(function, broadcast)")
 
-class Counter:
-    """A sum over all tasks that the job reports. Each task is counted once, however many attempts it needs."""
 
-    def __init__(self, job: JobBuilder, name: str, node: int) -> None:
-        self._job = job
-        self._name = name
-        self._node = node
-        self._count = 0
-
-    def add(self, amount: int = 1) -> None:
-        """Adds to the counter. Call this in a function of the job, in the thread that called the function."""
-        if not self._job._is_defined:
-            raise DefinitionError(f"counter '{self._name}' can be added to only in a function, and not in define itself")
-        if not isinstance(amount, int):
-            raise TypeError(f"counter '{self._name}' takes integers, not {_values.describe(amount)}")
-        self._count += amount
+def _number(records: list) -> int:
+    return int(records[0])
 
 
 class Iteration:
     """Controls a loop from within its body; see `DataSet.iterate`."""
 
-    def __init__(self, job: JobBuilder) -> None:
+    def __init__(self, job: Sources) -> None:
         self._job = job
+        self._conditions: list[Node] = []
+
+    def _check(self) -> None:
+        if self._job._loop is None:
+            raise DefinitionError(f"{_plan.label()} is called outside its loop: call it in the body of iterate")
 
     def number(self) -> Broadcast[int]:
         """Returns the number of the current iteration, starting at 1."""
-        return Broadcast(self._job._add("iteration"), int)
+        self._check()
+        return Broadcast(self._job._add("iteration"), _number)
 
     def allow_unconverged(self) -> Iteration:
         """Accepts the result of the last iteration even if no condition of `until` holds."""
-        self._job._add("allow_unconverged")
+        self._check()
+        self._conditions.append(self._job._add("allow_unconverged"))
         return self
 
     def until(self, value: Counter | Broadcast[Any], condition: Callable[[Any], object]) -> None:
@@ -274,109 +130,267 @@ class Iteration:
         Args:
             value: A broadcast variable, or a counter, which then holds the count of this iteration only.
         """
+        self._check()
         if not isinstance(value, (Counter, Broadcast)):
             raise DefinitionError("until takes a counter, or the result of broadcast_list or broadcast_map")
-        convert: Callable[[Any], Any] = int
-        if isinstance(value, Broadcast):
-            convert = value._convert
-        node = self._job._add("until", side_inputs=[value._node])
-        self._job._functions[node] = Function(lambda values: (bool(condition(convert(v))) for v in values), "records", bool)
+        side = Broadcast(self._job._add("counter", name=value._name), _number) if isinstance(value, Counter) else value
+        node = self._job._add("until")
+        node.sides = [side._node]
+        node.function = Function(lambda once, tested: [bool(condition(tested)) for _ in once], _text.dumps, (side._convert,))
+        self._conditions.append(node)
 
 
 class _Elements:
-    """What records and pairs have in common."""
+    """What records and pairs have in common. Not thread-safe."""
 
     _FORM = "records"
+    _PACK = staticmethod(_values.pack)
 
-    def __init__(self, job: JobBuilder, node: int) -> None:
+    def __init__(self, job: Sources, node: Node, origin: Origin = Origin()) -> None:
         self._job = job
         self._node = node
+        self._origin = origin
+        #: A node with the same records as Arrow tables, if they come from such tables.
+        self._batches: Node | None = None
 
     def _watched(self: E, watch: Callable) -> E:
-        self._job._watches[self._node] = watch
+        if self._node.function and (self._node.function.caller is None or self._node.function.caller.is_plain()):
+            self._node.function = self._node.function._replace(watch=watch)
         return self
 
-    def _call(self, stage: Stage, pack: Callable[[Any], Any], sides: Sequence[Any] = (), gives_pairs: bool = False) -> int:
+    def _call(
+        self, stage: Stage, pack: Callable[[Any], bytes], form: str, sides: Sequence[Any] = (), caller: Any = None, source: Any = None
+    ) -> Node:
         for side in sides:
             if not isinstance(side, Broadcast):
                 raise DefinitionError(
-                    f"{_values.describe(side)} follows a function, but is no broadcast variable: use broadcast_list() or broadcast_map() for a"
+                    f"{describe(side)} follows a function, but is no broadcast variable: use broadcast_list() or broadcast_map() for a"
                     " data set, and a closure for any other value"
                 )
-        function = Function(stage, self._FORM, pack, tuple((side._node, side._convert) for side in sides))
-        return self._job._call(self._node, function, gives_pairs)
+        function = Function(
+            stage, pack, tuple(side._convert for side in sides), None, caller, bool(caller and caller.rejects), bool(caller and caller.remember)
+        )
+        node = self._job._call(source or self._node, function, form, [side._node for side in sides])
+        node.is_located &= not (caller and caller.is_async)
+        node.variables += _plan.variables(caller)
+        return node
 
-    def _records(self, stage: Stage, sides: Sequence[Any] = ()) -> DataSet[Any]:
-        return DataSet(self._job, self._call(stage, _values.pack, sides))
+    def _records(self, stage: Stage, sides: Sequence[Any] = (), caller: Any = None) -> DataSet[Any]:
+        return DataSet(self._job, self._call(stage, _values.pack, "records", sides, caller), self._origin.changed())
 
-    def _pairs(self, stage: Stage, sides: Sequence[Any] = ()) -> KeyedDataSet[Any, Any]:
-        return KeyedDataSet(self._job, self._call(stage, _values.pack_pair, sides, True))
+    def _pairs(self, stage: Stage, sides: Sequence[Any] = (), caller: Any = None) -> KeyedDataSet[Any, Any]:
+        return KeyedDataSet(self._job, self._call(stage, _values.pack_pair, "pairs", sides, caller), self._origin.changed())
 
-    def _same(self, other: Any, method: str) -> int:
+    def _caller(self, function: Any, options: Mapping[str, Any], is_class: bool = False) -> _calls.Caller:
+        return _calls.Caller(check(function, may_be_async=True), _plan.label(), options, self._node.is_located, is_class)
+
+    def _plain(self) -> Node:
+        """Returns a node whose records have the usual form of this class."""
+        return self._node if self._node.form == self._FORM else self._call(iter, self._PACK, self._FORM)
+
+    def _then(self: E, op: str, **members: Any) -> E:
+        """Adds an operator of the engine that keeps some of the records as they are."""
+        node = self._job._add(op, self._node, form=self._node.form, **members)
+        return type(self)(self._job, node, self._origin)
+
+    def _same(self, other: Any, method: str) -> Any:
         if type(other) is not type(self) or other._job is not self._job:
             raise DefinitionError(f"{method} needs a {type(self).__name__} of this job, not a {type(other).__name__}")
-        return other._node
+        return other
+
+    def _union(self: E, other: Any) -> E:
+        node = self._job._add("union", self._plain(), self._same(other, "union")._plain(), form=self._FORM)
+        is_unchanged = self._origin.is_unchanged and other._origin.is_unchanged
+        return type(self)(self._job, node, self._origin.changed(other._origin)._replace(is_unchanged=is_unchanged))
 
     def _iterate(self, limit: int, body: Callable[[Any, Iteration], Any]) -> Any:
-        if type(limit) is not int:
-            raise DefinitionError(f"the limit of iterate must be an int, not {_values.describe(limit)}")
-        current = type(self)(self._job, self._job._add("iterate", self._node, limit=limit))
-        result = self._same(body(current, Iteration(self._job)), "the result of the body of iterate")
-        return type(self)(self._job, self._job._add("end", result))
+        job = self._job
+        if type(limit) is not int or limit < 1 or job._loop:
+            raise DefinitionError(f"iterate needs a limit of at least 1, unlike {describe(limit)}, and cannot be inside another loop")
+        loop, start = Iteration(job), job._add("iterate", self._plain(), form=self._FORM, limit=limit)
+        job._loop = start
+        try:
+            result = self._same(body(type(self)(job, start, self._origin.changed()), loop), "the result of the body of iterate")._plain()
+        finally:
+            job._loop = None
+        end = job._add("end", result, form=self._FORM)
+        end.sides = [start, *loop._conditions]
+        return type(self)(job, end, self._origin.changed())
 
-    def _write(self, kind: str, convert: Callable[[Any], Any], output: str | None, **options: Any) -> None:
-        self._job._add("write", self._call(iter, convert), format=kind, output=output, **options)
+    def _sink(self, kind: str, pack: Callable[[Any], bytes], **members: Any) -> Callable[[str | None], Node]:
+        return lambda output: self._job._add("write", self._call(iter, pack, "bytes"), format=kind, output=output, **members)
 
-    def discard(self) -> None:
+    def repartition(self: E, tasks: int) -> E:
+        """Spreads the records evenly over a number of tasks, in which the next functions run. Their order is lost."""
+        if type(tasks) is not int or tasks < 1:
+            raise DefinitionError(f"repartition needs a number of tasks of at least 1, not {describe(tasks)}")
+        return self._then("repartition", tasks=tasks)
+
+    def write_json(self, output: Output = None, **options: Unpack[WriteOptions]) -> Any:
+        """Writes each record or pair as one line of JSON; see `DataSet.write_text`. A tuple becomes an array."""
+        return self._job._finish(self._sink("json", _text.dumps), output, options)
+
+    def discard(self, **options: Unpack[WriteOptions]) -> Any:
         """Computes the data set and writes nothing. Use it for a job that is run for its counters or side effects."""
-        self._job._add("discard", self._node)
+        return self._job._finish(lambda _: self._job._add("discard", self._node), NotImplemented, options)
 
-    def __iter__(self) -> Iterator[Any]:
-        raise DefinitionError("a data set only describes records, and has none here: use an operator such as map or broadcast_list")
+    def _refuse(self, *others: Any) -> Any:
+        raise DefinitionError("a data set only describes records: in a session, get them with collect(), or one of them with first()")
+
+    __iter__ = __bool__ = __int__ = __float__ = __lt__ = __gt__ = __le__ = __ge__ = __getitem__ = _refuse
+
+    def __eq__(self, other: object) -> bool:
+        return self is other if isinstance(other, _Elements) else self._refuse()
+
+    def __hash__(self) -> int:
+        return id(self)
+
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__} of {self._node.label}; collect() or first() computes it>"
+
+    def __reduce__(self) -> tuple:
+        return self._node.__reduce__()
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> Any:
+            snake = re.sub("(?<=[a-z])(?=[A-Z])", "_", name).lower()
+            advice = snake if hasattr(type(self), snake) else _EQUIVALENTS.get(snake)
+            if advice and isinstance(self, KeyedDataSet):
+                advice = advice.replace("as_pairs().", "")
+            elif not advice and hasattr(DataSet, snake):
+                advice = f"items().{snake}"
+            elif not advice and hasattr(KeyedDataSet, snake):
+                advice = f"key_by(f).{snake} or as_pairs().{snake}"
+            raise AttributeError(f"a {type(self).__name__} has no method {name}" + (f": use {advice}" if advice else ""))
+
+
+def _same(result: Any) -> Any:
+    return result
 
 
 class DataSet(_Elements, Generic[T]):
     """A distributed collection of records. Each operator returns a new data set, and nothing is read until the job runs.
 
-    A record is a str, int, float, bool, None, bytes, or a list, tuple or dict of these. A dict has strings as keys. Other
-    values can pass from one function to the next, but fail the job when they reach a shuffle.
-
-    A function can be followed by broadcast variables, whose values it receives as further arguments.
+    A record is anything that can be pickled. A function can be followed by broadcast variables, whose values it receives as
+    further arguments. The functions of `map`, `flat_map`, `filter` and `map_batches` may be ``async``, and take the `Options`
+    ``retries``, ``on_error``, ``max_errors``, ``remember``, ``concurrency``, ``gpus``, ``memory`` and ``resources``.
     """
 
-    def map(self, function: Callable[..., R], *broadcasts: Broadcast[Any]) -> DataSet[R]:
+    @staticmethod
+    def _of_batches(job: Sources, tables: Node, origin: Origin) -> DataSet[Any]:
+        from . import _arrow
+
+        rows = job._call(tables, Function(functools.partial(_arrow.rows, tables.is_located), _values.pack))
+        rows.is_optional = True
+        result: DataSet[Any] = DataSet(job, rows, origin)
+        result._batches = tables
+        return result
+
+    @overload
+    def map(self, function: Callable[[T, Unpack[Sides]], Coroutine[Any, Any, R]], *broadcasts: Unpack[Sides], **options: Unpack[Options]) -> DataSet[R]: ...
+
+    @overload
+    def map(self, function: Callable[[T, Unpack[Sides]], R], *broadcasts: Unpack[Sides], **options: Unpack[Options]) -> DataSet[R]: ...
+
+    def map(self, function: Any, *broadcasts: Any, **options: Any) -> DataSet[Any]:
         """Transforms each record into one record."""
-        check(function)
-        result = self._records(lambda records, *sides: (function(record, *sides) for record in records), broadcasts)
-        return result._watched(_checks.state(function))
-
-    def flat_map(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> DataSet[R]:
-        """Transforms each record into any number of records, which the function returns or yields."""
-        result = self._records(_functions.flat_map(check(function)), broadcasts)
-        return result._watched(_checks.state(function, outcome=_checks.several))
-
-    def filter(self, condition: Callable[..., object], *broadcasts: Broadcast[Any]) -> DataSet[T]:
-        """Keeps the records that satisfy a condition."""
-        check_condition(condition)
-        result = self._records(lambda records, *sides: (r for r in records if condition(r, *sides)), broadcasts)
-        return result._watched(_checks.state(condition, outcome=bool))
-
-    def map_partitions(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> DataSet[R]:
-        """Passes an iterator over the records of each task to a function, which returns or yields the output records.
-
-        Use it to load a model or open a connection once for each task. The result must not depend on how the records are
-        divided among tasks. A task without records may not call the function.
-        """
-        check(function)
+        caller = self._caller(function, options)
 
         def stage(records: Iterator[Any], *sides: Any) -> Iterator[Any]:
-            yield from _functions.several("map_partitions", function(records, *sides))
+            if caller.is_plain():
+                return (function(record, *sides) for record in records)
+            return (result for _, result in caller.results(records, sides, _same))
+
+        return self._records(stage, broadcasts, caller)._watched(_checks.state(function))
+
+    def flat_map(
+        self, function: Callable[[T, Unpack[Sides]], Several[R]], *broadcasts: Unpack[Sides], **options: Unpack[Options]
+    ) -> DataSet[R]:
+        """Transforms each record into any number of records, which the function returns or yields."""
+        caller = self._caller(function, options)
+        stage = _functions.flat_map(function) if caller.is_plain() else functools.partial(_functions.flat_map_calls, caller, None)
+        return self._records(stage, broadcasts, caller)._watched(_checks.state(function, outcome=_checks.several))
+
+    def filter(self, condition: Callable[[T, Unpack[Sides]], object], *broadcasts: Unpack[Sides], **options: Unpack[Options]) -> DataSet[T]:
+        """Keeps the records that satisfy a condition."""
+        check_condition(condition)
+        caller = self._caller(condition, options)
+
+        def stage(records: Iterator[Any], *sides: Any) -> Iterator[Any]:
+            if caller.is_plain():
+                return (record for record in records if condition(record, *sides))
+            return (record for record, holds in caller.results(records, sides, bool) if holds)
+
+        return self._records(stage, broadcasts, caller)._watched(_checks.state(condition, outcome=bool))._with(self._origin)
+
+    def _with(self, origin: Origin) -> DataSet[T]:
+        self._origin = origin
+        return self
+
+    def map_batches(
+        self,
+        function: Callable[..., Any],
+        *broadcasts: Broadcast[Any],
+        size: int = 1024,
+        format: Literal["arrow", "pandas", "numpy", "list"] = "arrow",
+        **options: Unpack[Options],
+    ) -> DataSet[Any]:
+        """Passes batches of records to a function, which returns or yields batches with any number of records.
+
+        Between `read_parquet` and `write_parquet`, the rows never become Python objects. The result must not depend on how the
+        records are divided into batches. With ``on_error="skip"``, a batch that fails is divided until its bad records are found.
+
+        Args:
+            function: A function, or a class. One object of the class is created for each process, and is called for each batch.
+                Use a class to load a model, and ``functools.partial`` to pass arguments to it.
+            size: The largest number of records in a batch.
+            format: ``arrow`` gives a ``pyarrow.Table``, ``pandas`` a ``DataFrame``, and ``numpy`` a dict of arrays. These need
+                pyarrow, and records that are dicts or dataclasses. The function may return any of them, and the results are
+                dicts. ``list`` gives a list of records of any kind, and takes such a list.
+        """
+        if type(size) is not int or size < 1 or format not in ("arrow", "pandas", "numpy", "list"):
+            raise DefinitionError(f"map_batches needs a size of at least 1, and the format arrow, pandas, numpy or list, not {format!r}")
+        caller = self._caller(function, options, isinstance(_calls.callee(function), type))
+        caller.is_located = False
+        if format == "list":
+            result = self._records(functools.partial(_functions.map_lists, caller, size), broadcasts, caller)
+            result._node.is_located = False
+            return result
+        if not _tables.uses_pyarrow(None):
+            raise DefinitionError(f'the format {format!r} of map_batches needs pyarrow: install it, or use format="list"')
+        from . import _arrow
+
+        stage = functools.partial(_arrow.map_batches, caller, size, format, self._batches is None)
+        tables = self._call(stage, _values.pack, "records", broadcasts, caller, self._batches)
+        tables.is_located = False
+        return DataSet._of_batches(self._job, tables, self._origin.changed())
+
+    def map_partitions(
+        self, function: Callable[[Iterator[T], Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides], **needs: Unpack[Needs]
+    ) -> DataSet[R]:
+        """Passes an iterator over the records of each task to a function, which returns or yields the output records.
+
+        Use it to open a connection once for each task. The result must not depend on how the records are divided among
+        tasks. A task without records may not call the function.
+        """
+        caller = self._caller(check(function), needs)
+        if not caller.is_plain():
+            raise DefinitionError("map_partitions cannot retry, skip or remember single records: use map or map_batches")
+
+        def stage(records: Iterator[Any], *sides: Any) -> Iterator[Any]:
+            task = _task.current()
+            for result in _functions.several("map_partitions", function(records, *sides)):
+                task.ticks += 1
+                yield result
             for _ in records:  # Earlier functions may count their records.
                 pass
 
-        return self._records(stage, broadcasts)
+        result = self._records(stage, broadcasts, caller)
+        result._node.is_located = False
+        return result
 
-    def key_by(self, key: Callable[..., K], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, T]:
+    def key_by(self, key: Callable[[T, Unpack[Sides]], K], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, T]:
         """Gives each record a key, and keeps the record as the value."""
         check(key)
         return self._pairs(lambda records, *sides: ((key(r, *sides), r) for r in records), broadcasts)._watched(_checks.state(key))
@@ -385,13 +399,17 @@ class DataSet(_Elements, Generic[T]):
         """Takes each record, which must be a tuple of two elements, as a key and a value."""
         return self._pairs(lambda records: (r if type(r) is tuple and len(r) == 2 else _functions.as_pair(r) for r in records))
 
-    def flat_map_to_pairs(self, function: Callable[..., Iterable[tuple[K, V]]], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, V]:
+    def flat_map_to_pairs(
+        self, function: Callable[[T, Unpack[Sides]], Iterable[tuple[K, V]]], *broadcasts: Unpack[Sides]
+    ) -> KeyedDataSet[K, V]:
         """Transforms each record into any number of tuples of a key and a value, which the function returns or yields."""
         return self.flat_map(function, *broadcasts).as_pairs()
 
     def count(self) -> DataSet[int]:
-        """Counts all records. The result is one number, even if there are no records."""
-        return self.aggregate(lambda all: all.count()).map(lambda row: row[0])
+        """Counts all records. The result has one record, even if there are none. In a session, ``count().first()`` gives it."""
+        measure = len if self._batches else lambda record: 1
+        counts = self._call(lambda records: [((), sum(map(measure, records)))], _values.pack_pair, "pairs", source=self._batches)
+        return KeyedDataSet(self._job, counts).union(self._job.of([((), 0)]).as_pairs()).sum().values()
 
     def aggregate(self, aggregates: Callable[[Aggregates[T]], Aggregates[T]]) -> DataSet[tuple]:
         """Computes aggregates of all records, as in ``lambda all: all.count().max(len)``.
@@ -411,7 +429,7 @@ class DataSet(_Elements, Generic[T]):
         """
         if type(fraction) not in (int, float) or not 0 <= fraction <= 1 or type(seed) is not int or seed.bit_length() > 63:
             raise DefinitionError(f"sample({fraction!r}, {seed!r}) needs a fraction from 0 to 1, and an int of 64 bits as its seed")
-        return DataSet(self._job, self._job._add("sample", self._node, fraction=fraction, seed=seed))
+        return self._then("sample", fraction=fraction, seed=seed)
 
     def join(self, other: DataSet[U], key: Callable[[T], Any], other_key: Callable[[U], Any]) -> Joined[T, U]:
         """Matches each record with each record of `other` that has the same key; see `KeyedDataSet.join`."""
@@ -427,11 +445,11 @@ class DataSet(_Elements, Generic[T]):
 
     def semi_join(self, other: DataSet[U], key: Callable[[T], Any], other_key: Callable[[U], Any]) -> DataSet[T]:
         """Keeps the records that have a match in `other`, each once."""
-        return self.key_by(key).semi_join(self._keyed(other, other_key)).values()
+        return self.key_by(key).semi_join(self._keyed(other, other_key)).values()._with(self._origin)
 
     def anti_join(self, other: DataSet[U], key: Callable[[T], Any], other_key: Callable[[U], Any]) -> DataSet[T]:
         """Keeps the records that have no match in `other`."""
-        return self.key_by(key).anti_join(self._keyed(other, other_key)).values()
+        return self.key_by(key).anti_join(self._keyed(other, other_key)).values()._with(self._origin)
 
     def _keyed(self, other: DataSet[U], key: Callable[[U], Any]) -> KeyedDataSet[Any, U]:
         self._same(other, "a join")
@@ -439,15 +457,15 @@ class DataSet(_Elements, Generic[T]):
 
     def count_by_value(self) -> KeyedDataSet[T, int]:
         """Counts the occurrences of each distinct record. The records must be valid keys."""
-        return KeyedDataSet(self._job, self._job._add("count", self._call(iter, _values.pack_key)))._marked()
+        return self._pairs(_functions.count_early)._grouped(lambda groups: ((key, sum(counts)) for key, counts in groups), ())._marked()
 
     def distinct(self) -> DataSet[T]:
         """Removes duplicates. The records must be valid keys."""
-        return self.count_by_value().keys()
+        return self.count_by_value().keys()._with(self._origin)
 
     def union(self, other: DataSet[T]) -> DataSet[T]:
         """Combines the records of two data sets, in no particular order."""
-        return DataSet(self._job, self._job._add("union", self._node, self._same(other, "union")))
+        return self._union(other)
 
     def order_by(self, key: Callable[[T], Any], reverse: bool = False, limit: int | None = None) -> DataSet[T]:
         """Sorts all records, so that the output files are sorted when they are read in sequence.
@@ -456,11 +474,16 @@ class DataSet(_Elements, Generic[T]):
             key: Computes a valid key, such as a tuple, for a record.
             limit: The number of records to keep from the start. Up to 100,000 are found without a full sort.
         """
-        return DataSet(self._job, self._job._add("sort", self.key_by(key)._node, descending=bool(reverse), limit=limit))
+        check(key)
+        keyed = self._call(lambda records: ((key(record), record) for record in records), _values.pack_sorted, "bytes")
+        DataSet(self._job, keyed)._watched(_checks.state(key))
+        return DataSet(self._job, self._job._add("sort", keyed, descending=bool(reverse), limit=limit), self._origin)
 
     def limit(self, count: int) -> DataSet[T]:
         """Keeps the first records. The whole input is read in any case."""
-        return DataSet(self._job, self._job._add("limit", self._node, count=count))
+        if type(count) is not int or count < 0:
+            raise DefinitionError(f"limit needs a number of at least 0, not {describe(count)}")
+        return self._then("limit", count=count)
 
     def iterate(self, limit: int, body: Callable[[DataSet[T], Iteration], DataSet[T]]) -> DataSet[T]:
         """Applies a loop body up to `limit` times, each time to the result of the previous iteration.
@@ -471,71 +494,121 @@ class DataSet(_Elements, Generic[T]):
 
     def broadcast_list(self) -> Broadcast[list[T]]:
         """Makes all records available to later functions as a list."""
-        return Broadcast(self._job._add("collect", self._node), list)
+        return Broadcast(self._job._add("collect", self._node), _functions.DECODERS[self._node.form])
 
-    def write_text(self, output: str | None = None) -> None:
+    def collect(self) -> list[T]:
+        """Runs a job in a session, and returns all records. On a cluster, their pickles may have 48 MiB.
+
+        Raises:
+            JobFailed: If the job fails.
+        """
+        return self._job._collect(self._node)
+
+    def take(self, count: int) -> list[T]:
+        """Like `collect`, for the first records. The whole input is read in any case."""
+        return self.limit(count).collect()
+
+    def first(self) -> T:
+        """Like `collect`, for the first record. Raises ValueError if there is none."""
+        for record in self.take(1):
+            return record
+        raise ValueError("the data set has no records")
+
+    def to_arrow(self) -> Any:
+        """Like `collect`, but returns a ``pyarrow.Table``. The records must be dicts, dataclasses or named tuples."""
+        _tables.uses_pyarrow(True)
+        from . import _arrow
+
+        if self._batches:
+            return _arrow.concatenate(self._job._collect(self._batches))
+        if self._origin.is_unchanged:
+            return _arrow.concatenate(self._job._collect(self._job._call(*_tables.conformed(self, None))))
+        return _arrow.table_of(self.collect())
+
+    def to_pandas(self, columns: Sequence[str] | None = None) -> Any:
+        """Like `collect`, but returns a ``pandas.DataFrame``.
+
+        Args:
+            columns: The names of the columns, for records that are tuples or single values.
+        """
+        import pandas  # type: ignore
+
+        if (self._batches or self._origin.is_unchanged) and columns is None:
+            from . import _arrow
+
+            return _arrow.to_pandas(self.to_arrow())
+        rows = [_columns.as_row(record) for record in self.collect()]
+        frame, exact = pandas.DataFrame(rows, columns=columns), pandas.DataFrame(rows, columns=columns, dtype=object)
+        for index, kind in enumerate(frame.dtypes):  # Floats would round large integers beside a missing value.
+            if kind == float and pandas.api.types.infer_dtype(exact.iloc[:, index], skipna=True) == "integer":
+                frame.isetitem(index, exact.iloc[:, index].astype("Int64"))
+        return frame
+
+    def write_text(self, output: Output = None, **options: Unpack[WriteOptions]) -> Any:
         """Writes each record as one line. The elements of a tuple or list are separated by tabs, and None is empty.
 
         Args:
-            output: The name of a subdirectory of the job's output. A job with several outputs must name each.
-        """
-        self._write("text", _values.line, output)
+            output: In a session, the output directory. In ``define``, the name of a subdirectory of the job's output, which a
+                job with several outputs must give.
 
-    def write_json(self, output: str | None = None) -> None:
-        """Writes each record as one line of JSON. A tuple becomes an array."""
-        self._write("json", _values.export, output)
+        Returns:
+            In a session, the `JobHandle`.
+        """
+        return self._job._finish(self._sink("text", _text.line), output, options)
 
     def write_csv(
-        self, columns: Mapping[str, Any], output: str | None = None, separator: str = ",", partition_by: Sequence[str] = ()
-    ) -> None:
+        self, output: Output = None, *, schema: Any, separator: str = ",", partition_by: Sequence[str] = (), **options: Unpack[WriteOptions]
+    ) -> Any:
         """Writes CSV files with a header; see `write_parquet`."""
-        self._write_table("csv", columns, output, partition_by, separator=separator)
+        return self._job._finish(_tables.write_rows(self, "csv", schema, names_of(partition_by), separator=separator), output, options)
 
-    def write_parquet(self, columns: Mapping[str, Any], output: str | None = None, partition_by: Sequence[str] = ()) -> None:
-        """Writes Parquet files. A record is a dict or named tuple with exactly these columns, or a tuple in their order.
+    def write_avro(self, output: Output = None, *, schema: Any, partition_by: Sequence[str] = (), **options: Unpack[WriteOptions]) -> Any:
+        """Writes Avro files; see `write_parquet`."""
+        return self._job._finish(_tables.write_rows(self, "avro", schema, names_of(partition_by)), output, options)
+
+    def write_parquet(
+        self,
+        output: Output = None,
+        *,
+        schema: Any = None,
+        partition_by: Sequence[str] = (),
+        compression: str = "zstd",
+        use_pyarrow: bool | None = None,
+        **options: Unpack[WriteOptions],
+    ) -> Any:
+        """Writes Parquet files; see `write_text`. A record is a dict, a dataclass or a named tuple, or with a schema a tuple.
 
         Args:
-            columns: The type of each column, such as ``{"word": str, "count": int}``. A type is str, int, float, bool,
-                bytes, Decimal, date, datetime, a list of one type, a dict of types, or the text of a Jangada schema. Any
-                column may be None. Parquet and Avro need the size of a decimal, as in ``"decimal(18,2)"``.
+            schema: A dataclass, a pyarrow schema, or the type of each column, such as ``{"word": str, "count": int}``. A type is
+                str, int, float, bool, bytes, date, datetime, a list of one type, a dict of types, or a text such as
+                ``"decimal(18,2)"`` or ``"instant"``. Without a schema, pyarrow finds the types, which can take another pass.
             partition_by: Columns whose values become directories such as ``country=BR``.
+            use_pyarrow: Whether pyarrow encodes the files in the tasks. The default is True if it is installed.
         """
-        self._write_table("parquet", columns, output, partition_by)
+        converted = None
+        if _tables.uses_pyarrow(use_pyarrow):
+            from . import _arrow
 
-    def write_avro(self, columns: Mapping[str, Any], output: str | None = None, partition_by: Sequence[str] = ()) -> None:
-        """Writes Avro files; see `write_parquet`."""
-        self._write_table("avro", columns, output, partition_by)
-
-    def _write_table(
-        self, kind: str, columns: Mapping[str, Any], output: str | None, partition_by: Sequence[str], **options: Any
-    ) -> None:
-        if not isinstance(columns, Mapping) or not columns:
-            raise DefinitionError(f'write_{kind} needs the type of each column, such as {{"word": str, "count": int}}')
-        schema = _columns.record_schema(columns, "optional({})")
-        decimals = []
-        for name, column in columns.items():
-            sizes = set(_columns.DECIMAL.findall(f"({_columns.schema_of(column)})"))
-            if len(sizes) > 1 or (("", "") in sizes and kind != "csv" and name not in _names(partition_by)):
-                raise DefinitionError(
-                    f'the decimals in the column {name!r} need one size: give their type as "decimal(18,2)",'
-                    " which has 18 digits, of which 2 follow the point"
-                )
-            decimals += [[name, int(precision), int(scale)] for precision, scale in sizes if precision]
-        options.update(schema=_columns.DECIMAL.sub("decimal", schema), partition_by=_names(partition_by), decimals=decimals)
-        self._write(kind, lambda record: _columns.typed(record, columns), output, **options)
+            converted = schema if schema is None else _arrow.schema_of(schema)
+            if schema is None or converted is not None:
+                return self._job._finish(_tables.write_with_pyarrow(self, converted, names_of(partition_by), compression), output, options)
+        if compression != "zstd":
+            raise DefinitionError("without pyarrow, Parquet is compressed with zstd: remove compression")
+        return self._job._finish(_tables.write_rows(self, "parquet", schema, names_of(partition_by)), output, options)
 
 
 class KeyedDataSet(_Elements, Generic[K, V]):
     """A distributed collection of pairs of a key and a value. A key can occur any number of times.
 
-    A key is a str, int, float, bool, None, or a tuple of these. Numbers are compared by value: 1.0 is the key 1, and comes
-    back from a shuffle as 1. True is not the key 1. The values of a key stay in input order.
+    A key is a string, bytes, a number, a date or time, None, or a tuple, list, dict or dataclass of these. Keys are equal and
+    sort as they do in Python, and a group has the key of its first pair. The values of a key stay in input order.
 
     None works like NULL in SQL. All pairs with the key None form one group, but match nothing in a join. `sum`, `average`,
     `min` and `max` skip values that are None, and give None for a key that has no others.
     """
 
     _FORM = "pairs"
+    _PACK = staticmethod(_values.pack_pair)
     _has_one_value_per_key = False
 
     def _marked(self, has_one_value_per_key: bool = True) -> KeyedDataSet[Any, Any]:
@@ -550,29 +623,46 @@ class KeyedDataSet(_Elements, Generic[K, V]):
                 f" together, use {remedy}"
             )
 
-    def map_values(self, function: Callable[..., W], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, W]:
+    def map_values(
+        self, function: Callable[[V, Unpack[Sides]], W], *broadcasts: Unpack[Sides], **options: Unpack[Options]
+    ) -> KeyedDataSet[K, W]:
         """Transforms the value of each pair."""
-        check(function)
-        result = self._pairs(lambda pairs, *sides: ((k, function(v, *sides)) for k, v in pairs), broadcasts)
+        caller = self._caller(function, options)
+
+        def stage(pairs: Iterator[tuple], *sides: Any) -> Iterator[tuple]:
+            if caller.is_plain():
+                return ((key, function(value, *sides)) for key, value in pairs)
+            return ((pair[0], result) for pair, result in caller.results(pairs, sides, _same, _calls.Values))
+
+        result = self._pairs(stage, broadcasts, caller)
         return result._watched(_checks.state(function, lambda pair: (pair[1],)))._marked(self._has_one_value_per_key)
 
-    def filter(self, condition: Callable[..., object], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, V]:
+    def filter(self, condition: Callable[[K, V, Unpack[Sides]], object], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, V]:
         """Keeps the pairs for which ``condition(key, value)`` holds."""
-        check_condition(condition)
+        check_condition(check(condition))
         result = self._pairs(lambda pairs, *sides: ((k, v) for k, v in pairs if condition(k, v, *sides)), broadcasts)
         return result._watched(_checks.state(condition, tuple, outcome=bool))._marked(self._has_one_value_per_key)
 
-    def map(self, function: Callable[..., R], *broadcasts: Broadcast[Any]) -> DataSet[R]:
+    def map(self, function: Callable[[K, V, Unpack[Sides]], R], *broadcasts: Unpack[Sides], **options: Unpack[Options]) -> DataSet[R]:
         """Transforms each pair into the record ``function(key, value)``."""
-        check(function)
-        result = self._records(lambda pairs, *sides: (function(k, v, *sides) for k, v in pairs), broadcasts)
-        return result._watched(_checks.state(function, tuple))
+        caller = self._caller(function, options)
 
-    def flat_map(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> DataSet[R]:
+        def stage(pairs: Iterator[tuple], *sides: Any) -> Iterator[Any]:
+            if caller.is_plain():
+                return (function(key, value, *sides) for key, value in pairs)
+            return (result for _, result in caller.results(pairs, sides, _same, _calls.Pairs))
+
+        return self._records(stage, broadcasts, caller)._watched(_checks.state(function, tuple))
+
+    def flat_map(
+        self, function: Callable[[K, V, Unpack[Sides]], Several[R]], *broadcasts: Unpack[Sides], **options: Unpack[Options]
+    ) -> DataSet[R]:
         """Transforms each pair into the records that ``function(key, value)`` returns or yields."""
-        check(function)
-        result = self._records(_functions.flat_map(lambda pair, *sides: function(*pair, *sides)), broadcasts)
-        return result._watched(_checks.state(function, tuple, outcome=_checks.several))
+        caller = self._caller(function, options)
+        stage = _functions.flat_map(lambda pair, *sides: caller.function(*pair, *sides))
+        if not caller.is_plain():
+            stage = functools.partial(_functions.flat_map_calls, caller, _calls.Pairs)
+        return self._records(stage, broadcasts, caller)._watched(_checks.state(function, tuple, outcome=_checks.several))
 
     def keys(self) -> DataSet[K]:
         """Returns the key of each pair."""
@@ -592,11 +682,31 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return self.keys().count_by_value()
 
     def sum(self) -> KeyedDataSet[K, V]:
-        """Adds the values of each key, which must be ints of 64 bits or floats.
+        """Adds the values of each key, which must be ints, floats or decimals.
 
         Floats are added exactly and rounded once, so the result does not depend on their order.
         """
-        return KeyedDataSet(self._job, self._job._add("sum", self._node))._marked()
+        return self._summarize("sum")
+
+    def first(self) -> KeyedDataSet[K, V]:
+        """Keeps the first value of each key, in input order. Use it to remove duplicates."""
+        self._require_several_values("first", "items().first()")
+        return self._reduce(lambda first, second: first)
+
+    def top(self, count: int, key: Callable[[V], Any] = _same, reverse: bool = False) -> KeyedDataSet[K, V]:
+        """Keeps the largest values of each key, the largest first, or with `reverse` the smallest. Earlier values win ties."""
+        self._require_several_values("top", "items().order_by(lambda pair: pair[1], reverse=True, limit=n)")
+        if type(count) is not int or count < 1:
+            raise DefinitionError(f"top needs a number of at least 1, not {describe(count)}")
+        check(key)
+        ranked = self.map_values(lambda value: [(_keys.encode(key(value), sorts=True), value)])
+        best = ranked._reduce(lambda first, second: sorted(first + second, key=lambda each: each[0], reverse=not reverse)[:count])
+        return best._pairs(lambda pairs: ((k, value) for k, values in pairs for _, value in values))
+
+    def cogroup(self, other: KeyedDataSet[K, W]) -> KeyedDataSet[K, tuple[list[V], list[W]]]:
+        """Gives each key of either data set the lists of its values in both. The values of one key must fit in memory."""
+        sides = self.map_values(lambda value: (0, value)).union(self._same(other, "cogroup").map_values(lambda value: (1, value)))
+        return sides._grouped(_functions.cogroup, ())._marked()
 
     def min(self) -> KeyedDataSet[K, V]:
         """Finds the smallest value of each key."""
@@ -609,10 +719,13 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return self._reduce(lambda first, second: _aggregates.merge("max", first, second))
 
     def average(self) -> KeyedDataSet[K, float]:
-        """Computes the mean of the values of each key, which must be ints or floats."""
-        totals = self.map_values(lambda value: _aggregates.start("average", value))
-        merged = totals._reduce(lambda first, second: _aggregates.merge("average", first, second))
-        return merged.map_values(lambda total: _aggregates.finish("average", total))
+        """Computes the mean of the values of each key, which must be ints, floats or decimals."""
+        return self._summarize("average")
+
+    def _summarize(self, kind: str) -> KeyedDataSet[K, Any]:
+        totals = self._pairs(lambda pairs: ((key, _aggregates.start(kind, value)) for key, value in pairs))
+        merged = totals._reduce(functools.partial(_aggregates.merge, kind))
+        return merged._pairs(lambda pairs: ((key, _aggregates.finish(kind, total)) for key, total in pairs))._marked()
 
     def aggregate(self, aggregates: Callable[[Aggregates[V]], Aggregates[V]]) -> DataSet[tuple]:
         """Computes aggregates of the values of each key, as in ``lambda all: all.count().max(len)``, like GROUP BY in SQL.
@@ -628,7 +741,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
             return [_aggregates.merge(*each) for each in zip(kinds, first, second)]
 
         def finish(key: Any, totals: list) -> tuple:
-            return (*(key if type(key) is tuple else (key,)), *[_aggregates.finish(*each) for each in zip(kinds, totals)])
+            return (*(key if isinstance(key, tuple) else (key,)), *[_aggregates.finish(*each) for each in zip(kinds, totals)])
 
         starts = self.map_values(lambda value: [_aggregates.start(kind, f(value)) for kind, f in zip(kinds, functions)])
         starts._watched(_checks.state(lambda value: [f(value) for f in functions], lambda pair: (pair[1],)))
@@ -646,7 +759,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         """Like `reduce`, for a function that needs no check."""
         return self._pairs(_functions.merge_early(merge))._grouped(_functions.merge_groups(merge), ())._marked()
 
-    def map_groups(self, function: Callable[..., R], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, R]:
+    def map_groups(self, function: Callable[[K, Iterator[V], Unpack[Sides]], R], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, R]:
         """Computes ``function(key, values)`` for each key. This is the reduce function of classic MapReduce.
 
         The values are an iterator, so they need not fit in memory. They can be read once, during the call.
@@ -655,7 +768,9 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         result = self._grouped(lambda groups, *sides: ((k, function(k, v, *sides)) for k, v in groups), broadcasts)
         return result._watched(_checks.state_of_groups(function))._marked()
 
-    def flat_map_groups(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, R]:
+    def flat_map_groups(
+        self, function: Callable[[K, Iterator[V], Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides]
+    ) -> KeyedDataSet[K, R]:
         """Like `map_groups`, but the function returns or yields any number of values for the key."""
         check(function)
 
@@ -666,7 +781,9 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
         return self._grouped(stage, broadcasts)._watched(_checks.state_of_groups(function, _checks.several))
 
-    def reduce_groups(self, function: Callable[..., Iterable[tuple[U, R]]], *broadcasts: Broadcast[Any]) -> KeyedDataSet[U, R]:
+    def reduce_groups(
+        self, function: Callable[[K, Iterator[V], Unpack[Sides]], Iterable[tuple[U, R]]], *broadcasts: Unpack[Sides]
+    ) -> KeyedDataSet[U, R]:
         """Like `map_groups`, but the function returns or yields any number of tuples of a new key and a value."""
         return self.flat_map_groups(function, *broadcasts).values().as_pairs()
 
@@ -675,7 +792,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return self.items().order_by(lambda pair: pair[0]).as_pairs()
 
     def _grouped(self, stage: Stage, sides: Sequence[Any]) -> KeyedDataSet[Any, Any]:
-        return _Groups(self._job, self._job._add("group", self._node))._pairs(stage, sides)
+        return _Elements(self._job, self._job._add("group", self._plain(), form="groups"), self._origin)._pairs(stage, sides)
 
     def join(self, other: KeyedDataSet[K, W]) -> KeyedJoined[K, V, W]:
         """Matches each value with each value of `other` that has the same key. Call ``map`` or ``flat_map`` on the result.
@@ -702,11 +819,19 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return self._join(other, "anti")
 
     def _join(self, other: Any, kind: str) -> KeyedDataSet[Any, Any]:
-        return KeyedDataSet(self._job, self._job._add("join", self._node, self._same(other, "a join"), kind=kind))
+        """Pairs of `other` whose key has None stay out of the join, so they match nothing."""
+        self._same(other, "a join")
+        left = self._plain()
+        right = other._call(lambda pairs: (pair for pair in pairs if not _keys.has_none(pair[0])), _values.pack_pair, "bytes")
+        node = self._job._add("join", left, right, form="pairs" if kind in ("semi", "anti") else "matches", kind=kind)
+        joined: KeyedDataSet[Any, Any] = KeyedDataSet(self._job, node, self._origin.changed(other._origin))
+        if kind == "full":
+            return joined.union(other._pairs(lambda pairs: ((k, (None, v)) for k, v in pairs if _keys.has_none(k))))
+        return joined
 
     def union(self, other: KeyedDataSet[K, V]) -> KeyedDataSet[K, V]:
         """Combines the pairs of two data sets, in no particular order."""
-        return KeyedDataSet(self._job, self._job._add("union", self._node, self._same(other, "union")))
+        return self._union(other)
 
     def iterate(self, limit: int, body: Callable[[KeyedDataSet[K, V], Iteration], KeyedDataSet[K, V]]) -> KeyedDataSet[K, V]:
         """Applies a loop body repeatedly; see `DataSet.iterate`."""
@@ -714,17 +839,25 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def broadcast_map(self) -> Broadcast[dict[K, V]]:
         """Makes all pairs available to later functions as a dict. The job fails if a key has several values."""
-        return Broadcast(self._job._add("collect", self._node), as_dict)
+        return Broadcast(self._job._add("collect", self._plain()), _functions.DECODERS["pairs"]).then(as_dict)
 
-    def write_text(self, output: str | None = None) -> None:
+    def collect(self) -> list[tuple[K, V]]:
+        """Returns all pairs as tuples; see `DataSet.collect`."""
+        return self.items().collect()
+
+    def take(self, count: int) -> list[tuple[K, V]]:
+        """Returns the first pairs as tuples; see `DataSet.take`."""
+        return self.items().take(count)
+
+    def to_pandas(self, columns: Sequence[str] = ("key", "value")) -> Any:
+        """Returns all pairs as a ``pandas.DataFrame`` with two columns; see `DataSet.collect`."""
+        return self.items().to_pandas(columns)
+
+    def write_text(self, output: Output = None, **options: Unpack[WriteOptions]) -> Any:
         """Writes each pair as a line of key, tab and value; see `DataSet.write_text`."""
-        self._write("text", _values.pair_line, output)
+        return self._job._finish(self._sink("text", _text.pair_line), output, options)
 
-    def write_json(self, output: str | None = None) -> None:
-        """Writes each pair as a line with a JSON array of the key and the value."""
-        self._write("json", _values.export, output)
-
-    def save(self, name: str, key: Any = None, value: Any = None) -> None:
+    def save(self, name: str, key: Any = None, value: Any = None, **options: Unpack[WriteOptions]) -> Any:
         """Replaces a named data set with these pairs when the job succeeds. Each key must occur once.
 
         By default, keys are strings and values are stored as JSON, in which a tuple is an array.
@@ -733,18 +866,17 @@ class KeyedDataSet(_Elements, Generic[K, V]):
             key: The type of the keys, as for `DataSet.write_parquet`, or ``"json"`` for any key.
             value: The type of the values. Give it if Java jobs will read the data set.
         """
-        self._save(name, key, value, False)
+        return self._save(name, key, value, False, options)
 
-    def append(self, name: str, key: Any = None, value: Any = None) -> None:
+    def append(self, name: str, key: Any = None, value: Any = None, **options: Unpack[WriteOptions]) -> Any:
         """Like `save`, but adds to the data set and replaces only the values of these keys. It keeps its types."""
-        self._save(name, key, value, True)
+        return self._save(name, key, value, True, options)
 
-    def _save(self, name: str, key: Any, value: Any, appends: bool) -> None:
-        def convert(pair: tuple) -> list:
-            return [_values.pack_key(pair[0]), _values.export(pair[1]) if value is None else _columns.typed(pair[1], value)]
-
+    def _save(self, name: str, key: Any, value: Any, appends: bool, options: Mapping[str, Any]) -> Any:
+        key, value = _columns.declared(key), _columns.declared(value)
         schemas = {f"{part}_schema": kind and _columns.schema_of(kind) for part, kind in (("key", key), ("value", value))}
-        self._job._add("save", self._call(iter, convert, gives_pairs=True), name=name, append=appends, **schemas)
+        objects = self._call(iter, _tables.saver(key, value), "bytes")
+        return self._job._finish(lambda _: self._job._add("save", objects, name=name, append=appends, **schemas), NotImplemented, options)
 
 
 class KeyedJoined(Generic[K, V, W]):
@@ -753,12 +885,12 @@ class KeyedJoined(Generic[K, V, W]):
     def __init__(self, matches: KeyedDataSet[K, Any]) -> None:
         self._matches = matches
 
-    def map(self, function: Callable[..., R], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, R]:
+    def map(self, function: Callable[[V, W, Unpack[Sides]], R], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, R]:
         """Transforms each match into the value ``function(left, right)``."""
         check(function)
         return self._matches.map_values(lambda match, *sides: function(*match, *sides), *broadcasts)
 
-    def flat_map(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, R]:
+    def flat_map(self, function: Callable[[V, W, Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, R]:
         """Transforms each match into the values that ``function(left, right)`` returns or yields."""
         check(function)
 
@@ -776,18 +908,14 @@ class Joined(Generic[T, U]):
     def __init__(self, matches: KeyedJoined[Any, T, U]) -> None:
         self._matches = matches
 
-    def map(self, function: Callable[..., R], *broadcasts: Broadcast[Any]) -> DataSet[R]:
+    def map(self, function: Callable[[T, U, Unpack[Sides]], R], *broadcasts: Unpack[Sides]) -> DataSet[R]:
         """Transforms each match into the record ``function(left, right)``."""
         return self._matches.map(function, *broadcasts).values()
 
-    def flat_map(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> DataSet[R]:
+    def flat_map(self, function: Callable[[T, U, Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides]) -> DataSet[R]:
         """Transforms each match into the records that ``function(left, right)`` returns or yields."""
         return self._matches.flat_map(function, *broadcasts).values()
 
 
-class _Groups(_Elements):
-    _FORM = "groups"
-
-
-def _names(names: Iterable[T]) -> list[T]:
+def names_of(names: Iterable[T]) -> list[T]:
     return [names] if isinstance(names, str) else list(names)  # type: ignore[list-item]

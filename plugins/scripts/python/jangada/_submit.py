@@ -1,19 +1,18 @@
-"""Submits a job: writes its plan, finds the files to ship, and starts ``jangada run``."""
+"""Submits a job: writes its files, and starts ``jangada run``."""
 
 from __future__ import annotations
 
 import json
 import os
+import pathlib
 import sys
 from typing import Any, Callable, Iterable, Mapping, NamedTuple, Sequence
 
-from . import _graph, _values
+from . import _builder, _worker
 from ._errors import DefinitionError, JobFailed
 
-#: Set in the process of a task, where importing the script must not submit the job again.
-is_in_task = False
-
 _PACKAGE = os.path.dirname(os.path.abspath(__file__))
+_SHOWN_RECORDS = 20
 _USAGE = """\
 usage: {script} INPUT... [--output DIR] [--arg NAME=VALUE] [--python PATH] [OPTION...]
 
@@ -23,7 +22,10 @@ usage: {script} INPUT... [--output DIR] [--arg NAME=VALUE] [--python PATH] [OPTI
   --file PATH       a further file or directory that the functions need; may be repeated
   --masters PROFILE run on a cluster instead of this machine
   --token TOKEN     on a cluster, attach to the job that this token has already submitted
-  --python PATH     the interpreter on the workers (default: python3, or this one without a cluster)
+  --python PATH     the interpreter on the workers (default: this one if they have it, or else python3)
+  --environment FILE a packed environment for the workers, as from conda-pack
+  --resume JOB      resume a failed job with this script, and keep the finished work that is still valid
+  --debug           run the functions in this process, so that a debugger works, and print the first records
   --explain         show the steps of the job without running it
 
 All other options of "jangada run" apply too; see jangada run --help --verbose."""
@@ -41,22 +43,22 @@ class Result(NamedTuple):
     counters: dict[str, int]
 
 
-def run(define: Callable[[_graph.JobBuilder], object], argv: Sequence[str] | None = None) -> None:
+def run(define: Callable[[_builder.JobBuilder], object], argv: Sequence[str] | None = None) -> None:
     """Runs a job with the command line of the script, and exits with the code of ``jangada run`` if it fails.
 
-    Call this under ``if __name__ == "__main__"``, because each task imports the script.
-
     Args:
-        define: A function at the top level of a module.
+        define: A function that describes the job.
         argv: The inputs and options. The default is ``sys.argv[1:]``.
     """
-    _check_not_in_task()
+    check_not_in_task()
     words = list(sys.argv[1:] if argv is None else argv)
     script = os.path.basename(sys.argv[0])
     if "--help" in words or "-h" in words:
         print(_USAGE.format(script=script))
         return
     try:
+        if "--debug" in words:
+            return _debug(define, words)
         code, _ = _launch(define, words, captures_output=False)
     except DefinitionError as error:
         print(f"{script}: {error}{_place(error)}", file=sys.stderr)
@@ -66,7 +68,7 @@ def run(define: Callable[[_graph.JobBuilder], object], argv: Sequence[str] | Non
 
 
 def submit(
-    define: Callable[[_graph.JobBuilder], object],
+    define: Callable[[_builder.JobBuilder], object],
     *inputs: str | os.PathLike,
     output: str | os.PathLike | None = None,
     args: Mapping[str, object] | None = None,
@@ -78,7 +80,7 @@ def submit(
     """Runs a job from a program, and waits for it.
 
     Args:
-        define: A function at the top level of a module.
+        define: A function that describes the job.
         inputs: Paths, each optionally preceded by ``NAME=``.
         output: The output directory, unless the job saves a data set or discards its result.
         args: The job's arguments. They are converted to strings.
@@ -91,7 +93,7 @@ def submit(
         DefinitionError: If the definition or its arguments are invalid.
         JobFailed: If the job was refused, has failed or was cancelled, or if its outcome is unknown (exit code 7).
     """
-    _check_not_in_task()
+    check_not_in_task()
     words = [f"--arg={name}={value}" for name, value in (args or {}).items()] + list(options)
     words += [] if output is None else [f"--output={os.fspath(output)}"]
     words += [] if token is None else [f"--token={token}"]
@@ -100,13 +102,13 @@ def submit(
     code, printed = _launch(define, [*words, "--json", "--", *(os.fspath(path) for path in inputs)], captures_output=True)
     status = json.loads(printed) if printed.startswith(b"{") else {}
     if code != 0:
-        raise JobFailed(status.get("reason") or f"jangada run exited with code {code}; see its message above", code)
+        raise JobFailed(status.get("reason") or f"jangada run exited with code {code}; see its message above", code, status.get("id"))
     return Result(status["id"], {name: int(count) for name, count in status.get("counters", {}).items()})
 
 
-def _check_not_in_task() -> None:
-    if is_in_task:
-        raise DefinitionError('the script submits a job when it is imported: put the call under if __name__ == "__main__":')
+def check_not_in_task() -> None:
+    if _worker.is_in_task:
+        raise DefinitionError('a task cannot submit a job, and a module must not do so when it is imported: put the call under if __name__ == "__main__":')
 
 
 def _place(error: BaseException) -> str:
@@ -117,120 +119,64 @@ def _place(error: BaseException) -> str:
     return f" ({os.path.basename(own[-1].filename)}:{own[-1].lineno})" if own else ""
 
 
-def _take(words: list[str], option: str) -> list[str]:
-    """Removes an option from a command line, and returns its values."""
-    values = []
-    index = 0
-    while index < len(words) and words[index] != "--":
-        if words[index].startswith(option + "="):
-            values.append(words.pop(index)[len(option) + 1 :])
-        elif words[index] != option:
-            index += 1
-        elif index + 1 == len(words):
-            raise DefinitionError(f"{option} needs a value")
-        else:
-            del words[index]
-            values.append(words.pop(index))
-    return values
-
-
-def _launch(define: Any, words: list[str], captures_output: bool) -> tuple[int, bytes]:
-    import tempfile  # Tasks import this module too, and do not need the slow imports.
+def _arguments(words: list[str]) -> dict[str, str]:
+    from ._shipping import take  # Tasks import this module too, and do not need the slow imports.
 
     arguments = {}
-    for argument in _take(words, "--arg"):
+    for argument in take(words, "--arg"):
         name, equals, value = argument.partition("=")
         if not equals:
             raise DefinitionError(f"--arg {argument} has no value: write --arg {argument}=VALUE")
         arguments[name] = value
-    is_remote = os.environ.get("JANGADA_MASTERS") or any(word.split("=")[0] == "--masters" for word in words)
-    python = (_take(words, "--python") or ["python3" if is_remote else sys.executable])[-1]
-    module, root, script = _locate(define)
-    job = _graph.build(define, arguments)
-    context = {"module": module, "script": script, "define": define.__name__, "arguments": arguments, "digest": job._digest()}
-    plan = {
-        "protocol": 1,
-        "name": os.path.splitext(os.path.basename(script))[0],
-        "command": [os.path.abspath(python) if os.sep in python else python, "-m", "jangada._worker"],
-        "context": {**context, "arguments": _values.pack(arguments), "variables": job._checksums(root)},
-        "nodes": job._nodes,
-        **job._options,
-    }
-    files = {f"jangada/{name}": os.path.join(_PACKAGE, name) for name in os.listdir(_PACKAGE) if name.endswith(".py")}
-    files.update({name: os.path.join(root, name) for name in _local_modules(root, script)})
+    return arguments
+
+
+def _debug(define: Any, words: list[str]) -> None:
+    from ._shipping import take
+    from .testing import run_local
+
+    arguments = _arguments(words)
+    take(words, "--output")
+    inputs: dict[str, list] = {}
+    for word in (each for each in words if each not in ("--debug", "--overwrite", "--")):
+        if word.startswith("-"):
+            raise DefinitionError(f"--debug takes only inputs and --arg: remove {word}")
+        name, equals, path = word.partition("=")
+        is_named = equals and name.replace("-", "_").isidentifier() and not os.path.exists(word)
+        inputs.setdefault(name if is_named else "", []).append(pathlib.Path(path if is_named else word))
+    result = run_local(define, inputs=inputs, args=arguments)
+    for name, records in {"": result.output, **result.outputs}.items():
+        print("".join(f"{name}{name and ': '}{record}\n" for record in records[:_SHOWN_RECORDS]), end="")
+    print("--debug has written nothing", file=sys.stderr)
+
+
+def name_of(define: Any) -> str:
+    """Names a job after the file of its definition, or after the script."""
+    file = getattr(sys.modules.get(getattr(define, "__module__", "__main__")), "__file__", None)
+    return os.path.splitext(os.path.basename(file or "python"))[0].strip("_")
+
+
+def _launch(define: Any, words: list[str], captures_output: bool) -> tuple[int, bytes]:
+    import tempfile
+
+    from ._shipping import Shipment, take
+
+    plan, options = _builder.build(define, _arguments(words))
+    if take(words, "--skip-records"):
+        raise DefinitionError('--skip-records cannot skip records of Python functions: pass on_error="skip" to the operator or the reader')
+    shipment = Shipment(plan, take(words, "--file", removes=False))
+    is_remote = bool(os.environ.get("JANGADA_MASTERS") or take(words, "--masters", removes=False))
     action = "plan" if "--explain" in words else "run"
     if action == "plan":
         words.remove("--explain")
-        _take(words, "--output")
-        _take(words, "--token")
-    with tempfile.NamedTemporaryFile(prefix="jangada-plan-", suffix=".json") as file:
-        file.write(_values.dumps(plan))
-        file.flush()
-        shipped = [f"--file={path}#{name}" for name, path in sorted(files.items())]
-        return _wait([_launcher(), action, "--plan", file.name, *shipped, *words], captures_output)
+        take(words, "--output")
+        take(words, "--token")
+    with tempfile.TemporaryDirectory(prefix="jangada-python-") as directory:
+        return _wait([launcher(), action, *shipment.write(directory, name_of(define), options, words, is_remote)], captures_output)
 
 
-def _locate(define: Any) -> tuple[str | None, str, str]:
-    """Returns the name of the definition's module, or None for a script, the root of its imports, and its relative path."""
-    module = sys.modules.get(getattr(define, "__module__", ""))
-    path = getattr(module, "__file__", None)
-    if getattr(module, getattr(define, "__name__", ""), None) is not define or not path or not os.path.isfile(path):
-        raise DefinitionError(
-            "the definition must be a function at the top level of a .py file, because each task imports it:"
-            " pass values to it as arguments of the job"
-        )
-    spec = getattr(module, "__spec__", None)
-    name = spec.name if spec is not None and spec.name != "__main__" else None
-    path = os.path.realpath(path) if name is None else os.path.abspath(path)
-    root = os.path.dirname(path)
-    for _ in range((name or "").count(".") + (name is not None and os.path.basename(path) == "__init__.py")):
-        root = os.path.dirname(root)
-    return name, root, os.path.relpath(path, root)
-
-
-def _local_modules(root: str, script: str) -> set[str]:
-    """Finds the source files below the root that the script imports, directly or not, even inside a function."""
-    import ast
-
-    found: set[str] = set()
-    pending = [script]
-    for name, module in list(sys.modules.items()):  # These include the modules that were imported by a computed name.
-        files = _module_files(root, name)
-        if files and getattr(module, "__file__", None) == os.path.join(root, files[-1]):
-            pending += files
-    while pending:
-        file = pending.pop()
-        if file in found or file.split(os.sep)[0] == "jangada":
-            continue
-        found.add(file)
-        with open(os.path.join(root, file), "rb") as source:
-            try:
-                tree = ast.parse(source.read())
-            except SyntaxError:
-                continue  # The task that imports the file reports this.
-        package = file.split(os.sep)[:-1]
-        pending += _module_files(root, ".".join(package))
-        for node in ast.walk(tree):
-            if isinstance(node, ast.Import):
-                pending += [each for alias in node.names for each in _module_files(root, alias.name)]
-            elif isinstance(node, ast.ImportFrom):
-                base = package[: len(package) + 1 - node.level] if node.level else []
-                base = base + ([node.module] if node.module else [])
-                pending += [each for alias in node.names for each in _module_files(root, ".".join([*base, alias.name]))]
-    return found
-
-
-def _module_files(root: str, name: str) -> list[str]:
-    """Returns the files below the root that importing a dotted name would run."""
-    parts = name.split(".") if name else []
-    paths = [os.path.join(*parts[: count + 1]) for count in range(len(parts))]
-    candidates = [file for path in paths for file in (os.path.join(path, "__init__.py"), path + ".py")]
-    return [file for file in candidates if os.path.isfile(os.path.join(root, file))]
-
-
-def _launcher() -> str:
+def launcher() -> str:
     """Finds the command: the named one, that of the installation that contains this package, or the one on the PATH."""
-    import pathlib
     import shutil
 
     named = os.environ.get("JANGADA_LAUNCHER")

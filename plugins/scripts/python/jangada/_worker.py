@@ -1,123 +1,181 @@
-"""The process that runs a job's functions in a task. The engine starts it, and talks to it on descriptors 3 and 4."""
+"""The process that runs a job's functions in tasks. The engine starts it, and talks to it on descriptors 3 and 4."""
 
 from __future__ import annotations
 
+import collections
 import importlib
-import importlib.util
 import itertools
-import operator
+import json
 import os
+import struct
 import sys
 import threading
 import time
-from typing import Any, BinaryIO, Iterator
+from typing import Any, Iterator, Sequence
 
-from . import _functions, _graph, _submit, _values
+from . import _restore, _task
 from ._errors import DefinitionError
+from ._task import describe
 
 _MAX_BATCH_RECORDS = 1000
 _MAX_BATCH_BYTES = 256 << 10
 _MAX_MESSAGE_LENGTH = 1000
-_SHIPPED = os.path.dirname(os.path.dirname(__file__))
+_PACKAGE = os.path.dirname(__file__)
+_PICKLE = os.path.abspath(os.path.join(".jangada", "job.pickle"))
+#: The fcntl F_SETPIPE_SZ of Linux, and its usual limit. Larger pipes save most switches between the processes.
+_PIPE_SIZE = 1031, 1 << 20
+
+#: Set in the process of a task, where importing a module must not submit a job.
+is_in_task = False
 
 
-class _Input:
-    """Iterates over the records from the engine, and knows which one is being processed."""
+def _unlisted(payload: bytes) -> tuple[list, Sequence[int]]:
+    """Returns the records of a frame, and their offsets if it has any."""
+    count = int.from_bytes(payload[:4], "big")
+    ends = list(itertools.accumulate(struct.unpack_from(f">{count}I", payload, 4), initial=4 + 4 * count))
+    offsets = struct.unpack_from(f">{count}q", payload, ends[-1]) if len(payload) == ends[-1] + 8 * count else ()
+    return [payload[start:end] for start, end in zip(ends, ends[1:])], offsets
 
-    def __init__(self, lines: BinaryIO) -> None:
-        self._lines = lines
-        self._batch: list = []
-        self._rest = iter(self._batch)
-        self._before = 0
 
-    def records(self, has_tags: bool) -> Iterator[Any]:
-        for line in self._lines:
-            self._before += len(self._batch)
-            self._batch = []
-            message = _values.loads(line, has_tags)
-            if type(message) is dict:
-                if message["end"] != self._before:
-                    break
+class _Engine:
+    """The connection to the engine; see docs/internals/formats/scripts.md. Owned by the main thread."""
+
+    def __init__(self) -> None:
+        for descriptor in (3, 4):
+            os.set_inheritable(descriptor, False)
+            try:
+                importlib.import_module("fcntl").fcntl(descriptor, *_PIPE_SIZE)
+            except OSError:
+                pass
+        self._input = os.fdopen(3, "rb", 64 << 10)
+        self._output = os.fdopen(4, "wb")
+        self._early: collections.deque = collections.deque()
+
+    def _read(self) -> tuple[bytes, bytes]:
+        head = self._input.read(5)
+        length = int.from_bytes(head[1:], "big")
+        payload = self._input.read(length)
+        return (head[:1], payload) if len(head) == 5 and len(payload) == length else (b"", b"")
+
+    def receive(self) -> tuple[bytes, bytes]:
+        """Returns the letter and the payload of the next frame. The letter is empty at the end of the input."""
+        return self._early.popleft() if self._early else self._read()
+
+    def send(self, letter: bytes, payload: bytes = b"") -> None:
+        self._output.write(letter + len(payload).to_bytes(4, "big"))
+        self._output.write(payload)
+        self._output.flush()
+
+    def send_list(self, letter: bytes, records: list) -> None:
+        self.send(letter, b"".join([struct.pack(f">{1 + len(records)}I", len(records), *map(len, records)), *records]))
+
+    def store(self, name: str, content: bytes | None) -> bytes | None:
+        self.send_list(b"Q", [name.encode()] if content is None else [name.encode(), content])
+        while True:
+            letter, payload = self._read()
+            if letter == b"R":
+                return next(iter(_unlisted(payload)[0]), None)
+            if not letter:
+                raise EOFError("the engine has not answered")
+            self._early.append((letter, payload))
+
+    def batches(self, task: _task.Task, confirms: bool) -> Iterator[tuple[list, Sequence[int]]]:
+        count = 0
+        while True:
+            letter, payload = self.receive()
+            if letter == b"F":
+                task.file = payload.decode("utf-8", "surrogateescape")
+            elif letter == b"B":
+                if confirms:
+                    self.send(b"A")
+                batch = _unlisted(payload)
+                count += len(batch[0])
+                yield batch
+            elif letter == b"E" and int(payload) == count:
+                task.follow([])
                 return
-            self._batch = message
-            self._rest = iter(message)
-            yield from self._rest
-        raise EOFError("the input from the engine is incomplete")
+            else:
+                raise EOFError("the input from the engine is incomplete")
 
-    def position(self) -> int:
-        """Returns the number of records that were taken."""
-        return self._before + len(self._batch) - operator.length_hint(self._rest)
+    def send_all(self, records: Iterator[bytes], task: _task.Task) -> int:
+        count, size = 0, 0
+        batch: list[bytes] = []
+        for record in records:
+            if batch and size + len(record) > _MAX_BATCH_BYTES or len(batch) == _MAX_BATCH_RECORDS:
+                self.send_list(b"B", batch)
+                count, size, batch = count + len(batch), 0, []
+            batch.append(record)
+            size += len(record)
+            task.ticks += 1
+        self.send_list(b"B", batch)
+        return count + len(batch)
 
-    def current(self) -> list:
-        """Returns a list with the record that was taken last, or an empty list after the end of the input."""
-        index = self.position() - self._before - 1
-        return self._batch[index : index + 1]
 
-
-def _report_progress(source: _Input) -> None:
+def _report_progress() -> None:
     """Tells the engine that slow functions are advancing, so that the attempt does not time out within a batch."""
-    seen = 0
+    seen = None
     while True:
         time.sleep(0.5)
-        if source.position() != seen:
-            seen = source.position()
-            os.write(2, b"\nreporter:status:\n")
+        with _reporting:
+            if _task.is_running() and _task.current().progress() != seen:
+                seen = _task.current().progress()
+                os.write(2, b"\nreporter:status:\n")
 
 
-def _send(batch: list, out: BinaryIO) -> int:
-    line = _values.dumps(batch)
-    if len(line) > _MAX_BATCH_BYTES and len(batch) > 1:
-        half = len(batch) // 2
-        return _send(batch[:half], out) + _send(batch[half:], out)
-    out.write(line + b"\n")
-    out.flush()
-    return len(line)
+#: An idle process must be silent.
+_reporting = threading.Lock()
 
 
-def _send_all(records: Iterator[Any], out: BinaryIO) -> int:
-    """Sends records in batches, which start small and grow while the records are small."""
-    count = 0
-    size = 1
-    while True:
-        batch = list(itertools.islice(records, size))
-        if not batch:
-            return count
-        count += len(batch)
-        is_small = _send(batch, out) < _MAX_BATCH_BYTES // 2
-        size = min(2 * size, _MAX_BATCH_RECORDS) if is_small else max(1, size // 2)
+def version_of(library: str) -> str | None:
+    """Imports a library, and returns its major and minor version if it has one."""
+    version = getattr(importlib.import_module(library), "__version__", None)
+    if not isinstance(version, str):
+        from importlib import metadata
+
+        try:
+            version = metadata.version(library)
+        except metadata.PackageNotFoundError:
+            return None
+    return ".".join(version.split(".")[:2])
 
 
-def _load_job(context: dict) -> _graph.JobBuilder:
-    if context["module"] is None:
-        spec = importlib.util.spec_from_file_location("__jangada_main__", context["script"])
-        if spec is None or spec.loader is None:
-            raise DefinitionError(f"the script {context['script']} cannot be imported")
-        module = sys.modules[spec.name] = importlib.util.module_from_spec(spec)
-        spec.loader.exec_module(module)
-    else:
-        module = importlib.import_module(context["module"])
-    define = getattr(module, context["define"], None)
-    if define is None:
-        raise DefinitionError(
-            f"importing {context['script']} does not define {context['define']}:"
-            ' move that function out of the block if __name__ == "__main__"'
-        )
-    job = _graph.build(define, context["arguments"])
-    if job._digest() != context["digest"]:
-        raise DefinitionError(
-            f"{context['define']} built a different job in a task than at submission: it must depend only on job.arg, and"
-            " not on the time, the environment, local files or the order of a set"
-        )
-    for variable, checksum in job._checksums(_SHIPPED).items():
-        if context["variables"].get(variable, checksum) != checksum:
+def _check_libraries(versions: dict) -> None:
+    for library, wanted in versions.items():
+        try:
+            found = version_of(library)
+        except ImportError:
+            found = "not installed"
+        if found != wanted and (wanted is not None or found == "not installed"):
             raise DefinitionError(
-                f"the variable {variable} has another value in a task than at submission, because a task does not run the"
-                " block under __main__ and has its own environment: pass the value with job.arg, or compute it in the function"
+                f"the job was submitted with {library} {wanted or 'installed'}, but for {sys.executable} on the worker it is {found}:"
+                " install the same version there, name another interpreter with --python, or bring one with --environment"
             )
-    return job
 
 
-def _failure(error: BaseException, source: _Input, reads: str) -> dict:
+def _load(is_first: bool) -> _restore.Job:
+    global is_in_task
+    is_in_task = True
+    with open(_PICKLE, "rb") as file:
+        return _restore.load(file.read(), is_first)
+
+
+def definitions() -> dict:
+    return {name[9:]: value for name, value in _load(True).definitions.items() if name.startswith("__main__:")}
+
+
+def _advice(error: BaseException) -> str:
+    if isinstance(error, ModuleNotFoundError):
+        return f" for {sys.executable}: install it on every worker and use --python, bring it with --environment, or ship it with --file"
+    if isinstance(error, FileNotFoundError):
+        return " (a task sees only shipped files in its directory: add --file PATH, or put the file into a package)"
+    if isinstance(error, MemoryError):
+        return " (the task has run out of memory: use smaller batches, or more memory)"
+    if type(error).__name__ == "BdbQuit":
+        return " (a task has no terminal for a debugger: run the script with --debug, or use jangada.testing.run_local)"
+    return f" ({error._jangada_advice})" if hasattr(error, "_jangada_advice") else ""
+
+
+def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
     """Prints the traceback without the frames of this package, and returns the message for the engine."""
     import traceback  # It takes longer to import than a small task takes to run.
 
@@ -125,55 +183,60 @@ def _failure(error: BaseException, source: _Input, reads: str) -> dict:
     frames: list = []
     link: Any = report
     while link is not None:
-        own = [frame for frame in link.stack if not _is_internal(frame.filename)]
+        own = [frame for frame in link.stack if not frame.filename.startswith("<frozen") and not _is_internal(frame.filename)]
         link.stack = traceback.StackSummary.from_list(own)
         frames = frames or own
         link = link.__cause__ or link.__context__
-    sys.stdout.flush()
-    sys.stderr.write("".join(report.format()).replace(f'File "{_SHIPPED}{os.sep}', 'File "'))
-    sys.stderr.flush()
-    text = f"{type(error).__name__}: {error}"[:_MAX_MESSAGE_LENGTH]
+    sys.stderr.write("".join(report.format()).replace(f'File "{os.path.dirname(os.path.dirname(_PICKLE))}{os.sep}', 'File "'))
+    text = (str(error) if type(error) is DefinitionError else f"{type(error).__name__}: {error}")[:_MAX_MESSAGE_LENGTH] + _advice(error)
     if isinstance(error, SystemExit):
         text = f"the job's code called sys.exit({error.code!r}), which would cut off the output"
-    elif isinstance(error, ModuleNotFoundError):
-        text += f" for {sys.executable}: install it on every worker and use --python, or ship it with --file"
-    if frames:
-        text += f", at {os.path.basename(frames[-1].filename)}:{frames[-1].lineno}"
-    message: dict[str, Any] = {}
-    for record in [] if isinstance(error, _values.UnsupportedValue) else source.current():
-        text += f", on the record {_values.describe(record)}" if reads == "records" else f", on the key {_values.describe(record[0])}"
-        message["record"] = source.position() - 1
-    return {"error": text.encode("utf-8", "backslashreplace").decode(), **message}
+    users = [frame for frame in frames if not frame.filename.startswith((sys.prefix, sys.base_prefix))]
+    if users:
+        text += f", at {'cell' if 'ipykernel' in users[-1].filename else os.path.basename(users[-1].filename)}:{users[-1].lineno}"
+    if hasattr(error, "_jangada_subject"):
+        text += f", on {error._jangada_subject}"
+    elif type(error) is not DefinitionError:
+        text += "".join(f", on the {'key' if reads == 'groups' else 'record'} {describe(each)}{task.place()}" for each in task.record())
+    return {"error": text.encode("utf-8", "backslashreplace").decode(), "permanent": isinstance(error, DefinitionError)}
 
 
 def _is_internal(file: str) -> bool:
-    return file.startswith("<frozen") or os.path.dirname(file) == os.path.dirname(__file__)
+    """Functions that were pickled by value have the path of the submitter's package."""
+    return os.path.basename(os.path.dirname(file)) == "jangada" and os.path.exists(os.path.join(_PACKAGE, os.path.basename(file)))
 
 
-def main() -> int:
-    _submit.is_in_task = True
-    os.set_inheritable(3, False)
-    os.set_inheritable(4, False)
+def main(settings: dict) -> int:
     sys.stdout.reconfigure(line_buffering=True)  # type: ignore
-    lines = os.fdopen(3, "rb", 64 << 10)
-    out = os.fdopen(4, "wb")
-    header = _values.loads(lines.readline(), True)
-    source = _Input(lines)
-    threading.Thread(target=_report_progress, args=(source,), daemon=True).start()
-    reads = "records"
-    try:
-        job = _load_job(header["context"])
-        job._install_watches({})
-        functions = [job._functions[node] for node in header["functions"]]
-        reads = functions[0].reads
-        count = _send_all(_functions.compose(functions, source.records(functions[0].has_tags), header["side_inputs"]), out)
-        last = {"end": count, "counters": {name: counter._count for name, counter in job._counters.items()}}
-    except BaseException as error:
-        last = _failure(error, source, reads)
-    out.write(_values.dumps(last) + b"\n")
-    out.flush()
-    return 1 if "error" in last else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    engine = _Engine()
+    threading.Thread(target=_report_progress, daemon=True).start()
+    instances: dict = {}
+    job = None
+    for _, payload in iter(engine.receive, (b"", b"")):
+        header = json.loads(payload)
+        task = _task.Task(engine.store, instances, header["code"])
+        reads = ""
+        try:
+            if job is None:
+                _check_libraries(settings["libraries"])
+            if job is None or not instances:  # Each task starts with the submitter's values, unless an object must live on.
+                job = _load(job is None)
+            chain = job.chains[header["functions"]]
+            reads = chain.reads
+            sides = [_unlisted(engine.receive()[1])[0] for function in chain.functions for _ in function.sides]
+            _task.enter(task)
+            batches = engine.batches(task, header["store"])
+            count = engine.send_all(chain.run(batches, sides, {}), task)
+            collections.deque(batches, 0)
+            last = {"count": count, "counters": task.counters, "reusable": True}
+        except BaseException as error:
+            last = _failure(error, task, reads)
+        with _reporting:
+            _task.enter(None)
+        for stream in (sys.stdout, sys.stderr):
+            stream.flush()
+        os.write(2, b"\nreporter:idle\n")
+        engine.send(b"E", json.dumps(last).encode())
+        if "error" in last:
+            return 1
+    return 0

@@ -1,4 +1,4 @@
-"""Runs a job in a unit test, in the calling process, without Java and without files.
+"""Runs a job in a unit test, in the calling process, without Java.
 
 ::
 
@@ -7,19 +7,22 @@
     def test_counts_words():
         assert run_local(define, "a b\na").output == ["a\t2", "b\t1"]
 
-Records pass through the same JSON as on a cluster, and are spread over several tasks. A value that a cluster would refuse
-therefore fails the test too. Exceptions of the job's functions reach the caller unchanged.
+Functions and records are pickled as on a cluster, and the records are spread over several tasks. A value that a cluster would
+refuse therefore fails the test too. Exceptions of the job's functions reach the caller unchanged.
 """
 
 from __future__ import annotations
 
-import fractions
+import io
 import itertools
+import os
+import pickle
 import random
 from typing import Any, Callable, Iterable, Mapping, NamedTuple
 
-from . import _functions, _graph, _values
+from . import _builder, _files, _plan, _shipping, _tables, _task, _text, _values
 from ._errors import DefinitionError
+from ._values import cloudpickle
 
 __all__ = ["LocalResult", "run_local"]
 
@@ -43,8 +46,8 @@ class LocalResult(NamedTuple):
 
 
 def run_local(
-    define: Callable[[_graph.JobBuilder], object],
-    input: str | Iterable[Any] | Mapping[str, str] | None = None,
+    define: Callable[[_builder.JobBuilder], object],
+    input: str | os.PathLike | Iterable[Any] | Mapping[str, str] | None = None,
     *,
     inputs: Mapping[str, Any] | None = None,
     args: Mapping[str, object] | None = None,
@@ -53,8 +56,9 @@ def run_local(
     """Runs a job and returns what it wrote.
 
     Args:
-        input: The unnamed input. For ``read_text``, it is a text or a list of lines. For a table format, it is a list of
-            dicts. For ``read_documents``, it is a dict from file names to texts.
+        input: The unnamed input. It is a ``pathlib.Path`` of local files, or a list of such paths. For ``read_text``, it may also be
+            a text or a list of lines. For a table format, it may be a list of dicts, which are converted as the format would do.
+            For ``read_documents``, it may be a dict from file names to texts.
         inputs: The named inputs, in the same forms.
         args: The job's arguments. They are converted to strings.
         data: The named data sets that the job loads or appends to.
@@ -64,219 +68,187 @@ def run_local(
     """
     sources = {**(inputs or {}), **({} if input is None else {"": input})}
     arguments = {name: str(value) for name, value in (args or {}).items()}
-    return _Interpreter(lambda: _graph.build(define, arguments), sources, data or {}).run()
+    plan, _ = _builder.build(define, arguments)
+    _values.register(_shipping.Shipment(plan, []).definitions)
+    return _Interpreter(plan, sources, data or {}).run()
 
 
-def _order(key: Any) -> tuple:
-    """Returns a value that sorts and compares like a JSON key in the engine."""
-    if key is None or type(key) is bool:
-        return (0, -1 if key is None else key)
-    if type(key) is str:
-        return (2, key.encode("utf-8", "surrogateescape"))
-    return (3, tuple(map(_order, key))) if type(key) is list else (1, key)
+def _copy(chain: Any) -> Any:
+    """Copies functions with their variables. Classes stay the same, because unpickling one would change the original."""
+    classes: list = []
+
+    class Pickler(cloudpickle.Pickler):
+        def persistent_id(self, value: Any) -> int | None:
+            if not isinstance(value, type) and value is not os.environ and type(value) is not object:
+                return None
+            classes.append(value)
+            return len(classes) - 1
+
+    class Unpickler(pickle.Unpickler):
+        def persistent_load(self, index: int) -> Any:
+            return classes[index]
+
+    file = io.BytesIO()
+    Pickler(file, _values.PROTOCOL).dump(chain)
+    return Unpickler(io.BytesIO(file.getvalue())).load()
 
 
-def _groups(pairs: list) -> dict[tuple, tuple[Any, list]]:
-    groups: dict[tuple, tuple[Any, list]] = {}
-    for key, value in pairs:
-        groups.setdefault(_order(key), (key, []))[1].append(value)
-    return dict(sorted(groups.items(), key=lambda group: group[0]))
-
-
-def _copy(value: Any, has_tags: bool = False) -> Any:
-    return _values.loads(_values.dumps(value), has_tags)
-
-
-def _sum(values: list) -> int | float | None:
-    values = [value for value in values if value is not None]
-    if not values:
-        return None
-    for value in values:
-        if type(value) not in (int, float) or (type(value) is int and not -(2**63) <= value < 2**63):
-            raise TypeError(f"sum needs floats or integers of 64 bits, but a value is {_values.describe(value)}")
-    integers = sum(value for value in values if type(value) is int)
-    if not -(2**63) <= integers < 2**63:
-        raise OverflowError(f"the sum {integers} has more than 64 bits: use reduce")
-    floats = [fractions.Fraction(value) for value in values if type(value) is float]
-    return float(sum(floats)) + integers if floats else integers
-
-
-def _has_none(key: Any) -> bool:
-    return any(map(_has_none, key)) if type(key) is list else key is None
+def _groups(pairs: Iterable[bytes]) -> dict[bytes, list]:
+    groups: dict[bytes, list] = {}
+    for key, value in map(_values.split, pairs):
+        groups.setdefault(key, []).append(value)
+    return dict(sorted(groups.items()))
 
 
 def _join(left: list, right: list, kind: str) -> list:
     lefts, rights = _groups(left), _groups(right)
     joined = []
-    for order, (key, _) in _groups(left + right).items():
-        own, others = (side[order][1] if order in side else [] for side in (lefts, rights))
-        matches = bool(own and others) and not _has_none(key)
+    for key in sorted({*lefts, *rights}):
+        own, others = lefts.get(key, []), rights.get(key, [])
         if kind in ("semi", "anti"):
-            joined += [[key, value] for value in own if matches == (kind == "semi")]
-        elif matches:
-            joined += [[key, [value, other]] for value in own for other in others]
+            values = own if bool(others) == (kind == "semi") else []
         else:
-            joined += [[key, [value, None]] for value in own if kind != "inner"]
-            joined += [[key, [None, other]] for other in others if kind == "full"]
+            own, others = own or [b""] * (kind == "full"), others or [b""] * (kind != "inner")
+            values = [_values.joined(value, other) for value in own for other in others]
+        joined += [_values.joined(key, value) for value in values]
     return joined
 
 
-class _Interpreter:
-    """Computes each node of a plan as a list of parsed JSON values."""
+def _divide(records: list, tasks: int = _TASKS) -> list[list]:
+    size = max(1, -(-len(records) // tasks))
+    return [records[start : start + size] for start in range(0, len(records), size)]
 
-    def __init__(self, build: Callable[[], _graph.JobBuilder], sources: Mapping[str, Any], data: Mapping[str, Mapping]) -> None:
-        self._build = build
-        self._job = build()
-        self._nodes = self._job._nodes
-        self._sources = {name: each if isinstance(each, (str, Mapping)) else list(each) for name, each in sources.items()}
+
+class _Interpreter:
+    """Computes each node of a plan as a list of parts. A part is a list of encoded records, and the input of one task."""
+
+    def __init__(self, plan: _plan.Plan, sources: Mapping[str, Any], data: Mapping[str, Mapping]) -> None:
+        self._plan = plan
+        self._sources = {name: each if isinstance(each, (str, Mapping, os.PathLike)) else list(each) for name, each in sources.items()}
         self._data = data
-        self._values: dict[int, Any] = {}
-        self._chains: dict[int, list[int]] = {}
+        self._parts: dict[int, list[list]] = {}
+        self._entries: dict[str, bytes] = {}
         self._iteration = 0
-        self._result = LocalResult([], {}, {}, {name: 0 for name in self._job._counters})
+        self._before: dict[str, int] = {}
+        self._result = LocalResult([], {}, {}, {})
 
     def run(self) -> LocalResult:
-        self._run(0, len(self._nodes))
+        self._run(0, len(self._plan.nodes))
         return self._result
 
     def _run(self, start: int, end: int) -> None:
-        node = start
-        while node < end:
-            op = self._nodes[node]["op"]
-            if op not in ("write", "save", "discard", "until", "allow_unconverged", "counter", "iteration") and not self._readers(node):
-                raise DefinitionError(f"the result of {self._nodes[node]['method']} ({self._nodes[node]['line']}) is never used")
-            if op == "iterate":
-                node = self._loop(node)
-            elif op == "call":
-                self._call(node)
+        index = start
+        while index < end:
+            node = self._plan.nodes[index]
+            if node["op"] == "iterate":
+                index = self._loop(index)
+            elif node["op"] == "call":
+                self._parts[index] = self._call(node, self._parts[node["inputs"][0]])
             else:
-                self._values[node] = self._compute(self._nodes[node], *self._inputs(node))
-            node += 1
+                self._parts[index] = self._compute(node, *[self._parts[each] for each in node["inputs"]])
+            index += 1
 
-    def _inputs(self, node: int) -> list:
-        return [self._values[each] for each in self._nodes[node]["inputs"]]
-
-    def _readers(self, node: int) -> list[int]:
-        return [i for i, other in enumerate(self._nodes) for each in other["inputs"] + other.get("side_inputs", []) if each == node]
-
-    def _loop_of(self, node: int) -> int:
-        borders = [i for i in range(node) if self._nodes[i]["op"] in ("iterate", "end")]
-        return borders[-1] if len(borders) % 2 else -1
+    def _records(self, index: int) -> list:
+        node = self._plan.nodes[index]
+        if node["op"] == "counter":
+            return [b"%d" % (self._result.counters.get(node["name"], 0) - self._before.get(node["name"], 0))]
+        return [record for part in self._parts[index] for record in part]
 
     def _loop(self, start: int) -> int:
-        end = next(i for i in range(start + 1, len(self._nodes)) if self._nodes[i]["op"] in ("iterate", "end"))
-        if self._nodes[end]["op"] != "end" or self._nodes[start]["limit"] < 1:
-            raise DefinitionError("a loop needs at least one iteration, and cannot contain another loop")
-        (current,) = self._inputs(start)
-        for self._iteration in range(1, self._nodes[start]["limit"] + 1):
-            before = dict(self._result.counters)
-            self._values[start] = current
+        nodes = self._plan.nodes
+        end = next(index for index in range(start, len(nodes)) if nodes[index]["op"] == "end")
+        conditions = [node for node in nodes[start:end] if node["op"] == "until"]
+        current = self._parts[nodes[start]["inputs"][0]]
+        for self._iteration in range(1, nodes[start]["limit"] + 1):
+            self._before = dict(self._result.counters)
+            self._parts[start] = current
             self._run(start + 1, end)
-            (current,) = self._inputs(end)
-            for name, counter in self._job._counters.items():
-                self._values[counter._node] = self._result.counters[name] - before[name]
-            conditions = [i for i in range(start, end) if self._nodes[i]["op"] == "until"]
-            if any(self._task([i], [self._values[self._nodes[i]["side_inputs"][0]]], {})[0] for i in conditions):
+            current = self._parts[nodes[end]["inputs"][0]]
+            if any(self._call(node, [[b""]]) == [[b"true"]] for node in conditions):
                 break
         else:
-            if conditions and not any(node["op"] == "allow_unconverged" for node in self._nodes[start:end]):
+            if conditions and not any(node["op"] == "allow_unconverged" for node in nodes[start:end]):
                 raise RuntimeError("the loop has not converged: raise its limit, or accept such a result with allow_unconverged")
-        self._values[end] = current
+        self._parts[end] = current
         return end
 
-    def _call(self, node: int) -> None:
-        """Runs consecutive functions together, by the same rule as the engine."""
-        chain = self._chains.get(self._nodes[node]["inputs"][0], []) + [node]
-        reader, *others = self._readers(node)
-        if not others and self._nodes[reader]["op"] == "call" and self._loop_of(reader) == self._loop_of(node):
-            self._chains[node] = chain
-            return
-        (records,) = self._inputs(chain[0])
-        size = max(1, -(-len(records) // _TASKS))
+    def _store(self, name: str, content: bytes | None) -> bytes | None:
+        return self._entries.get(name) if content is None else self._entries.setdefault(name, content)
+
+    def _call(self, node: dict, parts: list[list]) -> list[list]:
+        sides = [self._records(each) for each in node.get("side_inputs", ())]
         samples: dict = {}
-        tasks = (self._task(chain, records[start : start + size], samples) for start in range(0, len(records), size))
-        self._values[node] = list(itertools.chain.from_iterable(tasks))
+        instances: dict = {}
+        outputs = []
+        for part in filter(None, parts):
+            if not instances:
+                chain = _copy(self._plan.chains[node["functions"]])
+            task = _task.Task(self._store, instances, node["code"])
+            task.file = getattr(part, "file", None)
+            _task.enter(task)
+            try:
+                outputs.append(list(chain.run([(part, getattr(part, "offsets", ()))], sides, samples)))
+            finally:
+                _task.enter(None)
+            for name, count in task.counters.items():
+                self._result.counters[name] = self._result.counters.get(name, 0) + count
+        return outputs
 
-    def _task(self, chain: list[int], records: list, samples: dict) -> list:
-        job = self._build()
-        if job._digest() != self._job._digest():
-            raise DefinitionError("the definition built a different job when it was called again")
-        job._install_watches(samples)
-        functions = [job._functions[node] for node in chain]
-        sides = {str(side): _copy(self._values[side], True) for function in functions for side, _ in function.side_inputs}
-        output = _copy(list(_functions.compose(functions, _copy(records, functions[0].has_tags), sides)))
-        for name, counter in job._counters.items():
-            self._result.counters[name] += counter._count
-        return output
-
-    def _compute(self, node: dict, first: Any = None, second: Any = None) -> Any:
+    def _compute(self, node: dict, first: Any = (), second: Any = ()) -> list[list]:
         op = node["op"]
+        records = [record for part in first for record in part]
         if op == "read":
-            return [record for name in node["names"] or [""] for record in self._read(name, node["format"])]
+            return [part for name in node["names"] or [""] for part in self._read(name, node)]
         if op == "load":
-            return self._load(node["name"], node["keys"])
-        if op == "of":
-            return node["records"]
+            return _divide(self._load(node["name"], node["keys"]))
+        if op == "generate":
+            return _divide([b"%d" % task for task in range(node["tasks"])])
         if op == "group":
-            return [[key, values, False] for key, values in _groups(first).values()]
-        if op == "count":
-            return [[key, len(values)] for key, values in _groups([(key, None) for key in first]).values()]
-        if op == "sum":
-            return [[key, _sum(values)] for key, values in _groups(first).values()]
+            groups = [[_values.joined(b"" if i else key, v) for i, v in enumerate(values)] for key, values in _groups(records).items()]
+            return [list(itertools.chain.from_iterable(part)) for part in _divide(groups)]
         if op == "join":
-            return _join(first, second, node["kind"])
+            return _divide(_join(records, [record for part in second for record in part], node["kind"]))
         if op == "union":
             return first + second
+        if op == "select":
+            return [[record[1:] for record in part if record[0] == node["tag"]] for part in first]
+        if op == "repartition":
+            return [records[task :: node["tasks"]] for task in range(node["tasks"])]
         if op == "sort":
-            by_value = sorted(first, key=lambda pair: _values.dumps(pair[1]))
-            return [value for _, value in sorted(by_value, key=lambda pair: _order(pair[0]), reverse=node["descending"])][: node["limit"]]
+            by_value = sorted(map(_values.split, records), key=lambda pair: pair[1])
+            return _divide([value for _, value in sorted(by_value, key=lambda pair: pair[0], reverse=node["descending"])][: node["limit"]])
         if op == "sample":
             draws = random.Random(f"{node['seed']} {node['inputs']}")
-            return [record for record in first if draws.random() < node["fraction"]]
+            return _divide([record for record in records if draws.random() < node["fraction"]])
         if op == "limit":
-            return first[: node["count"]]
+            return _divide(records[: node["count"]])
         if op == "iteration":
-            return self._iteration
+            return [[b"%d" % self._iteration]]
         if op == "write":
-            self._write(node, first)
+            written = self._result.outputs.setdefault(node["output"], []) if node.get("output") else self._result.output
+            written += _files.written(node, records)
         elif op == "save":
-            self._save(node, first)
+            self._save(node, records)
         return first
 
-    def _read(self, name: str, kind: str) -> list:
+    def _read(self, name: str, node: dict) -> list[list]:
         if name not in self._sources:
             raise DefinitionError(f"the job reads the input '{name}': pass it in inputs" if name else "the job needs an input")
-        source = self._sources[name]
-        if kind == "documents":
-            if not isinstance(source, Mapping):
-                raise DefinitionError("read_documents needs a dict from the name of each file to its text as its input")
-            return [list(file) for file in source.items()]
-        if not isinstance(source, str):
-            return _copy(_values.export(source))
-        if kind != "text":
-            raise DefinitionError("the input of a table format must be a list of dicts")
-        lines = source.replace("\r\n", "\n").split("\n")
-        return lines[:-1] if lines[-1] == "" else lines
+        return _files.read(node, self._sources[name], _TASKS)
 
     def _load(self, name: str, keys: list | None) -> list:
         if name not in self._data:
             raise DefinitionError(f"the job loads the data set '{name}': pass it in data")
-        objects = self._data[name]
-        wanted = objects if keys is None else dict.fromkeys(map(_values.unpack_key, keys))
-        return [[_values.pack_key(key), _values.export(objects[key])] for key in wanted]
-
-    def _write(self, node: dict, records: list) -> None:
-        for line in records if node["format"] == "text" else ():
-            if "\n" in line:
-                raise ValueError(f"the job writes lines, but {_values.describe(line)} has a line break")
-        (self._result.outputs.setdefault(node["output"], []) if node["output"] else self._result.output).extend(records)
+        objects = {_text.dumps(_tables.stored_key(key)): _files.tagged(value) for key, value in self._data[name].items()}
+        return [_values.joined(key, objects[key]) for key in (objects if keys is None else dict.fromkeys(map(_text.dumps, keys)))]
 
     def _save(self, node: dict, pairs: list) -> None:
         objects = dict(self._data.get(node["name"], {})) if node["append"] else {}
-        for key, values in _groups(pairs).values():
+        for encoded, values in _groups(pairs).items():
+            ((key, value),) = _tables.loaded(iter([_values.joined(encoded, values[0])]))
             if len(values) > 1:
-                raise ValueError(f"a data set has one value for each key, but {_values.describe(key)} has {len(values)}")
+                raise ValueError(f"a data set has one value for each key, but {_task.describe(key)} has {len(values)}")
             if type(key) is not str and not node["key_schema"] and not objects:
-                raise TypeError(f"the key {_values.describe(key)} is not a string: give the type of the keys, as in key=int")
-            objects[_values.unpack_key(key)] = values[0]
+                raise TypeError(f"the key {_task.describe(key)} is not a string: give the type of the keys, as in key=int")
+            objects[key] = value
         self._result.data[node["name"]] = objects

@@ -1,13 +1,32 @@
 """Jobs that the tests run both in the local runner and on the engine."""
 
+import collections
+import dataclasses
 import datetime
 import decimal
 import operator
 import os
 import sys
 
-VALUES = [None, True, 1, 1.0, -0.0, 10**30, "é\n\"", b"\x00\xff", (), (1, [2, (3,)]), {"$tuple": [1]}, {"a": {"$bytes": (1,)}}]
-KEYS = [None, False, True, -1.5, 1, 1.0, 9, 10, 1e300, "1", "a", (1, "a"), (True, "a"), ((),)]
+Point = collections.namedtuple("Point", "x y")
+
+
+@dataclasses.dataclass(frozen=True)
+class Name:
+    text: str
+
+
+VALUES = [
+    None, True, 1, 1.0, -0.0, float("nan"), 10**30, "é\n\"\ud800", b"\x00\xff", (), (1, [2, (3,)]), {1: {2}}, Point(1, 2), Name("a"),
+    decimal.Decimal("9.50"), datetime.date(2026, 1, 2), collections.Counter("a"),
+]
+#: In the order of the engine. The keys in one list are equal.
+KEYS = [
+    [None], [-1.5], [False, 0], [1.0, True, 1, decimal.Decimal("1.00")], [decimal.Decimal("9.50")], [10], [2**63], [2**63 + 1], [1e300],
+    [b"\0"], [datetime.date(2026, 1, 2)], [Name("a")], ["1"], ["a"], [Point(1, "a"), (1, "a")], [((),)],
+]
+#: Functions are copied, but this module is not, so they can report their calls here.
+CALLS = []
 
 
 def operators(job):
@@ -25,7 +44,7 @@ def operators(job):
     counts.full_join(others).map(lambda *both: both).map(lambda key, both: repr((key, both))).write_text("full")
     counts.left_join(others).map(lambda *both: both).filter(lambda key, both, table: key in table, others.broadcast_map()).write_text("left")
     job.of(VALUES).key_by(lambda value: 0).map_groups(lambda key, values: repr(list(values))).write_text("values")
-    job.of(KEYS).map(lambda key: (key, 1)).as_pairs().reduce(int.__add__).map(lambda *pair: repr(pair)).write_text("keys")
+    job.of(sum(KEYS, [])).map(lambda key: (key, 1)).as_pairs().reduce(int.__add__).map(lambda *pair: repr(pair)).write_text("keys")
     job.of(range(3)).flat_map(reused).map_partitions(lambda rows: rows).write_json("reused")
     large = job.of([0]).flat_map(lambda _: ((i % 2, i) for i in range(60_000))).as_pairs()
     large.map_groups(lambda key, values: sum(values) if key else next(values)).write_text("large")
@@ -84,40 +103,15 @@ COLUMNS = {"id": int, "name": str, "price": "decimal(19,2)", "day": datetime.dat
 
 def write_tables(job):
     rows = job.of(range(2000)).map(lambda i: (i, None if i % 5 else f"a,\n\"{i}", decimal.Decimal(i) / 4, datetime.date(2026, 1, 1 + i % 2)))
-    typed = rows.map(lambda row: (row[0], row[1], str(row[2]), row[3].isoformat()))
-    typed.write_csv(COLUMNS, "csv")
-    typed.write_parquet(COLUMNS, "parquet", partition_by=["day"])
-    typed.write_avro(COLUMNS, "avro")
-    typed.map(lambda row: dict(zip(COLUMNS, row))).write_json("json")
+    rows.write_csv("csv", schema=COLUMNS)
+    rows.write_parquet("parquet", schema=COLUMNS, partition_by=["day"])
+    rows.write_avro("avro", schema=COLUMNS)
+    rows.map(lambda row: dict(zip(COLUMNS, row))).write_json("json")
 
 
 def read_tables(job):
     for name, rows in (("csv", job.read_csv("csv")), ("parquet", job.read_parquet("parquet")), ("any", job.read_table("any"))):
         rows.map(lambda row: (int(row["id"]), row["name"], float(row["price"]), row["day"])).write_json(name)
-
-
-SETTINGS = {"shortest": 0}
-HERE = os.path.dirname(os.path.abspath(__file__))
-
-
-def is_long(line):
-    return len(line) >= SETTINGS["shortest"] and os.path.isdir(HERE)
-
-
-def uses_settings(job):
-    job.read_text().filter(lambda line: is_long(line)).write_text()
-
-
-def write_price(job):
-    job.of(["12345678901234567.80"]).map(lambda text: (decimal.Decimal(text),)).write_parquet({"price": "decimal(19,2)"})
-
-
-def write_price_without_size(job):
-    job.of(["1.50"]).map(lambda text: ([decimal.Decimal(text)],)).write_parquet({"prices": [decimal.Decimal]})
-
-
-def read_price(job):
-    job.read_parquet().map(lambda row: decimal.Decimal(row["price"])).write_text()
 
 
 def copy_text(job):
@@ -141,9 +135,7 @@ def stop_iteration(record):
 
 
 FAILURES = {
-    "nan": lambda record: float("nan"),
-    "set": lambda record: {record},
-    "int-keys": lambda record: {1: record},
+    "generator": lambda record: (each for each in record),
     "stop": stop_iteration,
     "exit": lambda record: sys.exit(0),
     "hard-exit": lambda record: os._exit(0),
@@ -161,7 +153,3 @@ def silent_mistake(job):
         numbers.key_by(lambda number: 0).reduce(lambda a, b: (a + b) / 2).write_text()
     else:
         numbers.filter(lambda number: number not in seen and not seen.add(number)).write_text()
-
-
-def changing(job):
-    job.of([os.getpid()]).map(str).write_text()

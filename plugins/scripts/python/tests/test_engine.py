@@ -7,7 +7,7 @@ import tempfile
 import unittest
 
 import jobs
-from jangada import DefinitionError, JobFailed, submit
+from jangada import JobFailed, submit
 from jangada.testing import run_local
 
 TEXT = "to be or\r\nnot to be\n"
@@ -73,15 +73,6 @@ class FilesTest(EngineTest):
             with self.subTest(name):
                 self.assertEqual(sorted(self.read(f"out/{name}"), key=lambda row: row[0]), expected)
 
-    def test_decimal_keeps_digits_that_a_float_would_lose(self):
-        submit(jobs.write_price, output=self.root / "table")
-        submit(jobs.read_price, self.root / "table", output=self.root / "out")
-        self.assertEqual(self.read("out"), ["12345678901234567.80"])
-
-    def test_decimal_without_a_size_is_refused(self):
-        with self.assertRaisesRegex(DefinitionError, r"'prices'.*decimal\(18,2\)"):
-            submit(jobs.write_price_without_size, output=self.root / "table")
-
     def test_bytes_that_are_not_utf_8_are_kept(self):
         self.input.write_bytes(b"caf\xe9\n\x01\r\x1f\xf0\x9f\x98\x80\n")
         submit(jobs.copy_text, self.input, output=self.root / "out")
@@ -99,9 +90,7 @@ class FilesTest(EngineTest):
 class FailuresTest(EngineTest):
     def test_no_mistake_gives_an_output(self):
         for kind, message in [
-            ("nan", "NaN or infinite"),
-            ("set", "JSON cannot carry the set"),
-            ("int-keys", "only strings as keys"),
+            ("generator", "cannot be pickled"),
             ("stop", "StopIteration"),
             ("exit", r"called sys.exit\(0\)"),
             ("hard-exit", "exited before it had"),
@@ -109,14 +98,3 @@ class FailuresTest(EngineTest):
             with self.subTest(kind), self.assertRaisesRegex(JobFailed, message):
                 submit(jobs.failing, self.input, output=self.root / "out", args={"kind": kind})
         self.assertFalse((self.root / "out").exists())
-
-    def test_variable_that_the_task_would_not_see_is_refused(self):
-        self.addCleanup(jobs.SETTINGS.update, shortest=0)
-        submit(jobs.uses_settings, self.input, output=self.root / "same")
-        jobs.SETTINGS["shortest"] = 9
-        with self.assertRaisesRegex(JobFailed, "variable SETTINGS in is_long .* has another value in a task"):
-            submit(jobs.uses_settings, self.input, output=self.root / "out", options=["--attempts", "1"])
-
-    def test_definition_that_changes_is_refused(self):
-        with self.assertRaisesRegex(JobFailed, "built a different job"):
-            submit(jobs.changing, output=self.root / "out")

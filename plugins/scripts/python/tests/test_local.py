@@ -10,7 +10,7 @@ import tempfile
 import unittest
 
 import jobs
-from jangada import DefinitionError, _submit
+from jangada import DefinitionError
 from jangada.testing import run_local
 
 
@@ -122,20 +122,22 @@ class MergeCheckTest(unittest.TestCase):
         self.assertCountEqual(merged(lambda a, b: sorted(a + b)[:2][:: 1 if a < b else -1], [[n, 9 - n] for n in range(9)]), [0, 1])
 
     def test_counters_and_files_see_no_further_calls(self):
-        def define(job, file=None):
+        def define(job, path=None):
             merges = job.counter("merges")
 
             def merge(first, second):
                 merges.add()
-                print(end="x" if file else "", file=file)
+                if path:
+                    with open(path, "a") as file:
+                        file.write("x")
                 return first + second
 
             job.of(range(10)).key_by(lambda value: 0).reduce(merge).write_text()
 
         self.assertEqual(run_local(define).counters, {"merges": 9})
-        with tempfile.TemporaryFile("w") as file:
-            run_local(lambda job: define(job, file))
-            self.assertEqual(file.tell(), 9)
+        with tempfile.NamedTemporaryFile() as file:
+            run_local(lambda job: define(job, file.name))
+            self.assertEqual(os.path.getsize(file.name), 9)
 
     def test_non_deterministic_turns_the_checks_off(self):
         for kind in ("mean", "seen"):
@@ -235,7 +237,6 @@ class StateCheckTest(unittest.TestCase):
 
         self.assertEqual(lines(lambda text: text.map(lambda line: cache.setdefault(line, line * 2)), "a\nb\na"), ["aa", "bb", "aa"])
         self.assertEqual(lines(lambda text: text.map(reuse).map(len), "a\nb"), ["2", "2"])
-        self.assertEqual(calls, ["a", "b"])
 
     def test_function_that_opens_a_file_is_not_called_again(self):
         with tempfile.TemporaryDirectory() as root:
@@ -247,11 +248,9 @@ class StateCheckTest(unittest.TestCase):
                     return file.write(line)
 
             lines(lambda text: text.map(log), "a\nb")
-            lines(lambda text: text.map(functools.singledispatch(log)), "a\nb")
+            wrapped = functools.partial(log)
+            lines(lambda text: text.map(lambda line: calls.append(line) or wrapped(line)), "a\nb")
             self.assertEqual(os.path.getsize(path), 4)
-            dispatched = functools.singledispatch(log)
-            lines(lambda text: text.map(lambda line: calls.append(line) or dispatched(line)), "a\nb")
-            self.assertEqual(os.path.getsize(path), 6)
 
 
 class OperatorsTest(unittest.TestCase):
@@ -266,7 +265,7 @@ class OperatorsTest(unittest.TestCase):
             "full": ["('absent', (None, 2))", "('be', (2, 1.3))", "('not', (1, None))", "('or', (1, None))", "('to', (2, None))"],
             "left": ["be\t2\t1.3"],
             "values": [f"0\t{jobs.VALUES!r}"],
-            "keys": [repr((key, 2 if key == 1 and key is not True else 1)) for key in jobs.KEYS[:5] + [9, 10, int(1e300)] + jobs.KEYS[9:11] + [(True, "a"), (1, "a"), ((),)]],
+            "keys": [repr((equal[0], len(equal))) for equal in jobs.KEYS],
             "reused": [{"number": number, "seen": seen} for number in range(3) for seen in ([0], [0, 1])],
             "large": ["0\t0", "1\t900000000"],
             "loop": ["303", "503"],
@@ -316,27 +315,17 @@ class OperatorsTest(unittest.TestCase):
 
 
 class RefusalsTest(unittest.TestCase):
-    def test_values_that_json_would_change(self):
-        point = collections.namedtuple("Point", "x y")
-        for value, message in [
-            (float("inf"), "NaN or infinite"),
-            ([{1, 2}], "sorted"),
-            ({1: 2}, "only strings as keys"),
-            (collections.Counter("a"), r"dict\(\)"),
-            (point(1, 2), "_asdict"),
-            ("\ud800", "unpaired surrogate"),
-            (object(), "JSON cannot carry the object"),
-        ]:
-            with self.subTest(message), self.assertRaisesRegex((TypeError, ValueError), message):
-                shuffled(lambda line: value)
+    def test_value_that_cannot_be_pickled(self):
+        with self.assertRaisesRegex(TypeError, "generator .* cannot be pickled"):
+            shuffled(lambda line: (each for each in line))
 
     def test_any_value_passes_between_consecutive_functions(self):
-        self.assertEqual(lines(lambda text: text.map(set).map(len)), ["1"])
+        self.assertEqual(lines(lambda text: text.map(lambda line: (each for each in line)).map(list).map(len)), ["1"])
 
     def test_mistakes_in_functions(self):
         for function, message in [
             (lambda text: text.flat_map(str.upper), "must return a list"),
-            (lambda text: text.map(list).count_by_value(), "cannot be a key"),
+            (lambda text: text.map(lambda line: object()).count_by_value(), "cannot be a key"),
             (lambda text: text.as_pairs(), "a key and a value"),
             (lambda text: text.map(jobs.stop_iteration), "StopIteration"),
             (lambda text: text.key_by(len).map_groups(lambda key, values: (min(values), max(values))), "only once"),
@@ -376,39 +365,17 @@ class RefusalsTest(unittest.TestCase):
         def yields(line):
             yield False
 
-        for condition, message in ((later, "cannot be async"), (yields, "always be true")):
-            with self.assertRaisesRegex(DefinitionError, message):
-                lines(lambda text: text.filter(condition))
+        with self.assertRaisesRegex(DefinitionError, "always be true"):
+            lines(lambda text: text.filter(yields))
+        with self.assertRaisesRegex(DefinitionError, "cannot be async"):
+            lines(lambda text: text.key_by(later))
         with self.assertRaisesRegex(TypeError, "reduce returned None"):
             lines(lambda text: text.map(list).key_by(len).reduce(lambda a, b: a.extend(b)), "a\nb")
 
     def test_columns_are_matched_by_name_and_type(self):
         def write(record):
-            return run_local(lambda job: job.of([0]).map(lambda _: record).write_csv({"user": int, "hits": int})).output
+            return run_local(lambda job: job.of([0]).map(lambda _: record).write_csv(schema={"user": int, "hits": int})).output
 
         self.assertEqual(write(collections.namedtuple("Row", "hits user")(500, 7)), [{"user": 7, "hits": 500}])
         with self.assertRaisesRegex(TypeError, "'hits' is declared as int, but is the str"):
             write((7, "x"))
-
-
-class ShippingTest(unittest.TestCase):
-    def test_only_imported_local_modules_are_shipped(self):
-        files = {
-            "job.py": "import json, a.b\ndef f():\n    from c import d\n",
-            "a/__init__.py": "",
-            "a/b.py": "from . import e\nfrom .f import g\n",
-            "a/e.py": "",
-            "a/f.py": "",
-            "c/d.py": "",
-            "secret.py": "",
-        }
-        with tempfile.TemporaryDirectory() as root:
-            for name, text in files.items():
-                os.makedirs(os.path.dirname(os.path.join(root, name)), exist_ok=True)
-                with open(os.path.join(root, name), "w") as file:
-                    file.write(text)
-            self.assertEqual(_submit._local_modules(root, "job.py"), set(files) - {"secret.py"})
-
-    def test_definition_must_be_importable(self):
-        with self.assertRaisesRegex(DefinitionError, "top level"):
-            _submit.submit(lambda job: None)

@@ -73,6 +73,11 @@ public abstract class CommandScope implements AutoCloseable {
         return Map.of();
     }
 
+    /** Returns the place where commands wait for the next task of the step, or empty if they cannot be used again. */
+    public Optional<IdleCommands> idleCommands() {
+        return Optional.empty();
+    }
+
     /** Names the machine in messages. */
     public String host() {
         return "this machine";

@@ -1,7 +1,7 @@
 package dev.jangada.pipe;
 
 /** The file descriptors on which a command exchanges data with its task. */
-public enum DataChannels {
+enum DataChannels {
     /** The command reads its standard input and writes its standard output. */
     STANDARD(""),
     /**

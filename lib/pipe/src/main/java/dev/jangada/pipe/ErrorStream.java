@@ -27,27 +27,33 @@ final class ErrorStream {
     private static final int MAX_COUNTERS = 101;
 
     private static final String REPORTER = "reporter:";
+    /** Ends the messages of one task, in a command that serves several. */
+    private static final String IDLE = "reporter:idle";
+
     private static final String STATUS = "reporter:status:";
     private static final Pattern COUNTER = Pattern.compile("reporter:counter:([^,]*),([^,]*),\\s*([+-]?[0-9]+)\\s*");
 
     private final String mark;
     private final CommandScope scope;
+    private final boolean mayBecomeIdle;
     private final Runnable onReport;
     private final Map<String, BigInteger> counters = new LinkedHashMap<>();
     private String lastLine = "";
     private OptionalInt exitCode = OptionalInt.empty();
     private boolean hasUnreadInput;
     private boolean isComplete;
+    private volatile boolean isIdle;
 
-    ErrorStream(String mark, CommandScope scope, Runnable onReport) {
+    ErrorStream(String mark, CommandScope scope, boolean mayBecomeIdle, Runnable onReport) {
+        this.mayBecomeIdle = mayBecomeIdle;
         this.mark = mark + " ";
         this.scope = scope;
         this.onReport = onReport;
     }
 
-    /** The body of the reading thread. */
+    /** The body of the reading thread. It leaves the stream open if the command becomes idle. */
     void readFrom(InputStream process) {
-        try (process) {
+        try {
             byte[] buffer = new byte[MAX_LINE_BYTES];
             ByteSink line = new ByteSink(MAX_LINE_BYTES);
             for (int count = process.read(buffer); count >= 0; count = process.read(buffer)) {
@@ -59,8 +65,13 @@ final class ErrorStream {
                         take(line);
                     }
                 }
+                if (isIdle) {
+                    onReport.run();
+                    return;
+                }
             }
             take(line);
+            process.close();
         } catch (IOException e) {
             // The supervisor's report is then missing, which fails the attempt.
         }
@@ -72,6 +83,8 @@ final class ErrorStream {
         if (line.startsWith(mark)) {
             report(line.substring(mark.length()));
             onReport.run();
+        } else if (line.equals(IDLE) && mayBecomeIdle) {
+            isIdle = true;
         } else if (line.startsWith(REPORTER)) {
             scope.progressed();
             reporter(line.stripTrailing());
@@ -126,6 +139,10 @@ final class ErrorStream {
     /** Returns whether the supervisor has made its last report. */
     synchronized boolean isComplete() {
         return isComplete;
+    }
+
+    boolean isIdle() {
+        return isIdle;
     }
 
     synchronized boolean hasUnreadInput() {

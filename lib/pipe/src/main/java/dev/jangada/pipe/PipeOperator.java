@@ -51,10 +51,7 @@ public final class PipeOperator<T, R> implements Operator<T, R> {
     public void accept(T record) throws InterruptedException {
         if (running == null) {
             running = RunningCommand.start(
-                    command.get(),
-                    DataChannels.STANDARD,
-                    CommandScope.current().inputs(),
-                    line -> out.emit(parser.apply(line)));
+                    command.get(), CommandScope.current().inputs(), line -> out.emit(parser.apply(line)));
         }
         try {
             writer.write(record, running.input());

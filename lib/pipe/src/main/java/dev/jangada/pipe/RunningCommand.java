@@ -6,9 +6,11 @@ import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -18,6 +20,8 @@ import java.util.function.Consumer;
  * <p>Append whole lines to {@link #input}, and call {@link #sendIfFull} after each. Then call {@link #finish}, and in
  * every case {@link #close}. A command that is closed without being finished is killed before its input ends, so it
  * cannot mistake a failed attempt for a complete one.
+ *
+ * <p>A command that was {@linkplain #connect connected} has a protocol of its own, and can serve several tasks in turn.
  */
 public final class RunningCommand implements AutoCloseable {
     private static final long POLL_MILLIS = 200;
@@ -28,26 +32,26 @@ public final class RunningCommand implements AutoCloseable {
     private static final long THREAD_TIMEOUT_MILLIS = 1_000;
 
     private final Command command;
-    private final String inputName;
-    private final CommandScope scope;
     private final WorkingDirectory directory;
     private final ProcessTree processes;
-    private final LineSplitter lines;
     private final BlockExchange blocks = new BlockExchange();
-    private final ErrorStream errors;
     private final ByteSink input = new ByteSink(BlockExchange.BLOCK_BYTES);
     private final List<Thread> threads = new ArrayList<>();
     private boolean hasUnsentInput;
 
-    private RunningCommand(
-            Command command, String inputName, WorkingDirectory directory, ProcessTree processes, Consumer<Utf8> out) {
+    /** The next five fields belong to the task that uses the command. */
+    private CommandScope scope;
+
+    private String inputName;
+    private Consumer<byte[]> output;
+    private Runnable endOfOutput;
+    private ErrorStream errors;
+
+    @SuppressWarnings("NullAway.Init") // The factory methods call attach.
+    private RunningCommand(Command command, WorkingDirectory directory, ProcessTree processes) {
         this.command = command;
-        this.inputName = inputName;
-        this.scope = CommandScope.current();
         this.directory = directory;
         this.processes = processes;
-        this.lines = new LineSplitter(command, out);
-        this.errors = new ErrorStream(processes.mark(), scope, blocks::changed);
     }
 
     /**
@@ -58,36 +62,77 @@ public final class RunningCommand implements AutoCloseable {
      * @throws CommandException if the program does not exist
      * @throws CommandSetupException if the machine has failed
      */
-    public static RunningCommand start(
-            Command command, DataChannels channels, List<CommandScope.Input> inputs, Consumer<Utf8> out) {
+    public static RunningCommand start(Command command, List<CommandScope.Input> inputs, Consumer<Utf8> out) {
+        LineSplitter lines = new LineSplitter(command, out);
+        RunningCommand running = launch(command, DataChannels.STANDARD, Optional.empty());
+        running.attach(inputs, lines::accept, false);
+        running.endOfOutput = lines::finish;
+        return running;
+    }
+
+    /**
+     * Like {@link #start}, for a command that uses {@link DataChannels#SEPARATE}. It takes over a command that an earlier task
+     * has {@linkplain #release released} under an equal key, if there is one.
+     *
+     * @param out receives the output in blocks of any size
+     */
+    public static RunningCommand connect(Command command, Object key, Consumer<byte[]> out) {
+        CommandScope scope = CommandScope.current();
+        Optional<IdleCommands> idle = scope.idleCommands();
+        RunningCommand running = idle.flatMap(all -> all.take(List.of(key, scope.variables())))
+                .filter(RunningCommand::closeUnlessQuiet)
+                .orElseGet(() -> launch(command, DataChannels.SEPARATE, idle));
+        running.attach(scope.inputs(), out, true);
+        return running;
+    }
+
+    /** The supervisor reports the exit of a command on the standard error, so a quiet command is still alive. */
+    private boolean closeUnlessQuiet() {
         try {
-            return launch(command, channels, inputs, out);
+            if (!hasExited() && processes.supervisor().getErrorStream().available() == 0) {
+                return true;
+            }
+        } catch (IOException e) {
+            // The command is replaced.
+        }
+        close();
+        return false;
+    }
+
+    private static RunningCommand launch(Command command, DataChannels channels, Optional<IdleCommands> idle) {
+        CommandScope scope = CommandScope.current();
+        try {
+            Path parent = idle.isPresent() ? idle.get().directory() : scope.scratchDirectory();
+            WorkingDirectory directory = WorkingDirectory.create(scope, parent);
+            ProcessTree processes;
+            try {
+                processes = ProcessTree.start(command, channels, directory, scope.host());
+            } catch (IOException | RuntimeException e) {
+                WorkingDirectory.delete(directory.path());
+                throw e;
+            }
+            RunningCommand running = new RunningCommand(command, directory, processes);
+            Process supervisor = processes.supervisor();
+            running.startThread("command-input", () -> running.blocks.writeTo(supervisor.getOutputStream()));
+            running.startThread("command-output", () -> running.blocks.readFrom(supervisor.getInputStream()));
+            return running;
         } catch (IOException e) {
             throw new CommandSetupException(e);
         }
     }
 
-    private static RunningCommand launch(
-            Command command, DataChannels channels, List<CommandScope.Input> inputs, Consumer<Utf8> out)
-            throws IOException {
-        CommandScope scope = CommandScope.current();
-        WorkingDirectory directory = WorkingDirectory.create(scope);
-        ProcessTree processes;
-        try {
-            processes = ProcessTree.start(command, channels, directory, scope.host());
-        } catch (IOException | RuntimeException e) {
-            WorkingDirectory.delete(directory.path());
-            throw e;
-        }
-        String inputName = inputs.isEmpty()
+    /** Gives the command to the calling task. The thread for the messages is new, because it inherits the task's log. */
+    private void attach(List<CommandScope.Input> inputs, Consumer<byte[]> out, boolean mayBecomeIdle) {
+        scope = CommandScope.current();
+        inputName = inputs.isEmpty()
                 ? ""
                 : " on " + inputs.get(0) + (inputs.size() == 1 ? "" : ", and " + (inputs.size() - 1) + " more");
-        RunningCommand running = new RunningCommand(command, inputName, directory, processes, out);
-        Process supervisor = processes.supervisor();
-        running.startThread("command-input", () -> running.blocks.writeTo(supervisor.getOutputStream()));
-        running.startThread("command-output", () -> running.blocks.readFrom(supervisor.getInputStream()));
-        running.startThread("command-errors", () -> running.errors.readFrom(supervisor.getErrorStream()));
-        return running;
+        output = out;
+        endOfOutput = () -> {};
+        ErrorStream own = new ErrorStream(processes.mark(), scope, mayBecomeIdle, blocks::changed);
+        errors = own;
+        threads.removeIf(thread -> !thread.isAlive());
+        startThread("command-errors", () -> own.readFrom(processes.supervisor().getErrorStream()));
     }
 
     private void startThread(String name, Runnable body) {
@@ -132,8 +177,39 @@ public final class RunningCommand implements AutoCloseable {
             send();
         }
         awaitSuccess();
-        lines.finish();
+        endOfOutput.run();
         errors.addCountersTo(context);
+    }
+
+    /**
+     * Sends the buffered input, and passes on output until a condition holds. The condition is still false afterwards if the
+     * command has exited with success.
+     *
+     * @throws CommandException if the command has failed
+     */
+    public void await(BooleanSupplier condition) throws InterruptedException {
+        if (input.length() > 0) {
+            send();
+        }
+        receiveUntil(() -> condition.getAsBoolean() || hasExited());
+        if (!condition.getAsBoolean()) {
+            awaitSuccess();
+        }
+    }
+
+    /**
+     * Offers a {@linkplain #connect connected} command that has completed its work to a later task. The command must write the
+     * line {@code reporter:idle} to its standard error.
+     *
+     * @return true if the command was kept, in which case the caller must not use or close it
+     */
+    public boolean release(Object key, TaskContext context) throws InterruptedException {
+        await(errors::isIdle);
+        errors.addCountersTo(context);
+        return !hasExited()
+                && scope.idleCommands()
+                        .map(idle -> idle.keep(List.of(key, scope.variables()), this))
+                        .orElse(false);
     }
 
     private boolean hasExited() {
@@ -150,7 +226,7 @@ public final class RunningCommand implements AutoCloseable {
             byte[] block = blocks.receive();
             if (block != null) {
                 scope.progressed();
-                lines.accept(block);
+                output.accept(block);
                 lingeredMillis = 0;
             } else if (condition.getAsBoolean()) {
                 return;

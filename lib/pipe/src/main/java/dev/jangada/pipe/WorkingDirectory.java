@@ -69,10 +69,9 @@ record WorkingDirectory(Path path) {
                 sys.modules[__name__] = _ours
             """;
 
-    static WorkingDirectory create(CommandScope scope) throws IOException {
+    static WorkingDirectory create(CommandScope scope, Path parent) throws IOException {
         Optional<Path> shipped = scope.shippedFiles();
-        Path path = Files.createTempDirectory(scope.scratchDirectory(), "jangada-command-")
-                .toAbsolutePath();
+        Path path = Files.createTempDirectory(parent, "jangada-command-").toAbsolutePath();
         if (shipped.isPresent()) {
             try (Stream<Path> files = Files.list(shipped.get().toAbsolutePath())) {
                 for (Path file : files.toList()) {

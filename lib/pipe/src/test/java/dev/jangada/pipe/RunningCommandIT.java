@@ -85,7 +85,6 @@ class RunningCommandIT {
     private static RunningCommand start(Command command, List<String> output) {
         return RunningCommand.start(
                 command,
-                DataChannels.STANDARD,
                 List.of(new CommandScope.Input("a.txt", "file:/a.txt", 10, 20, true)),
                 line -> output.add(line.toString()));
     }

@@ -4,7 +4,6 @@ import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.pipe.CommandException;
-import dev.jangada.scripts.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,7 +20,7 @@ final class ConditionResult implements Collector<Utf8>, TaskContext {
 
     @Override
     public void emit(Utf8 json) {
-        results.add(new JsonValue(json).isTrue());
+        results.add(Boolean.parseBoolean(json.toString()));
     }
 
     @Override

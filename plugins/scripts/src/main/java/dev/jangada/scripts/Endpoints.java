@@ -9,22 +9,23 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.SchemaSources;
 import dev.jangada.planner.transform.Pair;
-import dev.jangada.scripts.json.JsonKeys;
 import dev.jangada.scripts.json.JsonText;
-import dev.jangada.scripts.json.JsonValue;
 import dev.jangada.scripts.streaming.Lines;
 import dev.jangada.scripts.table.JsonLinesOutput;
 import dev.jangada.scripts.table.JsonRows;
 import dev.jangada.scripts.table.SchemaJson;
+import dev.jangada.scripts.table.ScriptInput;
 import dev.jangada.tables.Avro;
 import dev.jangada.tables.Csv;
 import dev.jangada.tables.Parquet;
 import dev.jangada.tables.TableOutput;
 import dev.jangada.tables.csv.CsvDialect;
+import dev.jangada.tables.parquet.ParquetPieces;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -36,28 +37,30 @@ final class Endpoints {
 
     static Elements read(JobBuilder job, PlanNode node) {
         String[] names = node.strings("names").toArray(String[]::new);
-        String format = node.get("format").string();
-        ByteSink json = new ByteSink(256);
-        return new Elements.Records(
-                switch (format) {
-                    case "text" ->
-                        job.read(Text.utf8(), names).flatMap(Type.TEXT, (line, out) -> {
-                            json.clear();
-                            JsonText.writeString(Lines.withoutCr(line), json);
-                            out.emit(JsonText.view(json));
-                        });
-                    case "documents" ->
-                        job.read(WholeFiles.documents(), names).flatMap(Type.TEXT, (file, out) -> {
-                            json.clear();
-                            json.write((byte) '[');
-                            JsonText.writeString(Utf8.of(file.name()), json);
-                            json.write((byte) ',');
-                            JsonText.writeString(file.content(), json);
-                            json.write((byte) ']');
-                            out.emit(JsonText.view(json));
-                        });
-                    default -> job.read(JsonRows.of(format, dialect(node)).withQuotedDecimals(), names);
-                });
+        String format = node.get("format").text();
+        boolean skips = node.flag("skips");
+        if (format.equals("text") && !skips) {
+            return new Elements.Records(
+                    job.read(Text.utf8(), names).flatMap(Type.TEXT, (line, out) -> out.emit(Lines.withoutCr(line))));
+        }
+        ScriptInput<?> input = switch (format) {
+            case "text" -> new ScriptInput<>(Text.utf8(), Lines::withoutCr, false, skips);
+            case "documents" ->
+                new ScriptInput<>(
+                        WholeFiles.documents(),
+                        file -> Frames.pair(Utf8.of(file.name()), file.content()),
+                        false,
+                        skips);
+            case "parquet-pieces" ->
+                new ScriptInput<>(
+                        new ParquetPieces(
+                                node.find("columns").map(given -> node.strings("columns")), node.flag("footers")),
+                        piece -> piece,
+                        true,
+                        skips);
+            default -> new ScriptInput<>(JsonRows.of(format, dialect(node)).typed(), row -> row, true, skips);
+        };
+        return new Elements.Records(job.read(input, names));
     }
 
     private static CsvDialect dialect(PlanNode node) {
@@ -69,7 +72,7 @@ final class Endpoints {
     }
 
     private static Charset charset(PlanNode node) {
-        String name = node.find("encoding").map(JsonValue::string).orElse("UTF-8");
+        String name = node.find("encoding").map(JsonValue::text).orElse("UTF-8");
         try {
             return Charset.forName(name);
         } catch (IllegalArgumentException e) {
@@ -79,7 +82,7 @@ final class Endpoints {
     }
 
     private static char separator(PlanNode node) {
-        String separator = node.find("separator").map(JsonValue::string).orElse(",");
+        String separator = node.find("separator").map(JsonValue::text).orElse(",");
         if (separator.length() != 1) {
             throw new JobDefinitionException(node + " needs a separator of one character");
         }
@@ -87,7 +90,7 @@ final class Endpoints {
     }
 
     static Elements load(JobBuilder job, PlanNode node) {
-        String name = node.get("name").string();
+        String name = node.get("name").text();
         List<String> schemas = ScriptPlan.schemas(job.arguments(), name)
                 .orElseThrow(() -> new JobDefinitionException(
                         "there is no data set '" + name + "': list the data sets with jangada data list"));
@@ -97,49 +100,42 @@ final class Endpoints {
                 .map(all -> all.elements().stream()
                         .map(key -> selectedKey(keys, key))
                         .toList());
-        ByteSink json = new ByteSink(256);
         ByteSink key = new ByteSink(64);
+        ByteSink value = new ByteSink(256);
         return new Elements.Pairs(SchemaSources.load(job, name, keys.type(), values.type(), selected)
                 .map(Pair::new)
-                .flatMapToPairs(JsonKeys.TYPE, Type.TEXT, (object, out) -> {
-                    json.clear();
-                    keys.toJson(object.key(), json);
-                    Utf8 encoded = Elements.key(new JsonValue(JsonText.view(json)), key);
-                    json.clear();
-                    values.toJson(object.value(), json);
-                    out.emit(encoded, JsonText.view(json));
+                .flatMapToPairs(Type.TEXT, Type.TEXT, (object, out) -> {
+                    key.clear();
+                    keys.toJson(object.key(), key);
+                    value.clear();
+                    values.toJson(object.value(), value);
+                    out.emit(JsonText.view(key), JsonText.view(value));
                 }));
     }
 
-    /** Converts a key through its encoding, so that it has the text under which it was saved. */
+    /** A number selects the key with its text if the keys are strings, as it does in a JavaScript object. */
     private static Object selectedKey(SchemaJson keys, JsonValue key) {
+        boolean isQuoted = key.kind() == JsonValue.Kind.NUMBER && keys.type().schema() == Schema.Primitive.TEXT;
         try {
-            return storedKey(keys, Elements.key(key, new ByteSink(64)));
+            return keys.fromJson(Utf8.of(isQuoted ? "\"" + key + "\"" : key.toString()));
         } catch (IOException e) {
             throw new JobDefinitionException("the key " + key + " cannot be converted: " + e.getMessage(), e);
         }
     }
 
-    private static Object storedKey(SchemaJson keys, Utf8 key) throws IOException {
-        ByteSink json = new ByteSink(key.length() + 2);
-        JsonKeys.toJson(key, json);
-        return keys.fromJson(JsonText.view(json));
-    }
-
-    static void save(JobBuilder job, PlanNode node, KeyedDataSet<Utf8, Utf8> pairs) {
-        String name = node.get("name").string();
+    static void save(JobBuilder job, PlanNode node, DataSet<Utf8> pairs) {
+        String name = node.get("name").text();
         List<String> usual = ScriptPlan.schemas(job.arguments(), name)
                 .filter(existing -> node.flag("append"))
                 .orElse(List.of("text", "json"));
         SchemaJson keys =
-                new SchemaJson(node.find("key_schema").map(JsonValue::string).orElse(usual.get(0)));
+                new SchemaJson(node.find("key_schema").map(JsonValue::text).orElse(usual.get(0)));
         SchemaJson values =
-                new SchemaJson(node.find("value_schema").map(JsonValue::string).orElse(usual.get(1)));
-        KeyedDataSet<Object, Object> objects = pairs.map(Elements.Entry::new)
-                .flatMapToPairs(
-                        keys.type(),
-                        values.type(),
-                        (entry, out) -> out.emit(storedKey(keys, entry.key()), values.fromJson(entry.value())));
+                new SchemaJson(node.find("value_schema").map(JsonValue::text).orElse(usual.get(1)));
+        KeyedDataSet<Object, Object> objects = pairs.flatMapToPairs(
+                keys.type(),
+                values.type(),
+                (pair, out) -> out.emit(keys.fromJson(Frames.first(pair)), values.fromJson(Frames.second(pair))));
         if (node.flag("append")) {
             objects.append(name);
         } else {
@@ -148,18 +144,14 @@ final class Endpoints {
     }
 
     static void write(PlanNode node, DataSet<Utf8> records) {
-        Optional<String> output = node.find("output").map(JsonValue::string);
-        String format = node.get("format").string();
+        Optional<String> output = node.find("output").map(JsonValue::text);
+        String format = node.get("format").text();
         if (format.equals("text")) {
-            ByteSink line = new ByteSink(256);
-            DataSet<Utf8> lines = records.flatMap(Type.TEXT, (json, out) -> {
-                line.clear();
-                new JsonValue(json).readString(line);
-                out.emit(JsonText.view(line));
-            });
-            output.ifPresentOrElse(lines::writeText, lines::writeText);
+            output.ifPresentOrElse(records::writeText, records::writeText);
         } else if (format.equals("json")) {
             write(records, JsonLinesOutput.INSTANCE, output);
+        } else if (format.equals("parquet-pieces")) {
+            write(records, new PiecesOutput(node.get("empty").text(), node.flag("directories")), output);
         } else {
             TableOutput table = switch (format) {
                 case "csv" -> Csv.output(separator(node));
@@ -169,10 +161,12 @@ final class Endpoints {
             };
             for (JsonValue each : node.find("decimals").map(JsonValue::elements).orElse(List.of())) {
                 List<JsonValue> size = each.elements();
-                table = table.decimal(size.get(0).string(), (int) size.get(1).integer(), (int)
-                        size.get(2).integer());
+                table = table.decimal(
+                        size.get(0).text(),
+                        Integer.parseInt(size.get(1).text()),
+                        Integer.parseInt(size.get(2).text()));
             }
-            SchemaJson rows = new SchemaJson(node.get("schema").string());
+            SchemaJson rows = new SchemaJson(node.get("schema").text());
             if (!(rows.type().schema() instanceof Schema.Struct)) {
                 throw new IllegalArgumentException("the schema of a table must be a record");
             }

@@ -1,20 +1,25 @@
 package dev.jangada.scripts;
 
+import dev.jangada.api.Broadcast;
 import dev.jangada.api.Command;
+import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.JsonValue;
 import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.CommandScope;
-import dev.jangada.pipe.DataChannels;
 import dev.jangada.pipe.RunningCommand;
 import dev.jangada.scripts.json.JsonText;
-import dev.jangada.scripts.json.JsonValue;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,52 +27,61 @@ import org.jspecify.annotations.Nullable;
  * Passes the records of a task through functions of a language package, which run in one child process. Owned by the task's
  * thread.
  *
- * <p>The output counts only if it ends with a trailer that has the right number of records. A process that exits early or
+ * <p>The output counts only if it ends with a frame that has the right number of records. A process that exits early or
  * loses buffered output therefore fails the attempt, whatever its exit code.
  */
 final class FunctionOperator implements Operator<Utf8, Utf8> {
     private static final int MAX_BATCH_RECORDS = 1_000;
     private static final int MAX_BATCH_BYTES = 64 << 10;
 
+    /** A process must read past the batches that precede an answer of the store. This bounds the memory that it needs for them. */
+    private static final int MAX_BATCHES_AHEAD = 4;
+
     private final Call call;
-    private final RecordPlaces places = new RecordPlaces(CommandScope.current().inputs());
+    private final boolean hasOffsets =
+            CommandScope.current().inputs().stream().allMatch(CommandScope.Input::hasOffsets);
+    private final ByteSink lengths = new ByteSink(64);
+    private final ByteSink records = new ByteSink(64);
+    private final ByteBuffer offsets = ByteBuffer.allocate(MAX_BATCH_RECORDS * Long.BYTES);
 
     @SuppressWarnings("NullAway.Init") // Set by open.
     private Collector<Utf8> out;
 
     private @Nullable RunningCommand running;
-    private int batchStart;
-    private int batchRecords;
+    private @Nullable Utf8 answer;
+    private String file = "";
+    private int batchesAhead;
     private long sent;
     private long received;
     private boolean hasEnded;
+    private boolean isReusable;
 
     /**
      * What a process has to run.
      *
-     * @param context the package's own JSON value from the plan
-     * @param functions the ids of the nodes, in the order in which records pass them
-     * @param sideInputs supplies the JSON of each side input, by the id of its node
+     * @param header the JSON of the first frame
+     * @param sideInputs supplies the records of each side input
      * @param readsFiles whether the records come straight from files
+     * @param store the job's store, if the functions use it
      */
     record Call(
             Command command,
-            Utf8 context,
-            List<Integer> functions,
-            Map<Integer, Supplier<Utf8>> sideInputs,
-            boolean readsFiles) {}
+            String header,
+            List<Supplier<List<Utf8>>> sideInputs,
+            boolean readsFiles,
+            Optional<Broadcast<WriteOnceStore>> store) {}
 
     FunctionOperator(Call call) {
         this.call = call;
     }
 
-    /** Runs the stop condition of a loop, which turns one value into one boolean. */
-    static boolean test(Call condition, Utf8 value) throws InterruptedException {
+    /** Runs the stop condition of a loop, which turns its side input into one boolean. */
+    static boolean test(Call condition) throws InterruptedException {
         ConditionResult result = new ConditionResult();
         FunctionOperator operator = new FunctionOperator(condition);
         try {
             operator.open(result, result);
-            operator.accept(value);
+            operator.accept(Utf8.of(""));
             operator.finish();
         } finally {
             operator.close();
@@ -83,68 +97,107 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
     @Override
     public void accept(Utf8 record) throws InterruptedException {
         RunningCommand process = running == null ? start() : running;
-        ByteSink input = process.input();
-        if (batchRecords++ == 0) {
-            batchStart = input.length();
-        }
-        input.write((byte) (batchRecords == 1 ? '[' : ','));
-        JsonText.append(record, input);
-        sent++;
         if (call.readsFiles() && out.context().hasLocation()) {
-            places.add(out.context());
+            if (!out.context().file().equals(file)) {
+                sendBatch(process);
+                file = out.context().file();
+                Frames.write('F', process.input(), Utf8.of(file));
+            }
+            offsets.putLong(hasOffsets ? out.context().offset() : -1);
         }
-        if (batchRecords == MAX_BATCH_RECORDS || input.length() - batchStart >= MAX_BATCH_BYTES) {
-            input.writeAscii("]\n");
-            batchRecords = 0;
-            process.sendIfFull();
+        Frames.writeInt(record.length(), lengths);
+        JsonText.append(record, records);
+        if (lengths.length() == MAX_BATCH_RECORDS * Integer.BYTES || records.length() >= MAX_BATCH_BYTES) {
+            sendBatch(process);
         }
     }
 
     private RunningCommand start() {
-        ByteSink header = new ByteSink(256);
-        header.writeAscii(
-                "{\"protocol\":" + ScriptPlan.PROTOCOL + ",\"functions\":" + call.functions() + ",\"context\":");
-        JsonText.append(call.context(), header);
-        header.writeAscii(",\"side_inputs\":{");
-        String separator = "";
-        for (Map.Entry<Integer, Supplier<Utf8>> side : call.sideInputs().entrySet()) {
-            header.writeAscii(separator + "\"" + side.getKey() + "\":");
-            JsonText.append(side.getValue().get(), header);
-            separator = ",";
-        }
-        header.writeAscii("}}\n");
-        RunningCommand process = RunningCommand.start(
-                call.command(), DataChannels.SEPARATE, CommandScope.current().inputs(), this::receive);
+        RunningCommand process =
+                RunningCommand.connect(call.command(), call.header(), new Frames(this::receive)::accept);
         running = process;
-        JsonText.append(JsonText.view(header), process.input());
+        Frames.write('H', process.input(), Utf8.of(call.header()));
+        call.sideInputs().forEach(side -> Frames.write('S', process.input(), Frames.list(side.get())));
         return process;
     }
 
-    private void receive(Utf8 line) {
-        if (hasEnded || line.isEmpty()) {
-            throw violation("wrote " + (hasEnded ? "output after its last line" : "an empty line"));
-        } else if (line.byteAt(0) == '[') {
-            received += new JsonValue(line).forEachElement(out::emit);
+    private void sendBatch(RunningCommand process) throws InterruptedException {
+        int count = lengths.length() / Integer.BYTES;
+        if (count == 0) {
             return;
         }
-        Map<String, JsonValue> message = JsonValue.parse(line).members();
-        JsonValue error = message.get("error");
-        if (error != null) {
-            String place = Optional.ofNullable(message.get("record"))
-                    .flatMap(record -> places.describe(record.integer()))
-                    .map(known -> " (" + known + ")")
-                    .orElse("");
-            throw CommandException.retryable(error.string() + place);
+        Frames.write(
+                'B',
+                process.input(),
+                Utf8.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(count).array()),
+                JsonText.view(lengths),
+                JsonText.view(records),
+                Utf8.wrap(offsets.array(), 0, offsets.position()));
+        sent += count;
+        lengths.clear();
+        records.clear();
+        offsets.clear();
+        if (call.store().isPresent()) {
+            batchesAhead++;
+            serveUntil(process, () -> batchesAhead < MAX_BATCHES_AHEAD);
+        } else {
+            process.sendIfFull();
         }
-        JsonValue count = message.get("end");
-        if (count == null || count.integer() != received) {
-            throw violation(
-                    "wrote " + received + " records, which its last line " + new JsonValue(line) + " does not confirm");
+    }
+
+    private void serveUntil(RunningCommand process, BooleanSupplier condition) throws InterruptedException {
+        process.await(() -> answer != null || condition.getAsBoolean());
+        while (answer != null) {
+            Frames.write('R', process.input(), answer);
+            answer = null;
+            process.await(() -> answer != null || condition.getAsBoolean());
         }
-        Optional.ofNullable(message.get("counters"))
+    }
+
+    private void receive(char letter, ByteBuffer payload) {
+        if (hasEnded) {
+            throw violation("wrote output after its last frame");
+        }
+        switch (letter) {
+            case 'B' -> received += Frames.forEach(payload, out::emit);
+            case 'A' -> batchesAhead--;
+            case 'Q' -> answer = ask(payload);
+            case 'E' ->
+                end(JsonValue.parse(new String(payload.array(), StandardCharsets.UTF_8))
+                        .members());
+            default -> throw violation("wrote a frame of an unknown kind");
+        }
+    }
+
+    /** Reads the entry with a name, or creates it if a content follows the name. */
+    private Utf8 ask(ByteBuffer payload) {
+        List<Utf8> words = new ArrayList<>();
+        Frames.forEach(payload, words::add);
+        WriteOnceStore store = call.store()
+                .orElseThrow(() -> violation("used a store that its plan does not ask for"))
+                .get();
+        String name = words.get(0).toString();
+        Optional<byte[]> entry = words.size() == 1
+                ? store.read(name)
+                : Optional.of(store.create(name, words.get(1).toByteArray()));
+        return Frames.list(entry.map(Utf8::wrap).stream().toList());
+    }
+
+    private void end(Map<String, JsonValue> members) {
+        PlanNode last = new PlanNode(0, members);
+        Optional<String> error = last.find("error").map(JsonValue::text);
+        if (error.isPresent()) {
+            throw last.flag("permanent")
+                    ? CommandException.permanent(error.get())
+                    : CommandException.retryable(error.get());
+        } else if (!last.find("count").map(PlanNode::integer).equals(Optional.of(received))) {
+            throw violation("wrote " + received + " records, which its last frame does not confirm");
+        }
+        last.find("counters")
                 .map(JsonValue::members)
                 .orElse(Map.of())
-                .forEach((name, amount) -> out.context().count(name, amount.integer()));
+                .forEach((name, amount) -> out.context().count(name, PlanNode.integer(amount)));
+        isReusable = last.flag("reusable");
         hasEnded = true;
     }
 
@@ -154,13 +207,19 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
 
     @Override
     public void finish() throws InterruptedException {
-        if (running == null) {
+        RunningCommand process = running;
+        if (process == null) {
             return;
         }
-        running.input().writeAscii((batchRecords > 0 ? "]\n" : "") + "{\"end\":" + sent + "}\n");
-        running.finish(out.context());
+        sendBatch(process);
+        Frames.write('E', process.input(), Utf8.of(Long.toString(sent)));
+        serveUntil(process, () -> hasEnded);
         if (!hasEnded) {
             throw violation("exited before it had sent all of its results: do not end the process in a function");
+        } else if (!isReusable) {
+            process.finish(out.context());
+        } else if (process.release(call.header(), out.context())) {
+            running = null;
         }
     }
 

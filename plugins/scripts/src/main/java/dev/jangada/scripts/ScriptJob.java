@@ -16,7 +16,7 @@ public final class ScriptJob implements JobDefinition {
             if (plan.flag("in_memory")) {
                 job.inMemory();
             }
-            new PlanInterpreter(job, plan).run();
+            new PlanInterpreter(job.expensiveFunctions(), plan).run();
         } catch (IllegalArgumentException e) {
             throw new JobDefinitionException("the plan is invalid: " + e.getMessage(), e);
         }

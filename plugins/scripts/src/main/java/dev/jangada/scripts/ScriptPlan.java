@@ -1,13 +1,10 @@
 package dev.jangada.scripts;
 
-import com.fasterxml.jackson.core.JsonParser;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.Command;
-import dev.jangada.api.text.Utf8;
-import dev.jangada.scripts.json.JsonValue;
+import dev.jangada.api.type.JsonValue;
 import dev.jangada.scripts.streaming.CommandLines;
-import dev.jangada.tables.json.JsonFormat;
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +17,7 @@ import java.util.TreeMap;
  */
 public final class ScriptPlan {
     /** The version of the plan and of the exchange with a package's process. */
-    static final int PROTOCOL = 1;
+    static final int PROTOCOL = 2;
 
     private static final String PIECE = "script.plan.";
 
@@ -38,11 +35,10 @@ public final class ScriptPlan {
 
     private ScriptPlan(String text) {
         this.text = text;
-        this.members = JsonValue.parse(Utf8.of(text)).members();
-        if (member("protocol").integer() != PROTOCOL) {
-            throw new IllegalArgumentException(
-                    "the package speaks protocol " + member("protocol").integer() + ", and this Jangada speaks "
-                            + PROTOCOL + ": use the package from the same release");
+        this.members = JsonValue.parse(text).members();
+        if (PlanNode.integer(member("protocol")) != PROTOCOL) {
+            throw new IllegalArgumentException("the package speaks protocol " + PlanNode.integer(member("protocol"))
+                    + ", and this Jangada speaks " + PROTOCOL + ": use the package from the same release");
         }
         for (JsonValue node : member("nodes").elements()) {
             nodes.add(new PlanNode(nodes.size(), node.members()));
@@ -50,13 +46,12 @@ public final class ScriptPlan {
     }
 
     /** Parses and validates the content of a plan file. */
-    public static ScriptPlan parse(byte[] content) throws IOException {
-        Utf8 json = Utf8.wrap(content);
-        JsonFormat.parse(json, JsonParser::skipChildren).ifPresent(problem -> {
-            throw new IllegalArgumentException("the plan is invalid: " + problem);
-        });
-        // The protocol puts parts of the plan on one line. In valid JSON, a line break is only white space.
-        return new ScriptPlan(json.toString().strip().replace('\n', ' ').replace('\r', ' '));
+    public static ScriptPlan parse(byte[] content) {
+        try {
+            return new ScriptPlan(new String(content, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw new IllegalArgumentException("the plan is invalid: " + e.getMessage(), e);
+        }
     }
 
     static ScriptPlan of(Arguments arguments) {
@@ -97,7 +92,8 @@ public final class ScriptPlan {
 
     /** Returns the command that runs the package's functions. */
     Command command(Arguments arguments) {
-        Command command = Command.of(member("command").strings().toArray(String[]::new));
+        Command command = Command.of(
+                member("command").elements().stream().map(JsonValue::text).toArray(String[]::new));
         for (int i = 0; arguments.asMap().containsKey(VARIABLE + i); i++) {
             command = CommandLines.withVariable(command, arguments.string(VARIABLE + i));
         }
@@ -105,14 +101,14 @@ public final class ScriptPlan {
     }
 
     public String name() {
-        return member("name").string();
+        return member("name").text();
     }
 
     /** Returns the names of the data sets that the job loads or appends to. */
     public List<String> dataSets() {
         return nodes.stream()
                 .filter(node -> node.op().equals("load") || (node.op().equals("save") && node.flag("append")))
-                .map(node -> node.get("name").string())
+                .map(node -> node.get("name").text())
                 .distinct()
                 .toList();
     }
@@ -121,13 +117,15 @@ public final class ScriptPlan {
         return nodes;
     }
 
-    /** Returns the value that each process of the package receives. */
-    Utf8 context() {
-        return member("context").json();
+    /** Returns the JSON that a process receives before the records of a node. */
+    String header(PlanNode node) {
+        return "{\"context\":" + member("context") + ",\"functions\":"
+                + node.get("functions") + ",\"code\":" + node.get("code") + ",\"store\":"
+                + node.flag("store") + "}";
     }
 
     boolean flag(String name) {
-        return members.containsKey(name) && member(name).isTrue();
+        return members.containsKey(name) && Boolean.parseBoolean(member(name).toString());
     }
 
     private JsonValue member(String name) {

@@ -8,9 +8,9 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.scripts.json.JsonText;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,14 +19,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the engine's side of the protocol, with a package that is written in the shell. */
 class ScriptJobIT {
-    /** Returns each batch unchanged. The engine's last line is a valid last line of the answer too. */
-    private static final String IDENTITY = "tail -n +2 <&3 >&4";
+    /** One batch with the record "ab". */
+    private static final String BATCH = "printf 'B\\0\\0\\0\\12\\0\\0\\0\\1\\0\\0\\0\\2ab' >&4; ";
 
-    private static LocalRun job(String process, String nodes) throws IOException {
+    private static final String END = "printf 'E\\0\\0\\0\\13{\"count\":1}' >&4; ";
+    private static final String READ = "cat <&3 >/dev/null";
+
+    private static LocalRun job(String process, String nodes) {
         ByteSink quoted = new ByteSink(64);
         JsonText.writeString(Utf8.of(process), quoted);
         String plan = """
-                {"protocol": 1, "name": "test", "context": null, "command": ["sh", "-c", %s],
+                {"protocol": 2, "name": "test", "context": {}, "command": ["sh", "-c", %s],
                  "nodes": [%s]}
                 """.formatted(JsonText.view(quoted), nodes);
         LocalRun run = LocalRun.of(new ScriptJob());
@@ -36,64 +39,69 @@ class ScriptJobIT {
         return run;
     }
 
-    private static LocalResult copy(String process) throws IOException {
+    private static LocalResult call(String process) {
         return job(process, """
                 {"op": "read", "format": "text"},
-                {"op": "call", "inputs": [0], "method": "map", "line": "job.sh:7"},
+                {"op": "call", "inputs": [0], "functions": 0, "code": "0", "method": "map", "line": "job.sh:7"},
                 {"op": "write", "inputs": [1], "format": "text"}
-                """).input("a \"b\"\\\t\u0001é\n").run();
+                """).input("a\n").run();
     }
 
     @Test
-    void recordsComeBackUnchangedAndTheStandardOutputIsOnlyLogged() throws IOException {
-        assertThat(copy("echo '[\"noise\"]'; " + IDENTITY).output()).containsExactly("a \"b\"\\\t\u0001é");
+    void recordsAreWrittenAndTheStandardOutputIsOnlyLogged() {
+        assertThat(call("echo noise; " + BATCH + END + READ).output()).containsExactly("ab");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
-                "sed '1d;$d' <&3 >&4 | exited before it had sent all of its results",
-                "tail -n 1 <&3 >&4 | wrote 0 records, which its last line",
-                IDENTITY + "; echo [] >&4 | output after its last line",
-                IDENTITY + "; exit 5 | exited with code 5"
+                BATCH + "true | exited before it had",
+                END + READ + " | wrote 0 records, which its last frame",
+                BATCH + END + BATCH + READ + " | output after its last frame",
+                BATCH + END + READ + "; exit 5 | exited with code 5",
+                "printf 'B\\177\\0\\0\\0' >&4 | more than 64 MiB"
             })
     void incompleteAnswerFails(String process, String message) {
-        assertThatThrownBy(() -> copy(process)).hasMessageContaining(message);
+        assertThatThrownBy(() -> call(process)).hasMessageContaining(message);
     }
 
     @Test
-    void errorNamesTheCallAndThePlaceOfTheRecord() {
-        assertThatThrownBy(() -> copy("echo '{\"error\": \"bad value\", \"record\": 0}' >&4; exit 1"))
-                .hasMessage("map (job.sh:7) failed: bad value (file input-1, offset 0)");
+    void errorNamesTheCall() {
+        assertThatThrownBy(() -> call("printf 'E\\0\\0\\0\\17{\"error\":\"bad\"}' >&4; exit 1"))
+                .hasMessage("map (job.sh:7) failed: bad");
     }
 
     @Test
-    void largePlanAndLargeGroupTravelInPieces() throws IOException {
-        String pairs = String.join(",", Collections.nCopies(20_000, "[1.0,\"😀é\"]"));
-        List<String> pieces = job(IDENTITY, """
-                {"op": "of", "records": [%s]},
-                {"op": "call", "inputs": [0], "pairs": true},
-                {"op": "group", "inputs": [1]},
-                {"op": "write", "inputs": [2], "format": "json"}
-                """.formatted(pairs)).run().records(Utf8.class).stream()
-                .map(Utf8::toString)
-                .toList();
-        assertThat(pieces).hasSize(3).allMatch(piece -> piece.startsWith("[1,[\"😀é\","));
-        assertThat(pieces.stream().map(piece -> piece.endsWith("],true]"))).containsExactly(true, true, false);
-        assertThat(String.join("", pieces).split("😀", -1)).hasSize(20_001);
+    void framesAreFoundWhereverTheBlocksEnd() {
+        ByteSink bytes = new ByteSink(64);
+        Frames.write('B', bytes, Frames.list(List.of(Utf8.of("first"), Utf8.of(""), Utf8.of("third"))));
+        Frames.write('A', bytes);
+        for (int size = 1; size <= bytes.length(); size++) {
+            List<String> seen = new ArrayList<>();
+            Frames frames = new Frames((letter, payload) -> {
+                seen.add(letter.toString());
+                if (payload.hasRemaining()) {
+                    Frames.forEach(payload, record -> seen.add(record.toString()));
+                }
+            });
+            for (int at = 0; at < bytes.length(); at += size) {
+                frames.accept(Arrays.copyOfRange(bytes.bytes(), at, Math.min(bytes.length(), at + size)));
+            }
+            assertThat(seen).containsExactly("B", "first", "", "third", "A");
+        }
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "{\"op\": \"of\", \"records\": [1], \"line\": \"a:1\"} | the result of of (a:1) is never used",
                 "{\"op\": \"discard\", \"inputs\": [0]} | not all earlier nodes",
                 "{\"op\": \"x\"}, {\"op\": \"discard\", \"inputs\": [0]} | unknown op 'x'",
                 "{\"op\": } | the plan is invalid"
             })
     void invalidPlanIsRefused(String nodes, String message) {
-        assertThatThrownBy(() -> job(IDENTITY, nodes).run()).hasMessageContaining(message);
+        assertThatThrownBy(() -> job(READ, nodes).run()).hasMessageContaining(message);
     }
 }

@@ -3,6 +3,7 @@ package dev.jangada.worker.job;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.Split;
 import dev.jangada.pipe.CommandScope;
+import dev.jangada.pipe.IdleCommands;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
@@ -56,6 +57,11 @@ public final class AttemptCommands extends CommandScope {
         Map<String, String> all = new HashMap<>(variables);
         PackedEnvironments.files(job).ifPresent(root -> all.put(ENVIRONMENT_VARIABLE, root.toString()));
         return all;
+    }
+
+    @Override
+    public Optional<IdleCommands> idleCommands() {
+        return Optional.of(job.idleCommands());
     }
 
     @Override

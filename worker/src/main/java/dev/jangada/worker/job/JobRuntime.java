@@ -5,6 +5,7 @@ import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.engine.runtime.RuntimeJob;
 import dev.jangada.engine.runtime.TaskRuntime;
 import dev.jangada.engine.task.StepCache;
+import dev.jangada.pipe.IdleCommands;
 import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.JobRequests;
@@ -56,6 +57,7 @@ public final class JobRuntime implements Closeable {
     private volatile StepPlan stepPlan = new StepPlan(KeyRanges.NONE, PlanCursor.START);
     private final JobClasses classes;
     private final StepCache cache = new StepCache();
+    private final IdleCommands idleCommands = new IdleCommands(() -> directory().makeRuntime());
     private final Object unpacking = new Object();
     private volatile JobPaths paths;
     /** Written under {@link #unpacking}. */
@@ -260,6 +262,10 @@ public final class JobRuntime implements Closeable {
         return JobLoader.isBuiltIn(request());
     }
 
+    IdleCommands idleCommands() {
+        return idleCommands;
+    }
+
     /** Returns the values that the tasks of this step share. */
     public StepCache cache() {
         return cache;
@@ -304,6 +310,7 @@ public final class JobRuntime implements Closeable {
 
     /** Ends whatever the plugin of the job keeps between attempts. */
     void closeRuntime() {
+        idleCommands.close();
         Optional.ofNullable(runtime).ifPresent(RuntimeJob::close);
     }
 

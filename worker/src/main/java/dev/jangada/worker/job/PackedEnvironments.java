@@ -3,7 +3,6 @@ package dev.jangada.worker.job;
 import dev.jangada.api.Command;
 import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.CommandScope;
-import dev.jangada.pipe.DataChannels;
 import dev.jangada.pipe.RunningCommand;
 import dev.jangada.planner.check.CombinerCheck;
 import dev.jangada.protocol.JobRequests;
@@ -107,7 +106,7 @@ public final class PackedEnvironments {
         Path checked = scope.scratchDirectory().resolve("environment-checked");
         Command script = Command.of("/bin/sh", "-c", UNPACK, own.toString(), codec, checked.toString());
         try (ReadableFile in = job.paths().storage().open(path);
-                var tar = RunningCommand.start(script.partialInput(), DataChannels.STANDARD, List.of(), line -> {})) {
+                var tar = RunningCommand.start(script.partialInput(), List.of(), line -> {})) {
             byte[] block = new byte[1 << 20];
             in.expect(0, in.length());
             for (long at = 0, n; files(job).isEmpty() && (n = in.read(at, block, 0, block.length)) >= 0; at += n) {

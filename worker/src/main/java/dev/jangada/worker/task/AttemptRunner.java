@@ -36,6 +36,7 @@ import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.FullStorageBackoff;
 import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.code.OperatorCode;
 import dev.jangada.worker.job.AttemptCommands;
 import dev.jangada.worker.job.JobClasses;
 import dev.jangada.worker.job.JobInputs;
@@ -237,7 +238,9 @@ public final class AttemptRunner {
 
     private AttemptOutcome runStep(JobGraph graph, Supplier<JobGraph> graphs, TaskEnvironment environment)
             throws TaskException, IOException {
-        BroadcastReader shared = new BroadcastReader(environment, job.writeOnceSuffix());
+        // A script names its entries after its code and their content, so they stay valid when its job starts again.
+        BroadcastReader shared =
+                new BroadcastReader(environment, OperatorCode.isStated(graph) ? "" : job.writeOnceSuffix());
         try {
             if (attempt.getStage() == TaskStage.PLAN) {
                 OutputUpload.prune(job);

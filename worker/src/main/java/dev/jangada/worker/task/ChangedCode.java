@@ -30,6 +30,7 @@ record ChangedCode(JobGraph graph, List<Integer> firstSteps, int step, Optional<
         }
         BitSet changed = OperatorCode.changed(graph, before, now);
         if (!changed.isEmpty()
+                && !OperatorCode.isStated(graph)
                 && graph.broadcastValues().stream().anyMatch(BroadcastValue.JobStore.class::isInstance)) {
             // Even a failed attempt may have created an entry, and only a job that starts again loses its entries.
             changes.add(change(1, false, "the write-once store may have entries of code that has changed"));

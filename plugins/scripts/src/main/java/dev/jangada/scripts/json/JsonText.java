@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Scans and writes JSON in byte arrays. Malformed text causes an {@link IllegalArgumentException} where it is noticed, but
- * the contents of a skipped value are not validated. Thread-safe.
+ * Converts between bytes and JSON strings. Unlike a JSON library, it passes on bytes that are not UTF-8. Malformed text causes an
+ * {@link IllegalArgumentException}. Thread-safe.
  */
 public final class JsonText {
     private static final String ESCAPED = "\"\\/bfnrt";
@@ -18,70 +18,15 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /** Returns the index of the first byte from {@code at} on that is not white space. There must be one. */
-    static int skipSpace(byte[] json, int at, int end) {
-        int next = at;
-        while (next < end && isSpace(json[next])) {
-            next++;
-        }
-        if (next == end) {
-            throw malformed(json, at, end);
-        }
-        return next;
-    }
-
-    private static boolean isSpace(byte b) {
-        return b <= ' ' && b >= 0;
-    }
-
-    /** Returns the index after the value that starts at {@code at}. */
-    static int valueEnd(byte[] json, int at, int end) {
-        byte first = json[at];
-        if (first == '"') {
-            return stringEnd(json, at, end);
-        } else if (first == '[' || first == '{') {
-            return containerEnd(json, at, end);
-        }
-        int next = at;
-        while (next < end && json[next] != ',' && json[next] != ']' && json[next] != '}' && !isSpace(json[next])) {
-            next++;
-        }
-        if (next == at) {
-            throw malformed(json, at, end);
-        }
-        return next;
-    }
-
-    private static int stringEnd(byte[] json, int at, int end) {
-        for (int next = at + 1; next < end; next += json[next] == '\\' ? 2 : 1) {
-            if (json[next] == '"') {
-                return next + 1;
-            }
-        }
-        throw malformed(json, at, end);
-    }
-
-    private static int containerEnd(byte[] json, int at, int end) {
-        int depth = 0;
-        int next = at;
-        while (next < end) {
-            byte b = json[next];
-            next = b == '"' ? stringEnd(json, next, end) : next + 1;
-            if (b == '[' || b == '{') {
-                depth++;
-            } else if ((b == ']' || b == '}') && --depth == 0) {
-                return next;
-            }
-        }
-        throw malformed(json, at, end);
-    }
-
-    static IllegalArgumentException malformed(byte[] json, int at, int end) {
+    private static IllegalArgumentException malformed(byte[] json, int at, int end) {
         return new IllegalArgumentException("malformed JSON at " + PrintableText.quoted(json, at, end));
     }
 
     /** Appends any bytes as a JSON string. Only quotes, backslashes and control characters are escaped. */
-    public static void writeString(byte[] text, int from, int to, ByteSink out) {
+    public static void writeString(Utf8 content, ByteSink out) {
+        byte[] text = content.bytes();
+        int from = content.offset();
+        int to = from + content.length();
         out.write((byte) '"');
         int plain = from;
         for (int at = from; at < to; at++) {
@@ -102,15 +47,11 @@ public final class JsonText {
         out.write((byte) '"');
     }
 
-    /** Appends a text as a JSON string. */
-    public static void writeString(Utf8 text, ByteSink out) {
-        writeString(text.bytes(), text.offset(), text.offset() + text.length(), out);
-    }
-
-    /** Appends the content of the JSON string in a range. */
-    static void readString(byte[] json, int from, int to, ByteSink out) {
-        int at = from + 1;
-        int end = to - 1;
+    /** Appends the content of a JSON string. */
+    public static void readString(Utf8 string, ByteSink out) {
+        byte[] json = string.bytes();
+        int at = string.offset() + 1;
+        int end = string.offset() + string.length() - 1;
         while (true) {
             int escape = ByteScan.find(json, at, end, (byte) '\\');
             out.write(json, at, escape - at);

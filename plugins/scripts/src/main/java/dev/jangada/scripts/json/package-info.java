@@ -1,6 +1,6 @@
 /**
- * JSON on the data path of script jobs. These classes find the boundaries of values without decoding them, and let bytes
- * that are not UTF-8 pass through strings unchanged. A general JSON library does neither.
+ * JSON strings on the data path of script jobs. Bytes that are not UTF-8 pass through them unchanged, which a general JSON
+ * library does not allow.
  */
 @NullMarked
 package dev.jangada.scripts.json;

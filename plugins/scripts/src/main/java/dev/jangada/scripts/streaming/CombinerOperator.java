@@ -11,7 +11,6 @@ import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.CommandScope;
-import dev.jangada.pipe.DataChannels;
 import dev.jangada.pipe.RunningCommand;
 import dev.jangada.planner.check.CombinerCheck;
 import dev.jangada.scripts.json.JsonText;
@@ -100,7 +99,6 @@ final class CombinerOperator implements Operator<Utf8, Utf8> {
     private void run(List<Utf8> blocks, Consumer<Utf8> lines, TaskContext context) throws InterruptedException {
         try (RunningCommand running = RunningCommand.start(
                 HadoopVariables.forTask(command, true),
-                DataChannels.STANDARD,
                 CommandScope.current().inputs(),
                 printed -> lines.accept(Lines.withoutCr(printed)))) {
             for (Utf8 block : blocks) {

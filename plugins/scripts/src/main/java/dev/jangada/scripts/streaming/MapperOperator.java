@@ -6,7 +6,6 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.pipe.CommandScope;
-import dev.jangada.pipe.DataChannels;
 import dev.jangada.pipe.RunningCommand;
 import dev.jangada.scripts.json.JsonText;
 import java.util.Iterator;
@@ -47,7 +46,6 @@ final class MapperOperator implements Operator<Utf8, Utf8> {
             CommandScope.Input input = nextInput();
             running = RunningCommand.start(
                     HadoopVariables.forInput(HadoopVariables.forTask(command, true), input),
-                    DataChannels.STANDARD,
                     List.of(input),
                     printed -> out.emit(Lines.withoutCr(printed)));
         }

@@ -53,9 +53,9 @@ public record JsonRows(String id, JsonView view, boolean keepsText) implements R
                 false);
     }
 
-    /** Returns this format with decimals as strings, because the JSON parsers of scripts round numbers. */
-    public JsonRows withQuotedDecimals() {
-        return new JsonRows(id + "+quoted", new JsonView(view.formats(), view.given(), true), keepsText);
+    /** Returns this format with tags for the types that JSON lacks. Rows of JSON files are then passed on unchecked. */
+    public JsonRows typed() {
+        return new JsonRows(id + "+typed", new JsonView(view.formats(), view.given(), true), keepsText);
     }
 
     private boolean isText(String fileName) {
@@ -102,6 +102,8 @@ public record JsonRows(String id, JsonView view, boolean keepsText) implements R
     public Reader<Utf8> open(InputRange range) throws IOException {
         if (isText(range.fileName())) {
             return TextFormat.LINES.open(range);
+        } else if (view.isTyped() && view.given().equals(Optional.of(JsonFormat.INSTANCE))) {
+            return JsonFormat.rows(range);
         } else if (view.formatOf(range).isEmpty()) {
             boolean unused = view.formats().canSplit(range); // Throws, and names the supported formats.
         }

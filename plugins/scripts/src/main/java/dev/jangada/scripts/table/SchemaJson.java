@@ -4,11 +4,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.internal.SchemaType;
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema;
 import dev.jangada.scripts.json.JsonText;
-import dev.jangada.scripts.json.JsonValue;
 import dev.jangada.tables.json.JsonFormat;
 import dev.jangada.tables.json.JsonRowParser;
 import dev.jangada.tables.json.JsonRowWriter;
@@ -50,16 +50,15 @@ public final class SchemaJson {
 
     /** Returns the value for some JSON, or throws {@link JobDefinitionException} if it does not fit the schema. */
     public Object fromJson(Utf8 json) throws IOException {
-        JsonValue value = new JsonValue(json);
         if (isAny) {
             return new Object[] {json.copy()};
         }
         buffer.clear();
         if (STRINGS.contains(type.schema())) {
-            if (!value.isString()) {
-                throw mismatch(value, "it is not a string");
+            if (json.byteAt(0) != '"') {
+                throw mismatch(json, "it is not a string");
             }
-            value.readString(buffer);
+            JsonText.readString(json, buffer);
             Utf8 text = JsonText.view(buffer);
             return type.schema() == Schema.Primitive.TEXT ? text.copy() : text.toByteArray();
         }
@@ -78,25 +77,26 @@ public final class SchemaJson {
             buffer.write((byte) '}');
             return ((Object[]) parser.parse(JsonText.view(buffer)))[0];
         } catch (BadRecordException e) {
-            throw mismatch(value, String.valueOf(e.getMessage()).replace(" (make the component an Optional)", ""));
+            throw mismatch(json, String.valueOf(e.getMessage()).replace(" (make the component an Optional)", ""));
         }
     }
 
-    private JobDefinitionException mismatch(JsonValue value, String reason) {
+    private JobDefinitionException mismatch(Utf8 json, String reason) {
+        String value = PrintableText.quoted(json.bytes(), json.offset(), json.offset() + json.length());
         return new JobDefinitionException(value + " does not fit the schema " + type.name() + ", because " + reason
                 + ": convert the value, or declare another schema");
     }
 
-    /** Appends a value as JSON, with decimals as strings. A {@code byte[]} that is the whole value becomes a string of the same bytes. */
+    /** Appends a value as JSON, with tags for the types that JSON lacks. A {@code byte[]} that is the whole value becomes a string of the same bytes. */
     public void toJson(Object value, ByteSink out) throws IOException {
         if (isAny) {
-            JsonText.append(JsonValue.parse((Utf8) ((Object[]) value)[0]).json(), out);
+            JsonText.append((Utf8) ((Object[]) value)[0], out);
         } else if (STRINGS.contains(type.schema())) {
             JsonText.writeString(value instanceof byte[] bytes ? Utf8.wrap(bytes) : (Utf8) value, out);
         } else {
             ByteArrayOutputStream text = new ByteArrayOutputStream();
             try (JsonGenerator generator = JsonFormat.FACTORY.createGenerator(text)) {
-                JsonRowWriter.write(new JsonRowWriter.QuotedDecimals(generator), shape, "value", value);
+                JsonRowWriter.write(new JsonRowWriter.Typed(generator), shape, "value", value);
             }
             out.write(text.toByteArray(), 0, text.size());
         }

@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param formats recognizes the format of a file
  * @param given the format that the user has named instead
- * @param quotesDecimals whether the values of decimal columns become strings
+ * @param isTyped whether the values of decimal columns become strings
  */
-public record JsonView(DetectedFormat formats, Optional<FileFormat> given, boolean quotesDecimals)
+public record JsonView(DetectedFormat formats, Optional<FileFormat> given, boolean isTyped)
         implements ReadFormat<Utf8> {
 
     private static final Shape.Scalar STRING = Shape.Scalar.of(Schema.Primitive.STRING);
 
-    /** Creates a view in which decimals are numbers. */
+    /** Creates a view without tags for types. */
     public JsonView(DetectedFormat formats, Optional<FileFormat> given) {
         this(formats, given, false);
     }
@@ -95,7 +95,7 @@ public record JsonView(DetectedFormat formats, Optional<FileFormat> given, boole
         Reader<Object> records =
                 new TableReader<>(scan, format.open(scan), TableReader.Mode.ALL, TableReader::goodRecord);
         return new Rows<>(file, records, (record, plain, isHidden) -> {
-            JsonGenerator out = quotesDecimals ? new JsonRowWriter.QuotedDecimals(plain) : plain;
+            JsonGenerator out = isTyped ? new JsonRowWriter.Typed(plain) : plain;
             for (int i = 0; i < shape.fields().size(); i++) {
                 Shape.Field field = shape.fields().get(i);
                 if (!isHidden.test(field.column())) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.type.JsonValue;
-import dev.jangada.api.type.Schema;
 import dev.jangada.tables.model.Conversions;
 import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;
@@ -13,6 +12,7 @@ import dev.jangada.tables.model.ValueOrder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Writes each record as one JSON object on a line. A missing value is {@code null}. NaN and infinities are strings. */
@@ -37,10 +37,18 @@ public final class JsonRowWriter implements RowWriter {
         out.writeRaw('\n');
     }
 
-    /** Makes {@link JsonRowWriter#write} write decimals as strings, for a reader that would round numbers to doubles. */
-    public static final class QuotedDecimals extends JsonGeneratorDelegate {
-        public QuotedDecimals(JsonGenerator out) {
+    /**
+     * Makes {@link JsonRowWriter#write} keep the types that JSON lacks. Such a value becomes an object with one member, whose name
+     * is a zero character and the name of the type.
+     */
+    public static final class Typed extends JsonGeneratorDelegate {
+        public Typed(JsonGenerator out) {
             super(out);
+        }
+
+        private void open(String type) throws IOException {
+            writeStartObject();
+            writeFieldName("\0" + type.toLowerCase(Locale.ROOT));
         }
     }
 
@@ -58,6 +66,10 @@ public final class JsonRowWriter implements RowWriter {
                 write(out, list.element(), column, element);
             }
             out.writeEndArray();
+        } else if (content instanceof Shape.MapOf map && out instanceof Typed typed) {
+            typed.open("map");
+            writeMap(out, map, column, value);
+            out.writeEndObject();
         } else if (content instanceof Shape.MapOf map) {
             writeMap(out, map, column, value);
         } else {
@@ -74,7 +86,7 @@ public final class JsonRowWriter implements RowWriter {
 
     private static void writeMap(JsonGenerator out, Shape.MapOf map, String column, Object value) throws IOException {
         List<Map.Entry<?, ?>> entries = ValueOrder.sortedEntries(value, map);
-        if (map.key() instanceof Shape.Scalar key) {
+        if (map.key() instanceof Shape.Scalar key && !(out instanceof Typed)) {
             out.writeStartObject();
             for (Map.Entry<?, ?> entry : entries) {
                 out.writeFieldName(text(key, column, entry.getKey()));
@@ -103,8 +115,17 @@ public final class JsonRowWriter implements RowWriter {
             return;
         }
         String text = text(shape, column, value);
-        boolean isQuoted = shape.kind() == Schema.Primitive.DECIMAL && out instanceof QuotedDecimals;
-        if (!isQuoted && Conversions.isNumber(shape.kind()) && Character.isDigit(text.charAt(text.length() - 1))) {
+        boolean isNumber = Conversions.isNumber(shape.kind()) && Character.isDigit(text.charAt(text.length() - 1));
+        boolean isPlain = switch (shape.kind()) {
+            case STRING, TEXT, UUID -> true;
+            case DECIMAL, FLOAT -> false;
+            default -> isNumber;
+        };
+        if (!isPlain && out instanceof Typed typed) {
+            typed.open(shape.kind().name());
+            out.writeString(text);
+            out.writeEndObject();
+        } else if (isNumber) {
             out.writeNumber(text);
         } else {
             out.writeString(text);

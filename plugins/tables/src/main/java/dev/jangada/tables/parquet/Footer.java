@@ -23,8 +23,9 @@ import org.apache.parquet.format.Util;
  *
  * @param metadata the metadata as it is stored
  * @param root the schema
+ * @param length the number of bytes from the start of the footer to the end of the file
  */
-record Footer(FileMetaData metadata, StoredField root) {
+record Footer(FileMetaData metadata, StoredField root, int length) {
 
     /** The footer's length and the magic number. */
     private static final int TAIL_BYTES = 8;
@@ -56,7 +57,8 @@ record Footer(FileMetaData metadata, StoredField root) {
         Footer footer;
         try {
             FileMetaData metadata = Util.readFileMetaData(new ByteArrayInputStream(bytes), size);
-            footer = new Footer(metadata, StoredField.parse(metadata.getSchema(), entries(metadata)));
+            footer =
+                    new Footer(metadata, StoredField.parse(metadata.getSchema(), entries(metadata)), size + TAIL_BYTES);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             throw ParquetFormat.corrupt(file, "its footer cannot be read (" + ParquetFormat.describe(e) + ")");
         }

@@ -291,7 +291,7 @@ class TokensIT {
 
     @Test
     void pythonAttachesAfterItsJobHasCreatedTheDataSet() throws IOException {
-        ExternalCommand.require("python3");
+        UserShell.requirePython();
         UserShell shell = new UserShell(directory);
         shell.write("job.py", """
                 import sys

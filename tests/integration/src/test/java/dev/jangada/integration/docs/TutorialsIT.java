@@ -1,6 +1,6 @@
 package dev.jangada.integration.docs;
 
-import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.integration.support.UserShell;
 import dev.jangada.s3server.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ class TutorialsIT {
     @BeforeEach
     void linkClone() throws IOException {
         Files.createDirectory(clonePath());
-        for (String name : List.of("bin", "cli", "plugins")) {
+        for (String name : List.of("bin", "cli", "examples", "plugins")) {
             Files.createSymbolicLink(clonePath().resolve(name), CodeBlock.PROJECT.resolve(name));
         }
     }
@@ -39,8 +39,22 @@ class TutorialsIT {
 
     @Test
     void pythonTutorialPrintsTheOutputThatItShows() throws Exception {
-        ExternalCommand.require("python3");
-        new PageScript().follow("docs/tutorials/python.md").run(clonePath(), Map.of("PYTHONDONTWRITEBYTECODE", "1"));
+        UserShell.requirePython("pyarrow", "pandas");
+        new PageScript().follow("docs/tutorials/python.md").run(clonePath(), python());
+    }
+
+    @Test
+    @Tag("nightly")
+    void corpusAndInferenceTutorialsPrintTheOutputThatTheyShow() throws Exception {
+        UserShell.requirePython("pyarrow", "numpy", "langdetect");
+        new PageScript()
+                .follow("docs/tutorials/python-corpus.md")
+                .follow("docs/tutorials/python-inference.md")
+                .run(clonePath(), python());
+    }
+
+    private static Map<String, String> python() {
+        return Map.of("PYTHONDONTWRITEBYTECODE", "1", "PATH", UserShell.pythonFirst());
     }
 
     @Test

@@ -2,10 +2,12 @@ package dev.jangada.integration.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.UserShell;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,7 @@ class PythonIT {
 
     @BeforeEach
     void requirePython() {
-        ExternalCommand.require("python3");
+        UserShell.requirePython();
     }
 
     private String tests(String module) {
@@ -32,7 +34,7 @@ class PythonIT {
 
     @Test
     void unitTestsPass() {
-        assertThat(tests("test_local")).contains("OK");
+        assertThat(tests("test_local test_values")).contains("OK");
     }
 
     @Test
@@ -47,10 +49,126 @@ class PythonIT {
     }
 
     @Test
+    void sessionRunsActionsAndSurvivesBadData() {
+        assertThat(tests("test_session.ActionsTest test_session.BadDataTest")).contains("OK");
+    }
+
+    @Test
+    void tablesKeepTheirTypes() {
+        UserShell.requirePython("pyarrow", "pandas");
+        assertThat(tests("test_session.ArrowTest")).contains("OK");
+    }
+
+    @Test
     @Tag("nightly")
-    void typeHintsAreConsistent() {
-        ExternalCommand.require("mypy");
-        shell().succeed("mypy --cache-dir cache $PYTHONPATH/jangada $EXAMPLES/python/*.py");
+    void filesOfOtherWritersGiveTheRecordsOfPyarrow() {
+        UserShell.requirePython("pyarrow", "pandas");
+        String corpora = System.getProperty("jangada.corpora", "");
+        Assumptions.assumeTrue(Files.isDirectory(Path.of(corpora, "parquet")), "skipped: set -Djangada.corpora");
+        assertThat(shell().succeed("cd " + UserShell.PACKAGES.resolve("python/tests") + "; JANGADA_CORPORA=" + corpora
+                        + " python3 -m unittest test_session.CorpusTest"))
+                .contains("OK");
+    }
+
+    @Test
+    @Tag("nightly")
+    void typeHintsFindWrongFunctions() throws IOException {
+        UserShell.requirePython("mypy");
+        shell().write("wrong.py", """
+                from jangada import JobBuilder
+                def double(number: int) -> int: return 2 * number
+                def define(job: JobBuilder) -> None:
+                    lines = job.read_text()
+                    lines.filter(lambda line, stop: line not in stop, lines.broadcast_list()).map(len).map(double, retries=1)
+                    lines.map(lambda line: line.uper())
+                    lines.map(double)
+                    lines.flat_map(len)
+                    lines.filter(lambda first, second: True)
+                    lines.key_by(len).map_values(double)
+                    lines.key_by(len).map(str.upper)
+                    lines.map(len).map(lambda size: size + "x")
+                    lines.map(len, on_error="ignore")
+                """);
+        String found = shell().fail("python3 -m mypy --cache-dir cache --ignore-missing-imports"
+                + " $PYTHONPATH/jangada $EXAMPLES/python/*.py wrong.py");
+        assertThat(found.lines()
+                        .filter(line -> line.contains("error:"))
+                        .map(line -> line.split(": ", 2)[0])
+                        .distinct())
+                .as(found)
+                .containsExactlyElementsOf(IntStream.rangeClosed(6, 13)
+                        .mapToObj(line -> "wrong.py:" + line)
+                        .toList());
+    }
+
+    @Test
+    void tasksSeeTheValuesOfTheSubmitter() throws IOException {
+        shell().write("words/stop.txt", "0.97");
+        shell().write("words/__init__.py", """
+                import pathlib
+                HERE = pathlib.Path(__file__).parent
+                LIMIT = 0.5
+                class Settings:
+                    largest = 1.0
+                def keeps(number):
+                    return LIMIT < number < Settings.largest and str(number) != (HERE / "stop.txt").read_text()
+                """);
+        shell().write("job.py", """
+                import argparse, dataclasses, multiprocessing, jangada, words
+                parser = argparse.ArgumentParser()
+                parser.add_argument("--limit", type=float, default=0.5)
+                ARGS, rest = parser.parse_known_args()
+                @dataclasses.dataclass
+                class Config:
+                    limit: float = 0.5
+                CONFIG = Config()
+                def verdicts(number):
+                    import words
+                    return number, number > ARGS.limit, number > CONFIG.limit, words.keeps(number)
+                def in_children(numbers):
+                    with multiprocessing.get_context("spawn").Pool(1) as pool:
+                        return pool.map(verdicts, list(numbers))
+                if __name__ == "__main__":
+                    CONFIG.limit = words.LIMIT = 0.9
+                    words.Settings.largest = 0.98
+                    jangada.run(lambda job: job.read_text().map(float).map_partitions(in_children).write_text(), rest)
+                """);
+        shell().succeed("printf '0.6\\n0.95\\n0.97\\n0.99\\n' > in; python3 job.py in --limit 0.9 --output out");
+        assertThat(shell().lines("out"))
+                .containsExactly(
+                        "0.6\tfalse\tfalse\tfalse",
+                        "0.95\ttrue\ttrue\ttrue",
+                        "0.97\ttrue\ttrue\tfalse",
+                        "0.99\ttrue\ttrue\tfalse");
+    }
+
+    @Test
+    void otherVersionOfALibraryFailsBeforeAnyFunctionRuns() throws IOException {
+        shell().write("mine/site-packages/model.py", "__version__ = '2.1.0'");
+        shell().write("theirs/model.py", "__version__ = '1.9.0'");
+        shell().write("python", "#!/bin/sh\nPYTHONPATH=%s/theirs exec python3 \"$@\"\n".formatted(directory));
+        shell().write("job.py", """
+                import jangada, model
+                jangada.run(lambda job: job.of([1]).map(lambda n: print("function has run") or model.__version__).write_text())
+                """);
+        assertThat(
+                        shell().fail(
+                                        "chmod +x python; PYTHONPATH=$PYTHONPATH:mine/site-packages python3 job.py --python ./python"))
+                .contains("submitted with model 2.1", "it is 1.9")
+                .doesNotContain("function has run");
+    }
+
+    @Test
+    void notebookRunsUnderJupyter() {
+        UserShell.requirePython("nbclient", "ipykernel", "pandas");
+        assertThat(shell().succeed("""
+                        python3 -c '
+                        import nbclient, nbformat, sys
+                        notebook = nbformat.read(sys.argv[1], 4)
+                        nbclient.execute(notebook)
+                        print([output.get("text") or output.data["text/plain"] for cell in notebook.cells for output in cell.get("outputs", [])])
+                        ' $EXAMPLES/python/notebook.ipynb
+                        """)).contains("Word(text='raft', count=2)", "raft      2");
     }
 
     @Test

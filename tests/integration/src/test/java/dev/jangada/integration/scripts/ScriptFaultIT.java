@@ -38,7 +38,7 @@ class ScriptFaultIT {
 
     @BeforeEach
     void writeInputs() throws IOException {
-        ExternalCommand.require("python3");
+        UserShell.requirePython();
         Random random = new Random(1);
         shell.write("text", lines(60_000, i -> "w" + random.nextInt(3_000) + " é" + random.nextInt(50) + " the"));
         shell.write("users", lines(2_000, i -> "u" + i + "\tc" + i % 17));

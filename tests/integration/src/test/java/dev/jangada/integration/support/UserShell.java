@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * Runs the commands of a user in a directory, with {@code jangada} and the language packages at hand.
@@ -24,13 +25,38 @@ public record UserShell(Path directory) {
                 new ProcessBuilder("bash", "-euo", "pipefail", "-c", script).directory(directory.toFile());
         Map<String, String> environment = builder.environment();
         environment.remove("JANGADA_MASTERS");
-        environment.put("PATH", ExternalCommand.PROJECT.resolve("bin") + ":" + environment.get("PATH"));
+        environment.put("PATH", ExternalCommand.PROJECT.resolve("bin") + ":" + pythonFirst());
         environment.put("EXAMPLES", ExternalCommand.PROJECT.resolve("examples").toString());
         environment.put("PYTHONPATH", PACKAGES.resolve("python").toString());
         environment.put("PYTHONDONTWRITEBYTECODE", "1");
         environment.put("NODE_PATH", nodeModules().toString());
         environment.put("JANGADA_WAREHOUSE", directory.resolve("warehouse").toString());
         return builder;
+    }
+
+    /** Returns a search path on which {@code python3} is that of {@code JANGADA_TEST_PYTHON}, if the variable is set. */
+    public static String pythonFirst() {
+        String python = System.getenv("JANGADA_TEST_PYTHON");
+        return (python == null ? "" : Path.of(python).getParent() + ":") + System.getenv("PATH");
+    }
+
+    /** Skips the test loudly unless {@code python3} has cloudpickle and some further modules. */
+    public static void requirePython(String... modules) {
+        String imports = String.join(
+                ", ",
+                Stream.concat(Stream.of("cloudpickle"), Stream.of(modules)).toList());
+        ProcessBuilder check = new ProcessBuilder(
+                "sh",
+                "-c",
+                "python3 -c 'import importlib.util as u, sys; sys.exit(not all(map(u.find_spec, \"%s\".split(\", \"))))'"
+                        .formatted(imports));
+        check.environment().put("PATH", pythonFirst());
+        boolean isFound = ExternalCommand.run(check).code() == 0;
+        String reason = "skipped: set JANGADA_TEST_PYTHON to a Python with " + imports;
+        if (!isFound) {
+            System.err.println(reason);
+        }
+        Assumptions.assumeTrue(isFound, reason);
     }
 
     private Path nodeModules() {

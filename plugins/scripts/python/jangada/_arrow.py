@@ -1,0 +1,541 @@
+"""Reads, converts and writes Arrow tables. This is the only module that imports pyarrow.
+
+pyarrow converts some values silently, such as the float 1.5 to the integer 1. Each conversion is therefore checked first.
+"""
+
+from __future__ import annotations
+
+import datetime
+import decimal
+import functools
+import itertools
+import re
+import sys
+import types
+import urllib.parse
+from typing import Any, Iterable, Iterator, Mapping
+
+import pyarrow as pa  # type: ignore
+import pyarrow.parquet as pq  # type: ignore
+
+from . import _calls, _columns, _functions, _task, _values
+from ._errors import DefinitionError
+from ._task import describe
+
+if int(pa.__version__.split(".")[0]) < 14:
+    raise DefinitionError(f"pyarrow {pa.__version__} is too old: install version 14 or later")
+
+FORMATS = ("arrow", "pandas", "numpy")
+
+_BATCH_BYTES = 8 << 20
+_ROWS_AT_ONCE = 1000
+_ROW_GROUP_BYTES = 64 << 20
+_ROW_GROUP_ROWS = 1 << 20
+_PIECE_BYTES = 1 << 20
+_ERRORS = (pa.ArrowException, TypeError, ValueError, OverflowError)
+_PLAIN_TYPES = {
+    "string": pa.string(), "long": pa.int64(), "int": pa.int32(), "double": pa.float64(), "float": pa.float32(), "boolean": pa.bool_(),
+    "bytes": pa.binary(), "date": pa.date32(), "date_time": pa.timestamp("us"), "instant": pa.timestamp("us", "UTC"),
+}
+
+
+def reduce_table(table: Any) -> tuple:
+    """Pickles a table in the IPC format. Its own pickle would contain the whole table from which it was sliced."""
+    sink = pa.BufferOutputStream()
+    with pa.ipc.new_stream(sink, table.schema) as writer:
+        writer.write_table(table)
+    return _restore_table, (sink.getvalue().to_pybytes(),)
+
+
+def _restore_table(content: bytes) -> Any:
+    return pa.ipc.open_stream(content).read_all()
+
+
+class _SentBytes:
+    """A file of which only the parts exist that the engine has sent."""
+
+    closed = False
+
+    def __init__(self) -> None:
+        self.pieces: dict[int, memoryview] = {}
+        self._position = 0
+
+    def seek(self, position: int, whence: int = 0) -> None:
+        self._position = position if whence == 0 else sys.maxsize
+
+    def tell(self) -> int:
+        return self._position
+
+    def read(self, count: int) -> bytes:
+        parts, end = [], self._position + count
+        for start, piece in sorted(self.pieces.items(), key=lambda each: each[0]):  # Pieces may overlap.
+            if start <= self._position < min(end, start + len(piece)):
+                parts.append(piece[self._position - start : end - start])
+                self._position += len(parts[-1])
+        return b"".join(parts)
+
+
+def read(columns: list | None, rejects: Any, file_column: str | None, footers: bool, pieces: Iterator[bytes]) -> Iterator[Any]:
+    """Decodes the pieces of Parquet files. It yields a table without rows for each file, and then tables of a few megabytes."""
+    notices = _functions.Notices(None if footers else rejects, file_column)
+    task, sent = notices.task, _SentBytes()
+    file, added, names = None, {}, None
+
+    def completed(table: Any) -> Any:
+        for name, value in added.items():
+            if name not in table.schema.names:
+                table = table.append_column(name, pa.repeat(pa.scalar(value), len(table)))
+        return table if columns is None else table.select([*columns, *filter(None, [file_column])])
+
+    for piece in pieces:
+        letter = piece[:1]
+        try:
+            if letter == b"\n":
+                notices.take(piece)
+            elif letter == b"D":
+                sent.pieces[int.from_bytes(piece[1:9], "big")] = memoryview(piece)[9:]
+            elif letter == b"F":
+                metadata = pq.read_metadata(pa.BufferReader(b"PAR1" + piece[1:]))
+                file = pq.ParquetFile(sent, metadata=metadata, pre_buffer=False, page_checksum_verification=True)
+                schema = file.schema_arrow
+                added = notices.columns(schema.names)
+                for name in set(columns or ()) - {*schema.names, *added}:
+                    raise DefinitionError(f"the file {task.file} has no column '{name}': its columns are {describe(schema.names)}")
+                names = None if columns is None else [name for name in columns if name in schema.names]
+                yield completed(pa.Table.from_batches([], schema))
+            elif file is not None:
+                for table, first in _row_group(file, names, *map(int, piece[1:].split())):
+                    task.follow([], [])
+                    task.first_row = first
+                    yield completed(table)
+        except (pa.ArrowException, OSError) as error:
+            file = None
+            if isinstance(error, MemoryError) or not rejects:
+                raise DefinitionError(f'the file {task.file} cannot be read ({error}): restore it, or read with on_error="skip"') from None
+            elif notices.reject:
+                notices.reject(error, None, _task.Place(task.file))
+        if letter == b"G":
+            sent.pieces.clear()
+
+
+def _row_group(file: Any, names: list | None, index: int, start: int, end: int) -> Iterator[tuple]:
+    """Yields some rows of a group as tables, each with the index of its first row in the file."""
+    group = file.metadata.row_group(index)
+    before = sum(file.metadata.row_group(each).num_rows for each in range(index))
+    size = max(1, min(1 << 16, _BATCH_BYTES * group.num_rows // max(1, group.total_byte_size)))
+    position = 0
+    for batch in file.iter_batches(size, [index], names, use_threads=False):
+        first, last = max(start, position), min(end, position + len(batch))
+        if first < last:
+            yield pa.Table.from_batches([batch.slice(first - position, last - first)]), before + first
+        position += len(batch)
+        if position >= end:
+            return
+    raise pa.ArrowInvalid(f"a row group has {position} rows instead of {group.num_rows}")
+
+
+def schemas(tables: Iterator[Any]) -> Iterable[Any]:
+    return {table.schema.serialize().to_pybytes(): table.schema for table in tables}.values()
+
+
+def rows(is_located: bool, tables: Iterator[Any]) -> Iterator[dict]:
+    task = _task.current()
+    for table in tables:
+        if len(set(table.schema.names)) < table.num_columns:
+            raise DefinitionError(f"a row cannot be a dict, because two columns have the same name: {describe(table.schema.names)}")
+        for start in range(0, len(table), _ROWS_AT_ONCE):
+            offsets = range(task.first_row + start, task.first_row + len(table)) if is_located else ()
+            yield from task.follow(table.slice(start, _ROWS_AT_ONCE).to_pylist(), offsets)
+
+
+def _kind(kind: Any) -> str:
+    """Returns a word that is the same for all Arrow types whose values have one class in Python."""
+    name = re.sub(r"^(large_|fixed_size_|u(?=int))|_view|\d+$", "", re.split(r"[<(\[]", str(kind))[0])
+    name = {"double": "float", "halffloat": "float", "utf8": "string"}.get(name, name)
+    return "instant" if name == "timestamp" and kind.tz else name
+
+
+def _fits(found: Any, wanted: Any, is_declared: bool) -> bool:
+    """Returns whether values of one type keep their meaning in another. A declared type also takes other numbers, and text."""
+    if pa.types.is_dictionary(wanted) or pa.types.is_dictionary(found):
+        return _fits(*[each.value_type if pa.types.is_dictionary(each) else each for each in (found, wanted)], is_declared)
+    if isinstance(wanted, pa.BaseExtensionType):
+        return found == wanted or _fits(found, wanted.storage_type, is_declared)
+    kinds = _kind(found), _kind(wanted)
+    if kinds == ("struct", "struct"):
+        return all(wanted.get_field_index(each.name) >= 0 and _fits(each.type, wanted[each.name].type, is_declared) for each in found)
+    if kinds == ("list", "list"):
+        return _fits(found.value_type, wanted.value_type, is_declared)
+    if kinds[0] in (kinds[1], "null") or kinds in (("list", "map"), ("struct", "map")):
+        return True
+    return is_declared and kinds in (("int", "float"), ("int", "decimal"))
+
+
+def _infer(values: list) -> Any:
+    if {datetime.date, datetime.datetime} <= set(map(type, values)):
+        raise TypeError("it has both dates and times")
+    return pa.array(values)
+
+
+def _column(name: str, values: list, wanted: Any, is_declared: bool) -> Any:
+    """Converts values to a type, or to the type that they have if that is None."""
+    try:
+        if wanted is None:
+            return _infer(values)
+        if is_declared and pa.types.is_decimal(wanted):
+            values = [decimal.Decimal(str(each)) if isinstance(each, (str, float)) else each for each in values]
+        try:
+            found = _infer(values)
+        except (pa.ArrowException, OverflowError):  # Maps and large unsigned integers have no inferred type.
+            if pa.types.is_integer(wanted) and float in map(type, values):
+                raise
+            return pa.array(values, wanted)
+        if found.type == wanted:
+            return found
+        if is_declared and _kind(found.type) == "string" and _kind(wanted) in ("date", "timestamp", "instant"):
+            return found.cast(wanted)
+        if not _fits(found.type, wanted, is_declared):
+            raise TypeError(f"they are of the type {found.type}")
+        if re.search(r"\[m?s[],]", str(wanted)) and "map<" not in str(wanted):
+            found.cast(wanted)  # Refuses a time that would lose its fraction.
+        try:
+            return pa.array(values, wanted)
+        except _ERRORS:
+            return found.cast(wanted)
+    except (*_ERRORS, decimal.InvalidOperation) as error:
+        target = "one type" if wanted is None else f"the type {wanted}"
+        raise ValueError(
+            f"the values {describe(values)} of the column '{name}' do not fit {target} ({error}): convert them, or give a schema"
+        ) from None
+
+
+def _as_rows(records: list, names: Any = None) -> list:
+    result = [record if type(record) is dict else _columns.as_row(record, names) for record in records]
+    for row in result:
+        if not isinstance(row, dict):
+            raise DefinitionError(
+                f"the record {describe(row)} has no columns: map it to a dict or a dataclass, or give a schema for a tuple;"
+                ' map_batches also takes format="list"'
+            )
+    return result
+
+
+def _by_column(records: list) -> dict[str, list]:
+    all_rows = _as_rows(records)
+    names = dict.fromkeys(itertools.chain.from_iterable(all_rows))
+    if not all(isinstance(name, str) for name in names):
+        raise TypeError(f"the names of columns must be strings, unlike those in {describe(list(names))}")
+    return {name: [row.get(name) for row in all_rows] for name in names}
+
+
+def table_of(records: list) -> Any:
+    return pa.table({name: _column(name, values, None, False) for name, values in _by_column(records).items()})
+
+
+def _keeps(name: str, values: list, wanted: Any) -> bool:
+    try:
+        converted = _column(name, values, wanted, False)
+    except ValueError:
+        return False
+    return "float" not in str(wanted) or repr(converted.to_pylist()) == repr(values)  # Only narrow floats round.
+
+
+def infer(records: Iterator[Any], stored: Iterable[Any] = ()) -> Iterator[Any]:
+    """Yields the schema of a task's records. A column keeps its type from the job's input if its values still have that type."""
+    hints: dict[str, dict] = {}
+    for field in itertools.chain.from_iterable(stored):
+        hints.setdefault(field.name, {})[field.type] = None
+    schema = pa.schema([])
+    for chunk in _functions.lists(records, _ROWS_AT_ONCE):
+        fields = []
+        for name, values in _by_column(chunk).items():
+            kept = next((kind for kind in hints.get(name, ()) if _keeps(name, values, kind)), None)
+            fields.append((name, _column(name, values, None, False).type if kept is None else kept))
+        schema = _unify([schema, pa.schema(fields)])
+    yield schema
+
+
+def _unify(all_schemas: list) -> Any:
+    if all(each.equals(all_schemas[0]) for each in all_schemas):
+        return all_schemas[0] if all_schemas else pa.schema([])
+    try:
+        result = pa.unify_schemas([each for each in all_schemas if each.names], promote_options="permissive")
+        for field in itertools.chain.from_iterable(all_schemas):
+            if not _fits(field.type, result.field(field.name).type, True):
+                raise TypeError(f"'{field.name}' is both {field.type} and {result.field(field.name).type}")
+    except _ERRORS as error:
+        raise DefinitionError(f"a column has values of different types ({error}): convert them with map") from None
+    return pa.schema([field.with_nullable(True) for field in result])
+
+
+def unpacked(records: list) -> list:
+    return [_values.unpack(record) for record in records]
+
+
+def unified(records: list) -> Any:
+    return _unify(unpacked(records))
+
+
+def _cast(table: Any, schema: Any, is_declared: bool) -> Any:
+    if table.schema.equals(schema):
+        return table.replace_schema_metadata(schema.metadata)
+    names = set(table.schema.names)
+    if names - set(schema.names) or (is_declared and set(schema.names) - names):
+        raise DefinitionError(f"a batch has the columns {table.schema.names} instead of {schema.names}: give all batches the same columns")
+    columns = []
+    for field in schema:
+        column = table[field.name] if field.name in names else pa.nulls(len(table), field.type)
+        if not _fits(column.type, field.type, True) and (_kind(column.type), _kind(field.type)) != ("float", "int"):
+            raise DefinitionError(f"the column '{field.name}' has the type {column.type} instead of {field.type}: convert it")
+        columns.append(column.cast(field.type))
+    return pa.Table.from_arrays(columns, schema=schema)
+
+
+def conform(are_records: bool, is_declared: bool, schema: Any, items: Iterator[Any]) -> Iterator[Any]:
+    """Converts records or tables to tables with a schema. The first table has no rows, so that an empty file has its columns."""
+    yield pa.Table.from_batches([], schema)
+    if not are_records:
+        yield from (_cast(table, schema, is_declared) for table in items if len(table))
+        return
+    names = set(schema.names)
+    for chunk in _functions.lists(items, _ROWS_AT_ONCE):
+        all_rows = _as_rows(chunk, schema.names)
+        for row in all_rows:
+            if row.keys() != names and (is_declared or not row.keys() <= names):
+                raise ValueError(f"{describe(row)} does not have exactly the columns {schema.names}")
+        columns = [_column(field.name, [row.get(field.name) for row in all_rows], field.type, True) for field in schema]
+        if not columns:
+            raise DefinitionError("the records have no columns, so they cannot be written as a table")
+        yield pa.Table.from_arrays(columns, schema=schema)
+
+
+def conform_to_side(are_records: bool, items: Iterator[Any], schema: Any) -> Iterator[Any]:
+    return conform(are_records, False, schema, items)
+
+
+def agree(tables: Iterator[Any]) -> Iterator[Any]:
+    """Gives a task's tables the schema of its first row group, and fails unless all tasks of the job have found the same."""
+    tables = (table for table in tables if len(table))
+    first = _gather(tables)
+    if not first:
+        return
+    task, schema = _task.current(), _unify([table.schema for table in first]).remove_metadata()
+    other = pa.ipc.read_schema(pa.py_buffer(task.store(f"schema-{task.code}", schema.serialize().to_pybytes())))
+    if not schema.equals(other):
+        one, two = [sorted(f"{each.name}: {each.type}" for each in a if each not in list(b)) for a, b in ((schema, other), (other, schema))]
+        raise DefinitionError(f"the batches of two tasks have different columns, {one} and {two}: pass a schema to write_parquet")
+    yield from conform(False, False, schema, itertools.chain(first, tables))
+
+
+def _gather(tables: Iterator[Any]) -> list:
+    """Takes the tables for one row group."""
+    taken, size, count = [], 0, 0
+    for table in tables:
+        taken.append(table)
+        size, count = size + table.nbytes, count + len(table)
+        if size >= _ROW_GROUP_BYTES or count >= _ROW_GROUP_ROWS:
+            break
+    return taken
+
+
+def codec(name: str) -> str:
+    if name != "none" and name not in ("zstd", "snappy", "gzip", "lz4", "brotli"):
+        raise DefinitionError(f"{name!r} is no compression of Parquet: use zstd, snappy, gzip, lz4, brotli or none")
+    return name
+
+
+def write(compression: str, tables: Iterator[Any], directory: str = "") -> Iterator[bytes]:
+    """Encodes tables as one file, and yields its pieces in the form that the engine stores."""
+    written: list[bytes] = []
+    position = count = 0
+    writer = None
+
+    def pieces(last_rows: int | None = None) -> Iterator[bytes]:
+        nonlocal position
+        content = b"".join(written)
+        written.clear()
+        for start in range(0, len(content), _PIECE_BYTES):
+            piece = content[start : start + _PIECE_BYTES]
+            added = last_rows if last_rows and start + _PIECE_BYTES >= len(content) else 0
+            yield _values.joined(f"{position} {added} {directory}".encode(), piece)
+            position += len(piece)
+
+    for group in iter(lambda: _gather(tables), []):
+        table = pa.concat_tables(group)
+        if writer is None:
+            sink = pa.PythonFile(types.SimpleNamespace(write=written.append, closed=False, close=int, flush=int), "w")
+            writer = pq.ParquetWriter(sink, table.schema, compression=compression, write_page_checksum=True)
+        if len(table):
+            writer.write_table(table, len(table))
+        count += len(table)
+        yield from pieces()
+    if writer is not None:
+        writer.close()
+        yield from pieces(count)
+
+
+def write_groups(compression: str, groups: Iterator[tuple]) -> Iterator[bytes]:
+    for directory, tables in groups:
+        yield from write(compression, (table for table in tables), directory)
+
+
+def _directory(name: str, value: Any) -> str:
+    """Names a directory as Hive and Spark do."""
+    text = "__HIVE_DEFAULT_PARTITION__" if value is None else str(value).lower() if type(value) is bool else str(value)
+    if isinstance(value, (bytes, list, dict)) or (value is not None and text in ("", "NULL", "__HIVE_DEFAULT_PARTITION__")):
+        raise DefinitionError(f"the value {describe(value)} of the column '{name}' cannot name a directory: replace it, or use None")
+    escape = functools.partial(re.sub, r"""[\0-\x1f\x7f"#%'*/:=?\\{[\]^]""", lambda match: urllib.parse.quote(match[0], safe=""))
+    return f"{escape(name)}={escape(text)}"
+
+
+def partition(names: list[str], tables: Iterator[Any]) -> Iterator[tuple]:
+    """Yields the rows for each directory, without the columns that name it."""
+    for table in (table for table in tables if len(table)):
+        if not set(names) < set(table.schema.names):
+            raise DefinitionError(f"partition_by needs some, but not all, of the columns {table.schema.names}, and not {names}")
+        indexes: dict[tuple, list] = {}
+        for index, key in enumerate(zip(*[table[name].to_pylist() for name in names])):
+            indexes.setdefault(key, []).append(index)
+        rest = table.drop_columns(names).replace_schema_metadata()
+        for key, own in indexes.items():
+            yield "/".join(map(_directory, names, key)), rest.take(own)
+
+
+def empty_file(schema: Any) -> bytes:
+    sink = pa.BufferOutputStream()
+    pq.write_table(pa.Table.from_batches([], pa.schema([]) if schema is None else schema), sink)
+    return sink.getvalue().to_pybytes()
+
+
+def schema_of(declared: Any) -> Any:
+    """Returns the Arrow schema for a declaration of columns, or None if only the engine knows one of its types."""
+
+    def convert(kind: Any) -> Any:
+        if isinstance(kind, Mapping):
+            return pa.struct([(name, convert(each)) for name, each in kind.items()])
+        if isinstance(kind, list) and len(kind) == 1:
+            return pa.list_(convert(kind[0]))
+        if isinstance(kind, pa.DataType):
+            return kind
+        size = re.fullmatch(r"decimal\((\d+), ?(\d+)\)", _columns.schema_of(kind))
+        return pa.decimal128(int(size[1]), int(size[2])) if size and int(size[1]) <= 38 else _PLAIN_TYPES[_columns.schema_of(kind)]
+
+    if isinstance(declared, pa.Schema):
+        return declared
+    columns = _columns.declared(declared)
+    try:
+        return pa.schema(convert(columns)) if isinstance(columns, Mapping) and columns else None
+    except KeyError:
+        return None
+
+
+def batches(size: int, are_records: bool, items: Iterator[Any]) -> Iterator[Any]:
+    """Yields tables with a number of rows. A table has fewer at the end, and before a table with other columns."""
+    if are_records:
+        yield from (table_of(chunk) for chunk in _functions.lists(items, size))
+        return
+    rest = None
+    for table in (table for table in items if len(table)):
+        if rest is not None and len(rest) and not rest.schema.equals(table.schema):
+            yield rest
+        elif rest is not None and len(rest):
+            table = pa.concat_tables([rest, table])
+        whole = len(table) - len(table) % size
+        yield from (table.slice(start, size) for start in range(0, whole, size))
+        rest = table.slice(whole)
+    if rest is not None and len(rest):
+        yield rest
+
+
+def _to_numpy(column: Any) -> Any:
+    """Lists of one length become a matrix. Integers with missing values stay exact, as objects."""
+    import numpy as np
+
+    column = column.combine_chunks() if isinstance(column, pa.ChunkedArray) else column
+    if _kind(column.type) == "list" and not column.null_count and len(set(column.value_lengths().to_pylist())) == 1:
+        flat = _to_numpy(column.flatten())
+        return flat.reshape(len(column), len(flat) // len(column), *flat.shape[1:])
+    if column.null_count and pa.types.is_integer(column.type):
+        return np.array(column.to_pylist(), object)
+    return np.array(column.to_numpy(zero_copy_only=False))
+
+
+def _from_column(name: str, values: Any) -> Any:
+    if isinstance(values, (pa.Array, pa.ChunkedArray)):
+        return values
+    if type(values).__name__ == "Series":
+        return pa.Array.from_pandas(values)
+    if type(values).__name__ != "ndarray" and not isinstance(values, (list, tuple)):
+        raise TypeError(f"the column '{name}' of a batch must be a list or a NumPy array, not a {type(values).__name__}")
+    if isinstance(values, (list, tuple)) or values.dtype == object:
+        return _column(name, list(values), None, False)
+    if values.ndim == 1:
+        return pa.array(values.copy())
+    import numpy as np
+
+    flat = _from_column(name, values.reshape(values.shape[0] * values.shape[1], *values.shape[2:]))
+    return pa.ListArray.from_arrays(pa.array(np.arange(len(values) + 1) * values.shape[1], pa.int32()), flat)
+
+
+def as_table(batch: Any) -> Any:
+    """Converts what a function of ``map_batches`` has returned."""
+    if isinstance(batch, (pa.Table, pa.RecordBatch)):
+        return batch if isinstance(batch, pa.Table) else pa.Table.from_batches([batch])
+    if type(batch).__module__.split(".")[0] == "pandas" and type(batch).__name__ == "DataFrame":
+        named = batch.reset_index() if any(batch.index.names) else batch.copy()
+        return pa.Table.from_pandas(named, preserve_index=False, nthreads=1).replace_schema_metadata()
+    if isinstance(batch, Mapping):
+        return pa.table({name: _from_column(name, values) for name, values in batch.items()})
+    if isinstance(batch, list):
+        return table_of(batch)
+    if type(batch).__name__ == "DataFrame" and hasattr(batch, "to_arrow"):
+        return batch.to_arrow()
+    raise TypeError(
+        "the function of map_batches must return an Arrow table, a DataFrame, a dict of columns or a list of dicts,"
+        f" but returned the {type(batch).__name__} {describe(batch)}"
+    )
+
+
+def as_tables(result: Any) -> list:
+    is_several = isinstance(result, Iterator) or (isinstance(result, list) and result and hasattr(result[0], "shape"))
+    return [as_table(each) for each in result] if is_several else [as_table(result)]
+
+
+def to_pandas(table: Any) -> Any:
+    """Integers with missing values get the nullable types of pandas, because floats would round large ones."""
+    import pandas as pd  # type: ignore
+
+    frame = table.to_pandas(integer_object_nulls=True, ignore_metadata=True, use_threads=False)
+    for index, column in enumerate(table.columns):
+        if column.null_count and pa.types.is_integer(column.type):
+            frame.isetitem(index, pd.array(column.to_pylist(), str(column.type).replace("ui", "UI").replace("in", "In")))
+    return frame
+
+
+class Tables(_calls.Lists):
+    """Describes batches that are Arrow tables."""
+
+    record = staticmethod(lambda table: table.to_pylist()[0])
+    describe = staticmethod(lambda table: f"a batch of {len(table):,} rows that starts with {describe(table[:1].to_pylist()[0])}")
+
+
+class Frames(Tables):
+    arguments = staticmethod(lambda table: (to_pandas(table),))
+
+
+class Arrays(Tables):
+    arguments = staticmethod(lambda table: ({name: _to_numpy(table[name]) for name in table.schema.names},))
+
+
+def map_batches(caller: _calls.Caller, size: int, form: str, are_records: bool, items: Iterator[Any], *sides: Any) -> Iterator[Any]:
+    kind = {"arrow": Tables, "pandas": Frames, "numpy": Arrays}[form]
+    for _, tables in caller.results(batches(size, are_records, items), sides, as_tables, kind):
+        for table in tables:
+            rows_of_piece = max(1, _BATCH_BYTES * len(table) // max(1, table.nbytes))  # A record has a limited size.
+            yield from (table.slice(start, rows_of_piece) for start in range(0, len(table), rows_of_piece))
+
+
+def concatenate(tables: list) -> Any:
+    filled = [table for table in tables if len(table)] or tables
+    schema = _unify([table.schema for table in filled])
+    return pa.concat_tables([_cast(table, schema, False) for table in filled]) if filled else pa.table({})

@@ -1,0 +1,317 @@
+"""The sources of a job, and the function that builds a job from its definition."""
+
+from __future__ import annotations
+
+import functools
+import os
+from typing import TYPE_CHECKING, Any, Callable, Iterable, Literal, Mapping, Sequence, TypedDict, TypeVar, Union, overload
+
+from . import _calls, _functions, _plan, _tables, _task, _text, _values
+from ._errors import DefinitionError
+from ._functions import Function
+from ._graph import DataSet, KeyedDataSet, names_of
+from ._plan import Node
+from ._task import Counter
+
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
+T = TypeVar("T")
+Input = Union[str, "os.PathLike[str]"]
+
+_REQUIRED: Any = object()
+#: `of` divides its records among this many tasks, unless there are fewer records.
+_TASKS_OF_RECORDS = 16
+
+
+class ReadOptions(TypedDict, total=False):
+    """What a reader does with bad data.
+
+    Attributes:
+        on_error: With ``"skip"``, a bad row or the rest of a damaged file is left out and listed in the output ``_rejects``.
+        max_errors: The job fails if the reader skips more often than this. The default is 1,000.
+    """
+
+    on_error: Literal["fail", "skip"]
+    max_errors: int
+
+
+class TableOptions(ReadOptions, total=False):
+    """The options of all readers of tables.
+
+    Attributes:
+        file_column: The name of a further column, which has the path of each row's file.
+    """
+
+    file_column: str
+
+
+class Sources:
+    """The methods that `JobBuilder` and `Session` share. Not thread-safe.
+
+    In a session, the arguments of a read method are paths, directories, glob patterns or URIs. In ``define``, they are the
+    names of the inputs that are given as ``NAME=PATH``, and without arguments the method reads the unnamed inputs.
+    """
+
+    def __init__(self) -> None:
+        self._options: dict[str, bool] = {}
+        self._loop: Node | None = None
+
+    def _inputs(self, inputs: Sequence[Any]) -> dict[str, Any]:
+        """Returns the members of a node that reads these inputs."""
+        raise NotImplementedError
+
+    def _finish(self, sink: Callable[[str | None], Node], output: Any, options: Mapping[str, Any]) -> Any:
+        """Handles a write method. `sink` adds its node, given the name of the output."""
+        raise NotImplementedError
+
+    def _collect(self, records: Node) -> list:
+        raise DefinitionError(
+            f"{_plan.label()} needs a session, because define only describes a job: use jangada.connect(), or write the data set"
+        )
+
+    def _add(self, op: str, *inputs: Node, form: str = "records", **members: Any) -> Node:
+        return Node(op, inputs, form, self._loop, members)
+
+    def _call(self, source: Node, function: Function, form: str = "records", sides: Sequence[Node] = ()) -> Node:
+        node = self._add("call", source, form=form)
+        node.function, node.sides, node.is_located = function, list(sides), source.is_located
+        node.variables = list(_plan.variables(function.stage))
+        return node
+
+    def _read(self, kind: str, inputs: Sequence[Any], options: Mapping[str, Any], allowed: Any, **members: Any) -> tuple[Node, Any]:
+        for name in options.keys() - allowed.__annotations__:
+            raise DefinitionError(f"{_plan.label()} has no option '{name}': see help(jangada.Session.{_plan.caller()[0]})")
+        rejects = _calls.Rejects.of(_plan.label(), options)
+        return self._add("read", form="bytes", format=kind, skips=bool(rejects), **self._inputs(inputs), **members), rejects
+
+    def _parsed(self, kind: str, inputs: Sequence[Any], parse: Callable, options: Mapping[str, Any], **members: Any) -> DataSet[Any]:
+        source, rejects = self._read(kind, inputs, options, ReadOptions if kind in ("text", "documents") else TableOptions, **members)
+        stage = _functions.rows(parse, rejects, options.get("file_column"))
+        return DataSet(self, self._call(source, Function(stage, _values.pack, skips=bool(rejects))))
+
+    @overload
+    def read_text(self, *inputs: Input, with_file: Literal[False] = False, **options: Unpack[ReadOptions]) -> DataSet[str]: ...
+
+    @overload
+    def read_text(self, *inputs: Input, with_file: Literal[True], **options: Unpack[ReadOptions]) -> DataSet[tuple[str, str]]: ...
+
+    def read_text(self, *inputs: Input, with_file: bool = False, **options: Unpack[ReadOptions]) -> DataSet[Any]:
+        """Reads lines without their LF or CRLF. Bytes that are not UTF-8 become surrogate escapes, as in PEP 383.
+
+        Args:
+            with_file: Whether each record is a tuple of the file's path and the line.
+        """
+        if options or with_file:
+            return self._parsed("text", inputs, _line_with_file if with_file else _decoded, options)
+        return DataSet(self, self._add("read", form="text", format="text", **self._inputs(inputs)))
+
+    def read_documents(self, *inputs: Input, **options: Unpack[ReadOptions]) -> DataSet[tuple[str, str]]:
+        """Reads each file as one record of its path and its text. Each file must fit in memory."""
+        return self._parsed("documents", inputs, _document, options)
+
+    def read_csv(
+        self,
+        *inputs: Input,
+        types: Mapping[str, Callable[[str], Any]] | None = None,
+        separator: str = ",",
+        columns: Sequence[str] = (),
+        encoding: str = "UTF-8",
+        backslash_escapes: bool = False,
+        **options: Unpack[TableOptions],
+    ) -> DataSet[dict[str, Any]]:
+        """Reads each row of CSV files as a dict. As in the module csv, the values are strings unless `types` converts them.
+
+        Args:
+            types: A type or a function for some columns, as in ``{"price": Decimal, "day": date}``. An empty value is None.
+            columns: The names of the columns, for files without a header.
+            encoding: UTF-8, or an encoding with one byte for each character.
+            backslash_escapes: Whether a backslash escapes a quote, as in the files of Spark.
+        """
+        parse = _functions.csv_row({name: _tables.parser_of(kind) for name, kind in (types or {}).items()})
+        return self._parsed(
+            "csv", inputs, parse, options, separator=separator, columns=names_of(columns), encoding=encoding,
+            backslash_escapes=backslash_escapes,
+        )
+
+    def read_json(self, *inputs: Input, **options: Unpack[TableOptions]) -> DataSet[dict[str, Any]]:
+        """Reads files with one JSON object on each line, or with one array of objects."""
+        return self._parsed("json", inputs, _functions.json_row, options)
+
+    def read_parquet(
+        self, *inputs: Input, columns: Sequence[str] | None = None, use_pyarrow: bool | None = None, **options: Unpack[TableOptions]
+    ) -> DataSet[dict[str, Any]]:
+        """Reads each row of Parquet files as a dict, with the values that pyarrow gives.
+
+        Args:
+            columns: The columns to read, or None for all.
+            use_pyarrow: Whether pyarrow decodes the files in the tasks, which is much faster. The default is True if it is installed.
+        """
+        wanted = None if columns is None else names_of(columns)
+        if not _tables.uses_pyarrow(use_pyarrow):
+            kept = wanted and wanted + names_of(options.get("file_column") or ())
+            rows = self._parsed("parquet", inputs, _text.loads, options)
+            return rows if kept is None else rows.map(functools.partial(_tables.selected, kept))
+        from . import _arrow
+
+        def tables(footers: bool) -> Node:
+            source, rejects = self._read("parquet-pieces", inputs, options, TableOptions, columns=wanted, footers=footers)
+            stage = functools.partial(_arrow.read, wanted, rejects, options.get("file_column"), footers)
+            source.is_optional = footers
+            return self._call(source, Function(stage, _values.pack, skips=bool(rejects) and not footers))
+
+        schemas = self._call(tables(True), Function(_arrow.schemas, _values.pack))
+        schemas.is_optional = schemas.inputs[0].is_optional = True
+        return DataSet._of_batches(self, tables(False), _tables.Origin((schemas,), True))
+
+    def read_avro(self, *inputs: Input, **options: Unpack[TableOptions]) -> DataSet[dict[str, Any]]:
+        """Reads each row of Avro files as a dict, with the same types as `read_parquet`."""
+        return self._parsed("avro", inputs, _text.loads, options)
+
+    def read_table(self, *inputs: Input, **options: Unpack[TableOptions]) -> DataSet[dict[str, Any]]:
+        """Reads CSV, JSON lines, Parquet and Avro, and recognizes the format of each file."""
+        return self._parsed("table", inputs, _text.loads, options)
+
+    def load(self, name: str, keys: Iterable[Any] | None = None) -> KeyedDataSet[Any, Any]:
+        """Reads a named data set. A Java record becomes a dict.
+
+        Args:
+            keys: The keys to read, or None for all. The job fails if one of them is missing.
+        """
+        selected = None if keys is None else [_tables.stored_key(key) for key in names_of(keys)]
+        objects = self._add("load", form="bytes", name=name, keys=selected)
+        return KeyedDataSet(self, self._call(objects, Function(_tables.loaded, _values.pack_pair), "pairs"))
+
+    def of(self, records: Iterable[T]) -> DataSet[T]:
+        """Creates a data set from records in memory, or from the rows of a pandas or Arrow table. They may have 256 MiB."""
+        if type(records).__name__ in ("DataFrame", "Table"):
+            from . import _arrow
+
+            table = _arrow.as_table(records)
+            size = -(-len(table) // _TASKS_OF_RECORDS) or 1
+            parts = self.of([table.slice(start, size) for start in range(0, len(table) or 1, size)])
+            return DataSet._of_batches(self, parts._node, _tables.Origin())
+        if isinstance(records, (str, bytes, Mapping)):
+            raise DefinitionError(f"of needs a list of records, not a {type(records).__name__}")
+        copies = [_values.snapshot(record) for record in records]
+        tasks = max(1, min(len(copies), _TASKS_OF_RECORDS))
+        source = self._add("generate", form="bytes", tasks=tasks)
+        return DataSet(self, self._call(source, Function(functools.partial(_share, copies, tasks), _values.pack)))
+
+    def counter(self, name: str) -> Counter:
+        """Returns the counter with a name of 1 to 100 characters. A job may have 100 counters."""
+        if not isinstance(name, str) or not 1 <= len(name) <= 100:
+            raise DefinitionError(f"the name of a counter must have 1 to 100 characters, unlike {_task.describe(name)}")
+        return Counter(name)
+
+    def non_deterministic(self: T) -> T:
+        """Declares that functions may give other results when they run again, as with random numbers or web requests.
+
+        Tasks then do not check that the function of ``reduce`` is associative, or that functions remember no records.
+        """
+        self._options["non_deterministic"] = True  # type: ignore[attr-defined]
+        return self
+
+    def in_memory(self: T) -> T:
+        """Asks workers to keep intermediate data in memory while they have room. This does not change the result."""
+        self._options["in_memory"] = True  # type: ignore[attr-defined]
+        return self
+
+    def __reduce__(self) -> tuple:
+        raise DefinitionError(
+            f"a function uses the {type(self).__name__}, which tasks do not have: get arguments and counters outside the function"
+        )
+
+
+def _decoded(text: bytes) -> str:
+    return text.decode("utf-8", "surrogateescape")
+
+
+def _line_with_file(line: bytes) -> tuple:
+    return _task.current().file, _decoded(line)
+
+
+def _document(pair: bytes) -> tuple:
+    return tuple(map(_decoded, _values.split(pair)))
+
+
+def _share(records: list, tasks: int, numbers: Iterable[bytes]) -> Iterable[Any]:
+    for task in map(int, numbers):
+        yield from _task.current().follow(records[task * len(records) // tasks : (task + 1) * len(records) // tasks])
+
+
+class JobBuilder(Sources):
+    """The argument of a job's ``define`` function. It provides the arguments, sources and counters.
+
+    ``define`` runs once, in the submitting process. Its functions are pickled with the values that they use.
+    """
+
+    def __init__(self, arguments: Mapping[str, str]) -> None:
+        super().__init__()
+        self._arguments = dict(arguments)
+        self._known_arguments: set[str] = set()
+        self._nodes: list[Node] = []
+        self._sinks: list[Node] = []
+
+    @overload
+    def arg(self, name: str) -> str: ...
+
+    @overload
+    def arg(self, name: str, default: None) -> str | None: ...  # type: ignore
+
+    @overload
+    def arg(self, name: str, default: T) -> T: ...
+
+    def arg(self, name: str, default: Any = _REQUIRED) -> Any:
+        """Returns the value of ``--arg NAME=VALUE``. If the default is an int, float or bool, the value is converted.
+
+        A job is refused if it is given an argument that ``define`` does not read.
+
+        Raises:
+            DefinitionError: If the argument is missing and has no default, or cannot be converted.
+        """
+        self._known_arguments.add(name)
+        if name not in self._arguments:
+            if default is _REQUIRED:
+                raise DefinitionError(f"argument '{name}' is missing: give --arg {name}=VALUE")
+            return default
+        text = self._arguments[name]
+        try:
+            if type(default) is bool:
+                return {"true": True, "false": False}[text.lower()]
+            return type(default)(text) if type(default) in (int, float) else text
+        except (KeyError, ValueError):
+            raise DefinitionError(f"argument '{name}' is '{text}', but must be of type {type(default).__name__}") from None
+
+    def _add(self, op: str, *inputs: Node, form: str = "records", **members: Any) -> Node:
+        self._nodes.append(super()._add(op, *inputs, form=form, **members))
+        return self._nodes[-1]
+
+    def _inputs(self, inputs: Sequence[Any]) -> dict[str, Any]:
+        return {"names": [os.fspath(name) for name in inputs]}
+
+    def _finish(self, sink: Callable[[str | None], Node], output: Any, options: Mapping[str, Any]) -> None:
+        for name in options:
+            raise DefinitionError(f"{_plan.label()} takes '{name}' only in a session: with run(define), use the command line")
+        if output is not NotImplemented and not isinstance(output, (str, type(None))):
+            raise DefinitionError(f"{_plan.label()} takes the name of an output, not {_task.describe(output)}: pass columns as schema=...")
+        self._sinks.append(sink(output))
+
+
+def build(define: Callable[[JobBuilder], object], arguments: Mapping[str, str]) -> tuple[_plan.Plan, dict[str, bool]]:
+    """Calls a definition, checks that it has used all arguments and data sets, and returns its plan and its options."""
+    job = JobBuilder(arguments)
+    define(job)
+    unknown = sorted(set(arguments) - job._known_arguments)
+    if unknown:
+        takes = ", ".join(f"'{name}'" for name in sorted(job._known_arguments)) or "none"
+        raise DefinitionError(f"unknown job argument '{unknown[0]}': the job takes {takes}")
+    if not job._sinks:
+        raise DefinitionError("the job has no output: call write_text(), another write method, save() or discard()")
+    used = set(_plan.ancestors(job._sinks))
+    for node in reversed(job._nodes):
+        if node not in used and not node.is_optional:
+            raise DefinitionError(
+                f"the result of {node.label} is never used: each operator returns a new data set, so write it or remove the call"
+            )
+    return _plan.Plan(job._sinks, not job._options.get("non_deterministic")), job._options

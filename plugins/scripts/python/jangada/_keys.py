@@ -1,0 +1,148 @@
+"""Encodes keys. Keys that are equal in Python get equal bytes, and the bytes sort as the keys do in Python.
+
+A key is never decoded, except for a plain string: any other key also travels inside its value. The first byte names the kind,
+so keys that Python cannot compare sort by their kinds, with None first.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import datetime
+import decimal
+import enum
+import math
+import numbers
+import pathlib
+import struct
+import uuid
+from typing import Any
+
+from ._task import describe
+
+STRING = b"s"
+
+_NUMBER = struct.Struct(">cdc").pack
+_INVERTED = bytes(range(255, -1, -1))
+_EXACT_INTEGERS = 2**53
+_MICROSECOND = datetime.timedelta(microseconds=1)
+_EPOCH = datetime.datetime(1970, 1, 1)
+_EPOCH_IN_UTC = _EPOCH.replace(tzinfo=datetime.timezone.utc)
+
+
+def encode(key: Any, sorts: bool = False) -> bytes:
+    """Returns the bytes of a key.
+
+    Args:
+        sorts: Whether the key is only used for sorting. It must then have an order.
+
+    Raises:
+        TypeError: If the value cannot be a key.
+    """
+    return STRING + key.encode("utf-8", "surrogatepass") if isinstance(key, str) else _nested(key, sorts)
+
+
+def has_none(key: Any) -> bool:
+    """Returns whether a key is or contains None, so that it matches nothing in a join."""
+    if isinstance(key, (tuple, list)):
+        return any(map(has_none, key))
+    return key is None or (hasattr(key, "__dataclass_fields__") and has_none(_fields(key)))
+
+
+def _nested(key: Any, sorts: bool) -> bytes:
+    """Returns an encoding that is no prefix of another, except for one that continues with the byte 255."""
+    kind = type(key)
+    if kind is int and 0 <= key <= _EXACT_INTEGERS:
+        return _NUMBER(b"2", key, b"=")
+    if isinstance(key, str):
+        return STRING + _terminated(key.encode("utf-8", "surrogatepass"))
+    if isinstance(key, (tuple, list)):
+        return (b"t" if isinstance(key, tuple) else b"v") + b"".join([_nested(item, sorts) for item in key]) + b"\0"
+    if key is None:
+        return b"\1"
+    if isinstance(key, (int, float, decimal.Decimal)):
+        return _number(key)
+    if isinstance(key, bytes):
+        return b"b" + _terminated(key)
+    if isinstance(key, (datetime.date, datetime.time, datetime.timedelta)):
+        return _time(key)
+    return _other(key, sorts)
+
+
+def _terminated(content: bytes) -> bytes:
+    return content.replace(b"\0", b"\0\xff") + b"\0"
+
+
+def _number(number: Any) -> bytes:
+    """Encodes the nearest float, and then the exact digits if that differs. NaN is one key, and the largest."""
+    try:
+        nearest = float(number)
+    except OverflowError:
+        nearest = math.inf if number > 0 else -math.inf
+    if nearest != nearest:
+        return b"3"
+    side = b"=" if isinstance(number, float) or nearest == number else b"<" if number < nearest else b">"
+    if nearest < 0:
+        head = b"1" + struct.pack(">d", -nearest).translate(_INVERTED) + side
+    else:
+        head = _NUMBER(b"2", nearest + 0.0, side)
+    if side == b"=":
+        return head
+    exact = decimal.Decimal(number)
+    digits = struct.pack(">Q", exact.adjusted() + 2**63) + bytes([1 + each for each in exact.as_tuple().digits]).rstrip(b"\1") + b"\0"
+    return head + (digits.translate(_INVERTED) if number < 0 else digits)
+
+
+def _time(key: Any) -> bytes:
+    if key != key:  # pandas.NaT
+        return b"4"
+    if isinstance(key, datetime.datetime):
+        letter, since = (b"e", key - _EPOCH) if key.utcoffset() is None else (b"f", key - _EPOCH_IN_UTC)
+    elif isinstance(key, datetime.date):
+        letter, since = b"d", key - _EPOCH.date()
+    elif isinstance(key, datetime.time):
+        since = datetime.datetime.combine(_EPOCH, key.replace(tzinfo=None)) - _EPOCH
+        letter, since = (b"g", since) if key.utcoffset() is None else (b"h", since - key.utcoffset())
+    else:
+        letter, since = b"i", key
+    nanoseconds = since // _MICROSECOND * 1000 + getattr(since, "nanoseconds", 0)  # pandas has nanoseconds.
+    return letter + (nanoseconds + 2**79).to_bytes(10, "big")
+
+
+def _other(key: Any, sorts: bool) -> bytes:
+    kind = type(key)
+    if kind.__module__ == "numpy" and getattr(key, "shape", None) == () and key.dtype.kind in "biufMm" and key.itemsize <= 8:
+        if key.dtype.kind in "Mm" and type(key.item()) is int:  # Python has no unit this fine.
+            nanoseconds = key.astype(key.dtype.kind + "8[ns]").astype("int64").item()
+            return (b"e" if key.dtype.kind == "M" else b"i") + (nanoseconds + 2**79).to_bytes(10, "big")
+        return _nested(key.item(), sorts)
+    if isinstance(key, uuid.UUID):
+        return b"u" + key.bytes
+    if isinstance(key, pathlib.PurePath):
+        return b"p" + _nested(key.parts, sorts)
+    if isinstance(key, enum.Enum) and not sorts:
+        return b"n" + _nested((kind.__qualname__, key.value), True)
+    if isinstance(key, (frozenset, set, dict)) and not sorts:
+        letter, items = (b"y", key.items()) if isinstance(key, dict) else (b"z", key)
+        return letter + b"".join(sorted([_nested(item, sorts) for item in items])) + b"\0"
+    options = getattr(kind, "__dataclass_params__", None)
+    if options is not None and options.eq and (options.order or not sorts):
+        if all(_is_generated(getattr(kind, name)) for name in (("__eq__", "__lt__") if sorts else ("__eq__",))):
+            return b"o" + _nested((kind.__qualname__, _fields(key)), sorts)
+    advice = "use a str, bytes, a number, a date or time, None, or a tuple or dataclass of these"
+    if hasattr(key, "tolist"):
+        advice = "convert it with tolist()"
+    elif isinstance(key, (frozenset, set, dict, enum.Enum)):
+        advice = "it has no order, so sort by a value or a tuple"
+    elif options is not None:
+        advice = "use a tuple, or a dataclass with generated comparisons, which has order=True if it is sorted"
+    elif isinstance(key, numbers.Number):
+        advice = "convert it to an int, a float or a Decimal"
+    raise TypeError(f"the {kind.__name__} {describe(key)} cannot be a key: {advice}")
+
+
+def _fields(key: Any) -> tuple:
+    return tuple([getattr(key, each.name) for each in dataclasses.fields(key) if each.compare])
+
+
+def _is_generated(method: Any) -> bool:
+    return getattr(getattr(method, "__code__", None), "co_filename", "") == "<string>"

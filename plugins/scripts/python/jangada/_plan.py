@@ -1,0 +1,203 @@
+"""The graph of a job, and its translation into the plan for the engine; see docs/internals/formats/scripts.md."""
+
+from __future__ import annotations
+
+import itertools
+import os
+import sys
+import types
+from typing import Any, Iterator, NamedTuple, Sequence
+
+from . import _calls, _checks, _task, _text
+from ._errors import DefinitionError
+from ._functions import Chain, Function
+from ._task import Label
+
+#: The name of the output that lists skipped records.
+REJECTS = "_rejects"
+
+_PACKAGE = os.path.dirname(__file__)
+_MAX_LABEL_METHODS = 4
+_numbers = itertools.count()
+
+
+class Node:
+    """One operator.
+
+    Attributes:
+        form: The form of the node's records, which is a key of `_functions.DECODERS`.
+        loop: The node that begins the loop whose body contains this node.
+        sides: The nodes of the broadcast variables. The end of a loop has its conditions here.
+        is_located: Whether a record of this node is processed before the next one is read from its file.
+        is_optional: Whether the package has added the node in case that it is needed.
+    """
+
+    def __init__(self, op: str, inputs: Sequence[Node], form: str, loop: Node | None, members: dict) -> None:
+        if _task.is_running():
+            raise DefinitionError("a function calls an operator: call operators only where the job is defined")
+        self.op, self.inputs, self.form, self.loop, self.members = op, list(inputs), form, loop, members
+        self.number = next(_numbers)
+        self.method, self.line = caller(op)
+        self.sides: list[Node] = []
+        self.function: Function | None = None
+        self.variables: list[_Variable] = []
+        self.is_located = op == "read"
+        self.is_optional = False
+
+    @property
+    def label(self) -> Label:
+        return Label(f"{self.method} ({self.line})")
+
+    def __reduce__(self) -> tuple:
+        raise DefinitionError("a data set has no records inside a function: use a join, or pass its broadcast_list() after the function")
+
+
+def caller(method: str = "") -> tuple[str, str]:
+    """Returns the method of this package that the user has called, and the line of that call."""
+    frame = sys._getframe(1)
+    while frame.f_back is not None and os.path.dirname(frame.f_code.co_filename) == _PACKAGE:
+        method, frame = frame.f_code.co_name, frame.f_back
+    file = frame.f_code.co_filename
+    return method, f"{'cell' if 'ipykernel' in file else os.path.basename(file)}:{frame.f_lineno}"
+
+
+def label() -> Label:
+    return Label("{} ({})".format(*caller()))
+
+
+class _Variable(NamedTuple):
+    """A variable of a function, with the value that it had when the function was passed to its operator."""
+
+    name: str
+    holder: Any
+    value: Any
+
+    def is_assigned(self) -> bool:
+        try:
+            now = self.holder[self.name] if type(self.holder) is dict else self.holder.cell_contents
+        except (KeyError, ValueError):
+            return False
+        return now is not self.value and not (type(now) is type(self.value) and type(now) in (str, int, float) and now == self.value)
+
+
+def variables(function: Any, depth: int = 5) -> Iterator[_Variable]:
+    """Yields the variables that a function captures, also through other functions, and the global variables of a lambda."""
+    if isinstance(function, _calls.Caller):
+        function = function.function
+    if depth == 0 or not isinstance(function, types.FunctionType):
+        return
+    for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
+        try:
+            value = cell.cell_contents
+        except ValueError:  # The variable gets its first value later.
+            continue
+        yield _Variable(name, cell, value)
+        yield from variables(value, depth - 1)
+    if function.__module__ == "__main__":
+        from . import _reach
+
+        for name in _reach.read(function.__code__).globals:
+            if name in function.__globals__ and not callable(function.__globals__[name]):
+                yield _Variable(name, function.__globals__, function.__globals__[name])
+
+
+def ancestors(ends: Sequence[Node]) -> list[Node]:
+    """Returns some nodes and all that they depend on, in the order of their definition."""
+    found = set(ends)
+    pending = list(ends)
+    while pending:
+        node = pending.pop()
+        new = set(node.inputs + node.sides) - found
+        found |= new
+        pending += new
+    return sorted(found, key=lambda node: node.number)
+
+
+class Plan:
+    """The nodes of a job as the engine sees them. Consecutive functions are one node, and run in one process.
+
+    Attributes:
+        nodes: The JSON of each node. The member ``functions`` of a call is an index into `chains`.
+    """
+
+    def __init__(self, sinks: Sequence[Node], is_checked: bool) -> None:
+        self.nodes: list[dict[str, Any]] = []
+        self.chains: list[Chain] = []
+        self._is_checked = is_checked
+        self._ids: dict[Node, int] = {}
+        self._rejects: list[int] = []
+        order = ancestors(sinks)
+        readers: dict[Node, list[Node]] = {node: [] for node in order}
+        for node in order:
+            _check_variables(node)
+            for source in node.inputs + node.sides:
+                readers[source].append(node)
+        _checks.check_order(list(sinks), readers)
+        waiting: dict[Node, list[Node]] = {}
+        for node in order:
+            if node.function is None:
+                self._ids[node] = self._add(node.op, node, [self._ids[each] for each in node.inputs], **node.members)
+                continue
+            chain = [*(waiting.pop(node.inputs[0], []) if node.inputs else []), node]
+            if node.op == "call" and len(readers[node]) == 1 and _may_share(chain, readers[node][0]):
+                waiting[node] = chain
+            else:
+                self._ids[node] = self._add_chain(chain)
+        if self._rejects:
+            self._add_rejects(sinks)
+
+    def _add(self, op: str, origin: Node, inputs: list[int], **members: Any) -> int:
+        self.nodes.append({"op": op, "inputs": inputs, "method": origin.method, "line": origin.line, **members})
+        return len(self.nodes) - 1
+
+    def _add_call(self, op: str, origin: Node, inputs: list[int], chain: Chain, **members: Any) -> int:
+        self.chains.append(chain)
+        return self._add(op, origin, inputs, functions=len(self.chains) - 1, **members)
+
+    def _add_chain(self, nodes: list[Node]) -> int:
+        first = nodes[0]
+        functions = tuple(node.function for node in nodes if node.function)
+        chain = Chain(first.inputs[0].form if first.inputs else "bytes", functions, tuple(node.label for node in nodes), self._is_checked)
+        call = self._add_call(
+            first.op, first, [self._ids[each] for each in first.inputs], chain,
+            method=", ".join(list(dict.fromkeys(node.method for node in nodes))[:_MAX_LABEL_METHODS]),
+            side_inputs=[self._ids[side] for node in nodes for side in node.sides],
+            store=any(function.uses_store for function in functions),
+            resources=next(filter(None, map(_needs, nodes)), None),
+        )
+        if not any(function.skips for function in functions):
+            return call
+        if first.loop:
+            raise DefinitionError(f'{first.label} is in a loop, where on_error="skip" is not possible: catch the exception in the function')
+        self._rejects.append(call)
+        return self._add("select", first, [call], tag=0)
+
+    def _add_rejects(self, sinks: Sequence[Node]) -> None:
+        origin = sinks[-1]
+        if any(sink.op != "write" for sink in sinks):
+            raise DefinitionError(f'{origin.label} leaves no place for the records that on_error="skip" lists: write files instead')
+        rejects, *others = [self._add("select", origin, [call], tag=1, method="rejects") for call in self._rejects]
+        for other in others:
+            rejects = self._add("union", origin, [rejects, other], method="rejects")
+        chain = Chain("groups", (Function(_calls.list_rejects, _text.dumps),), (Label("rejects"),), False)
+        lines = self._add_call("call", origin, [self._add("group", origin, [rejects], method="rejects")], chain, method="rejects")
+        self._add("write", origin, [lines], format="json", output=REJECTS, method="rejects")
+
+
+def _needs(node: Node) -> dict:
+    return node.function.caller.needs if node.function and node.function.caller else {}
+
+
+def _may_share(chain: list[Node], reader: Node) -> bool:
+    return reader.op == "call" and reader.loop is chain[-1].loop and not (_needs(reader) and any(map(_needs, chain)))
+
+
+def _check_variables(node: Node) -> None:
+    """Refuses a variable that was assigned after a function captured it, such as the variable of a for loop."""
+    for variable in node.variables:
+        if variable.is_assigned():
+            name = variable.name
+            raise DefinitionError(
+                f"the function at {node.line} uses the variable '{name}', which was assigned again: functions run later and see"
+                f" only its last value, so call the operator again, or bind the value, as in lambda record, {name}={name}: ..."
+            )

@@ -1,0 +1,401 @@
+"""Finds everything that a job's functions can reach, and hashes it.
+
+The hash decides which finished work a resume keeps. It covers bytecode and values, but no names of files, line numbers,
+comments or docstrings. It is the same in every run of a script.
+"""
+
+from __future__ import annotations
+
+import ast
+import collections
+import copyreg
+import dis
+import functools
+import hashlib
+import importlib.util
+import logging
+import os
+import random
+import sys
+import sysconfig
+import types
+from typing import Any, Iterator, MutableMapping, NamedTuple
+
+from . import _calls, _task
+from ._errors import DefinitionError
+from ._values import PROTOCOL, SCALARS, cloudpickle
+
+_ATOMS = SCALARS | {bytes, complex, type(...), type(NotImplemented)}
+_SHIPPED_APART = ("jangada", "cloudpickle")
+_STANDARD = tuple({os.path.join(os.path.realpath(sysconfig.get_path(name)), "") for name in ("stdlib", "platstdlib")})
+#: The members of a class that do not affect what it computes.
+_DESCRIPTIONS = frozenset(
+    "__dict__ __weakref__ __doc__ __firstlineno__ __static_attributes__ __annotations__ __annotate_func__ __annotations_cache__"
+    " __slotnames__ __module__ _abc_impl".split()
+)
+
+
+class Code(NamedTuple):
+    """What a code object and those inside it use.
+
+    Attributes:
+        names: All names of global variables, attributes and modules.
+        imports: The name, level and imported names of each import statement.
+    """
+
+    digest: bytes
+    globals: tuple
+    names: tuple
+    strings: frozenset
+    imports: tuple
+
+
+@functools.lru_cache(maxsize=4096)
+def read(code: types.CodeType) -> Code:
+    inner = [read(each) for each in code.co_consts if isinstance(each, types.CodeType)]
+    steps = [each for each in dis.get_instructions(code) if each.opname not in ("EXTENDED_ARG", "NOP")]
+    text = [(step.opname, _constant(step.argval) if step.opcode in dis.hasconst else step.arg) for step in steps]
+    shape = code.co_argcount, code.co_kwonlyargcount, code.co_flags & 0x2AC, code.co_names, code.co_varnames, code.co_freevars
+    imports = [
+        (step.argval, steps[index - 2].argval, tuple(steps[index - 1].argval or ()))
+        for index, step in enumerate(steps)
+        if step.opname == "IMPORT_NAME"
+    ]
+    return Code(
+        hashlib.sha256(repr((text, shape, getattr(code, "co_exceptiontable", b""))).encode()).digest(),
+        tuple(sorted({step.argval for step in steps if step.opname in ("LOAD_GLOBAL", "LOAD_NAME")}.union(*(each.globals for each in inner)))),
+        tuple(sorted(set(code.co_names).union(*(each.names for each in inner)))),
+        frozenset(each for each in code.co_consts if type(each) is str).union(*(each.strings for each in inner)),
+        tuple(imports) + sum((each.imports for each in inner), ()),
+    )
+
+
+def _constant(value: Any) -> Any:
+    if isinstance(value, types.CodeType):
+        return read(value).digest
+    return sorted(map(ascii, value)) if type(value) is frozenset else ascii(value)
+
+
+@functools.lru_cache(maxsize=None)
+def _is_library(path: str) -> bool:
+    real = os.path.realpath(path)
+    return os.path.join(real, "").startswith(_STANDARD) or bool({"site-packages", "dist-packages"} & set(real.split(os.sep)))
+
+
+def library_paths() -> list[str]:
+    """Returns the entries of the module search path that do not hold the user's own code."""
+    return [path for path in sys.path if _is_library(path or ".") or os.path.isfile(path)]
+
+
+def own_path(name: str) -> str | None:
+    """Returns the file of one of the user's own modules, or the directory of a namespace package. It imports nothing."""
+    top, *rest = name.split(".")
+    if top in _SHIPPED_APART or top in ("", "__main__", "__mp_main__") or top in sys.builtin_module_names:
+        return None
+    try:
+        spec = getattr(sys.modules[top], "__spec__", None) if top in sys.modules else importlib.util.find_spec(top)
+    except (ImportError, ValueError):
+        return None
+    if spec is None:
+        return None
+    bases = list(spec.submodule_search_locations or ())
+    candidates = [spec.origin] if not rest and spec.has_location else []
+    for base in [os.path.join(each, *rest) for each in bases] if not candidates else ():
+        candidates += [os.path.join(base, "__init__.py"), base + ".py", base]
+    return next((path for path in candidates if path and os.path.exists(path) and not _is_library(path)), None)
+
+
+def package_files(directory: str) -> Iterator[str]:
+    for parent, directories, files in os.walk(directory, followlinks=True):
+        directories[:] = sorted(name for name in directories if name != "__pycache__" and not name.startswith("."))
+        yield from (os.path.join(parent, name) for name in sorted(files) if not name.startswith("."))
+
+
+def file_digest(path: str) -> bytes:
+    digest = hashlib.sha256()
+    for file in package_files(path) if os.path.isdir(path) else [path]:
+        digest.update(os.path.relpath(file, path).encode("utf-8", "surrogateescape") + b"\0")
+        with open(file, "rb") as content:
+            for block in iter(lambda: content.read(1 << 20), b""):
+                digest.update(block)
+    return digest.digest()
+
+
+def _absolute(name: str, level: int, package: str | None) -> str:
+    try:
+        return importlib.util.resolve_name("." * level + name, package) if level else name
+    except (ImportError, ValueError):
+        return ""
+
+
+def is_importable(value: Any) -> bool:
+    """Returns whether a function or class is pickled by its name."""
+    found: Any = sys.modules.get(getattr(value, "__module__", None) or "")
+    if found is None or found.__name__ == "__main__":
+        return False
+    for part in value.__qualname__.split("."):
+        found = getattr(found, part, None)
+    return found is value or getattr(found, "__func__", None) is value
+
+
+class Reach:
+    """What the functions of one job reach.
+
+    Attributes:
+        modules: The path of each of the user's own modules, by its name.
+        libraries: The names of the other top-level modules.
+        definitions: The classes and functions that are pickled by value and have a name, by that name.
+        variables: The names that the code may look up in the environment, each with a function that does so.
+        problems: Describes each variable that cannot be pickled.
+    """
+
+    def __init__(self) -> None:
+        self.modules: dict[str, str] = {}
+        self.libraries: set[str] = set()
+        self.definitions: dict[str, Any] = {}
+        self.variables: dict[str, str] = {}
+        self.problems: list[str] = []
+        self._imports: dict[str, list[str]] = {}
+        self._data: dict[str, bytes] = {}
+
+    def digest(self, value: Any) -> str:
+        walk = _Walk(self, {}, "a function")
+        walk.visit(value)
+        return walk.hash.hexdigest()[:32]
+
+    def add_module(self, name: str) -> bool:
+        """Notes a module and those that it imports, and returns whether it is the user's own."""
+        if name in self.modules or name in self.libraries:
+            return name in self.modules
+        path = own_path(name)
+        if path is None:
+            top = name.partition(".")[0]
+            self.libraries.update([] if own_path(top) else ["pyarrow" if name == "jangada._arrow" else top])
+            return False
+        self.modules[name] = path
+        self._imports[name] = [name.rpartition(".")[0], *_imports_of(name, path)]
+        for imported in filter(None, self._imports[name]):
+            self.add_module(imported)
+        return True
+
+    def sources(self, name: str) -> list[bytes]:
+        """Returns the hashes of the files of an own module that has not been imported, and of those that it imports."""
+        names, pending = set(), [name]
+        while pending:
+            each = pending.pop()
+            if each in self.modules and each not in names:
+                names.add(each)
+                pending += self._imports[each]
+        return [file_digest(self.modules[each]) for each in sorted(names) if os.path.isfile(self.modules[each])]
+
+    def package(self, name: str) -> tuple[str, str] | None:
+        """Returns the name and directory of the outermost regular package that contains an own module."""
+        parts = name.split(".")
+        for outer in (".".join(parts[:count]) for count in range(1, len(parts) + 1)):
+            if os.path.basename(self.modules.get(outer, "")) == "__init__.py":
+                return outer, os.path.dirname(self.modules[outer])
+        return None
+
+    def data(self, name: str) -> bytes:
+        """Returns the hash of the files other than Python code in the package of an own module."""
+        _, directory = self.package(name) or ("", "")
+        if directory and directory not in self._data:
+            self._data[directory] = b"".join(file_digest(file) for file in package_files(directory) if not file.endswith(".py"))
+        return self._data.get(directory, b"")
+
+    def define(self, value: Any) -> None:
+        name = f"{value.__module__}:{value.__qualname__}"
+        while self.definitions.setdefault(name, value) is not value:  # A notebook has defined the name again.
+            name += "'"
+
+
+def _imports_of(name: str, path: str) -> Iterator[str]:
+    if not path.endswith(".py"):
+        return
+    with open(path, "rb") as source:
+        try:
+            tree = ast.parse(source.read())
+        except (SyntaxError, ValueError):
+            return  # The task that imports the file reports this.
+    package = name if os.path.basename(path) == "__init__.py" else name.rpartition(".")[0]
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Import):
+            yield from (alias.name for alias in node.names)
+        elif isinstance(node, ast.ImportFrom):
+            base = _absolute(node.module or "", node.level, package)
+            yield base
+            yield from (f"{base}.{alias.name}" for alias in node.names if own_path(f"{base}.{alias.name}"))
+
+
+class _Walk:
+    """Hashes one value. `where` names the variable that holds the current object, for messages."""
+
+    def __init__(self, reach: Reach, seen: MutableMapping[int, tuple], where: str) -> None:
+        self.hash = hashlib.sha256()
+        self._reach = reach
+        self._seen = seen
+        self._where = where
+
+    def _note(self, *words: Any) -> None:
+        self.hash.update(ascii(words).encode())
+
+    def visit(self, value: Any) -> None:
+        kind = type(value)
+        if kind in (bytes, bytearray, memoryview):
+            self._note("bytes", len(value))
+            self.hash.update(value)
+        elif kind in _ATOMS:
+            self._note(hex(value) if kind is int else value, kind is int)
+        elif kind is tuple:
+            self._items("tuple", value)
+        elif id(value) in self._seen:
+            self._note("again", self._seen[id(value)][0])
+        elif kind is not _task.Label:
+            self._seen[id(value)] = len(self._seen), value
+            self._object(value, kind)
+
+    def _items(self, kind: str, items: Any) -> None:
+        self._note(kind, len(items))
+        if len(items) > 16 and {str, float}.issuperset(map(type, items)):
+            self._note(list(items))
+        else:
+            for item in items:
+                self.visit(item)
+
+    def _object(self, value: Any, kind: type) -> None:
+        if kind is list:
+            self._items("list", value)
+        elif kind is dict:
+            self._items("keys", value)
+            self._items("values", value.values())
+        elif isinstance(value, (set, frozenset)):
+            self._note(kind.__name__, sorted(map(self._apart, value)))
+        elif kind is types.FunctionType:
+            self._function(value)
+        elif kind is types.CodeType:
+            self._note(read(value).digest)
+        elif isinstance(value, types.ModuleType):
+            self._module(value.__name__, [name for name in vars(value) if not name.startswith("__")])
+        elif isinstance(value, type):
+            self._class(value)
+        elif kind is _calls.Caller:
+            self.visit((value.function, value.is_class, value.rejects, value.remember))  # Retries and needs change no result.
+        elif kind is types.MappingProxyType:
+            self.visit(dict(value))
+        elif kind is property:
+            self.visit((value.fget, value.fset))
+        elif kind in (staticmethod, classmethod, types.MethodType):
+            self.visit((value.__func__, getattr(value, "__self__", None)))
+        elif kind is functools.cached_property:
+            self.visit(value.func)
+        elif kind.__name__ == "_lru_cache_wrapper":
+            self.visit(value.__wrapped__)
+        elif value is os.environ or value is random.random.__self__ or isinstance(value, logging.Logger):  # type: ignore[attr-defined]
+            self._note(kind.__name__)
+        else:
+            self._reduced(value, kind)
+
+    def _apart(self, value: Any) -> str:
+        if type(value) in SCALARS:
+            return ascii(value)
+        walk = _Walk(self._reach, collections.ChainMap({}, self._seen), self._where)
+        walk.visit(value)
+        return walk.hash.hexdigest()
+
+    def _reduced(self, value: Any, kind: type) -> None:
+        try:
+            reducer = cloudpickle.Pickler.dispatch_table.get(kind) or copyreg.dispatch_table.get(kind)  # type: ignore[attr-defined]
+            parts = reducer(value) if reducer else value.__reduce_ex__(PROTOCOL - 1)
+        except Exception as error:
+            reason = error if isinstance(error, DefinitionError) else f"it cannot be pickled ({error})"
+            self._reach.problems.append(f"{self._where} holds a {kind.__name__}, and {reason}")
+            self._note(kind.__qualname__)
+            return
+        if isinstance(parts, str):
+            self._reach.add_module(getattr(value, "__module__", None) or "builtins")
+            self._note(parts)
+        else:
+            self.visit(tuple(list(part) if isinstance(part, Iterator) else part for part in parts))
+
+    def _is_library(self, value: Any) -> bool:
+        module = getattr(value, "__module__", None) or "builtins"
+        is_own = self._reach.add_module(module)
+        self._note(self._reach.data(module) if is_own else None)
+        is_named = is_importable(value) or module == "builtins"
+        if is_named:
+            self._note(module, value.__qualname__)
+        elif isinstance(value, type) or (module == "__main__" and value.__qualname__.isidentifier()):
+            self._reach.define(value)
+        return is_named and not is_own
+
+    def _class(self, kind: type) -> None:
+        if not self._is_library(kind):
+            self._note(kind.__qualname__)
+            self.visit(kind.__bases__)
+            for name in sorted(vars(kind).keys() - _DESCRIPTIONS):
+                self._variable(name, f"the class {kind.__name__}", vars(kind)[name])
+
+    def _variable(self, name: str, owner: str, value: Any, names: tuple | None = None) -> None:
+        before = self._where
+        if owner:
+            self._where = f"the variable '{name}' of {owner}"
+        self._note(name)
+        if isinstance(value, types.ModuleType) and names is not None:
+            self._module(value.__name__, names)
+        else:
+            self.visit(value)
+        self._where = before
+
+    def _function(self, function: Any) -> None:
+        if self._is_library(function):
+            return
+        code = read(function.__code__)
+        self._note(code.digest)
+        file = function.__code__.co_filename
+        is_ours = os.path.dirname(file) == os.path.dirname(__file__)
+        owner = "" if is_ours or _is_library(file) else f"{function.__name__} ({os.path.basename(file)}:{function.__code__.co_firstlineno})"
+        if owner and {"environ", "getenv"} & set(code.names):
+            self._reach.variables.update(dict.fromkeys(code.strings, owner))
+        values = {name: function.__globals__[name] for name in code.globals if name in function.__globals__ and name != "__file__"}
+        for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
+            try:
+                values[name] = cell.cell_contents
+            except ValueError:  # The variable has not been assigned.
+                pass
+        for name, value in values.items():
+            if owner and _is_random(value):
+                raise DefinitionError(
+                    f"{owner} uses the random number generator '{name}', of which each task would get an equal copy:"
+                    " create one in the function and seed it from the record, or use sample"
+                )
+            self._variable(name, owner, value, code.names)
+        self._variable("defaults", owner, (function.__defaults__, function.__kwdefaults__, vars(function)))
+        imports = [(_absolute(name, level, function.__globals__.get("__package__")), members) for name, level, members in code.imports]
+        if "import_module" in code.names or "__import__" in code.names:
+            imports += [(name, ()) for name in sorted(sys.modules) if own_path(name)]
+        for name, members in imports:
+            for each in (name, *(f"{name}.{member}" for member in members if own_path(f"{name}.{member}"))):
+                self._module(each, code.names)
+
+    def _module(self, name: str, members: Any, depth: int = 0) -> None:
+        """Visits those members of an own module that a function names."""
+        self._note(name)
+        if not self._reach.add_module(name) and name != "__main__":
+            return
+        self._note(self._reach.data(name))
+        if name not in sys.modules:
+            self._note(self._reach.sources(name))
+            return
+        values = vars(sys.modules[name])
+        if "getattr" in members and name != "__main__":
+            members = [each for each in values if not each.startswith("__")]
+        for member in (each for each in members if each in values and not each.startswith("__")):
+            if not isinstance(values[member], types.ModuleType):
+                self._variable(member, f"the module {name}", values[member])
+            elif depth < 4:
+                self._module(values[member].__name__, members, depth + 1)
+
+
+def _is_random(value: Any) -> bool:
+    kind = type(value)
+    return kind is random.Random or (kind.__module__.startswith("numpy.random") and kind.__name__ in ("Generator", "RandomState"))

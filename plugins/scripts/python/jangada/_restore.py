@@ -1,0 +1,145 @@
+"""Pickles a job with the state of its submitter, and restores both in a task.
+
+The script's own functions and classes are pickled by value. The user's other modules are shipped as files and imported. Their
+variables then get the values that they had in the submitter, where they may have been changed after the import.
+"""
+
+from __future__ import annotations
+
+import decimal
+import enum
+import hashlib
+import importlib
+import io
+import os
+import pathlib
+import pickle
+import sys
+import types
+from typing import Any, Iterable, Iterator, NamedTuple
+
+from . import _values
+from ._errors import DefinitionError
+from ._values import PROTOCOL, cloudpickle
+
+
+class Job(NamedTuple):
+    """The content of a job's pickle.
+
+    Attributes:
+        variables: The module, the path of attributes, the hash and the value of each variable of the user's modules. If the
+            value cannot be pickled, the hash is None and the name of its type takes its place.
+    """
+
+    chains: list
+    definitions: dict
+    variables: list
+    decimals: decimal.Context
+    log_level: int | None
+
+
+def _member(module: str, *path: str) -> Any:
+    value: Any = importlib.import_module(module)
+    for name in path:
+        value = getattr(value, name)
+    return value
+
+
+class _Pickler(cloudpickle.Pickler):
+    """Refers by name to the objects of which a process must have only one."""
+
+    def __init__(self, file: Any, singletons: dict[int, tuple]) -> None:
+        super().__init__(file, PROTOCOL)
+        self._singletons = {**singletons, id(os.environ): ("os", "environ")}
+        if "random" in sys.modules:
+            self._singletons[id(sys.modules["random"].random.__self__)] = "random", "random", "__self__"
+
+    def reducer_override(self, value: Any) -> Any:
+        return (_member, self._singletons[id(value)]) if id(value) in self._singletons else super().reducer_override(value)
+
+
+def _digest(value: Any) -> bytes | None:
+    digest = hashlib.sha256()
+    try:
+        _Pickler(types.SimpleNamespace(write=digest.update), {}).dump(value)
+    except Exception:
+        return None
+    return digest.digest()
+
+
+def _variables(module: types.ModuleType) -> Iterator[tuple[tuple, Any]]:
+    for name, value in list(vars(module).items()):
+        if name.startswith(("__", "@")) or isinstance(value, types.ModuleType):
+            continue
+        yield (name,), value
+        if isinstance(value, (type, types.FunctionType)) and (value.__module__, value.__qualname__) == (module.__name__, name):
+            if isinstance(value, types.FunctionType):
+                yield from (((name, each), getattr(value, each)) for each in ("__defaults__", "__kwdefaults__") if getattr(value, each))
+            elif not issubclass(value, enum.Enum):
+                for member, each in vars(value).items():
+                    if not member.startswith(("__", "_abc_")) and not callable(each) and not hasattr(each, "__get__"):
+                        yield (name, member), each
+
+
+def dumps(chains: list, definitions: dict, modules: Iterable[str]) -> bytes:
+    variables, singletons = [], {}
+    for module in (sys.modules[name] for name in modules if name in sys.modules):
+        for path, value in _variables(module):
+            digest = _digest(value)
+            variables.append((module.__name__, path, digest, value if digest else type(value).__name__))
+            if type(value) is object or digest is None:
+                singletons[id(value)] = (module.__name__, *path)
+    log = sys.modules["logging"].root
+    file = io.BytesIO()
+    _Pickler(file, singletons).dump(Job(chains, definitions, variables, decimal.getcontext(), log.level if log.handlers else None))
+    return file.getvalue()
+
+
+class _Unavailable:
+    """Stands for a variable that the submitter has set to a value that cannot be pickled."""
+
+    def __init__(self, message: str) -> None:
+        self.__dict__["_message"] = message
+
+    def _refuse(self, *arguments: Any, **options: Any) -> Any:
+        raise DefinitionError(self.__dict__["_message"])
+
+    __getattr__ = __call__ = __bool__ = __iter__ = __getitem__ = __contains__ = __enter__ = __len__ = __str__ = _refuse
+
+
+def _is_shipped_path(own: Any, submitted: Any) -> bool:
+    """Returns whether a variable names a shipped file or directory, which has another path here."""
+    if not isinstance(own, (str, pathlib.PurePath)) or type(own) is not type(submitted) or "\0" in str(own) or not os.path.isabs(own):
+        return False
+    shipped = os.path.dirname(os.path.realpath(".jangada"))
+    relative = os.path.relpath(os.path.realpath(own), shipped)
+    return not relative.startswith("..") and relative != "." and os.path.exists(own) and os.path.normpath(submitted).endswith(os.sep + relative)
+
+
+def _restore(module: str, path: tuple, digest: bytes | None, value: Any) -> None:
+    owner, absent = _member(module, *path[:-1]), object()
+    own = getattr(owner, path[-1], absent)
+    if digest is None:
+        if type(own).__name__ != value or (isinstance(own, (dict, list)) and _digest(own)):
+            setattr(owner, path[-1], _Unavailable(
+                f"the variable {module}.{'.'.join(path)} was set to a {value} that cannot be pickled:"
+                " create it in the function, or in __init__ of a class for map_batches"
+            ))
+    elif own is absent or (_digest(own) != digest and not _is_shipped_path(own, value)):
+        setattr(owner, path[-1], value)
+
+
+def load(content: bytes, is_first: bool) -> Job:
+    """Unpickles a job. The script's definitions become members of the main module, where pickle and multiprocessing find them."""
+    job: Job = pickle.loads(content)
+    if is_first:
+        for variable in job.variables:
+            _restore(*variable)
+        if job.log_level is not None:
+            sys.modules["logging"].basicConfig(level=job.log_level)
+    decimal.setcontext(job.decimals)
+    _values.register(job.definitions)
+    for name, value in job.definitions.items():
+        if name.startswith("__main__:") and name[9:].isidentifier():
+            setattr(sys.modules["__main__"], name[9:], value)
+    return job

@@ -1,0 +1,170 @@
+"""Writes the files of a job: its plan, its pickle, and the user's modules."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import re
+import shlex
+import sys
+from typing import Any, Mapping
+
+from . import _plan, _reach, _restore, _text, _worker
+from ._errors import DefinitionError
+from ._values import cloudpickle
+
+PROTOCOL = 2
+
+_PACKAGE = os.path.dirname(os.path.abspath(__file__))
+#: Variables that describe a machine, so that a task should see its own.
+_OF_THE_MACHINE = re.compile(r"HOME|PATH|USER|LOGNAME|HOSTNAME|PWD|TMPDIR|TZ|LANG|LC_.*|CUDA_VISIBLE_DEVICES|.*_THREADS|PYTHON.*")
+
+
+def take(words: list[str], option: str, removes: bool = True) -> list[str]:
+    """Returns the values of an option in a command line, and removes them from it."""
+    rest = words if removes else list(words)
+    values = []
+    index = 0
+    while index < len(rest) and rest[index] != "--":
+        if rest[index].startswith(option + "="):
+            values.append(rest.pop(index)[len(option) + 1 :])
+        elif rest[index] != option:
+            index += 1
+        elif index + 1 == len(rest):
+            raise DefinitionError(f"{option} needs a value")
+        else:
+            del rest[index]
+            values.append(rest.pop(index))
+    return values
+
+
+class Shipment:
+    """A job whose functions have been hashed and pickled.
+
+    Raises:
+        DefinitionError: If a function uses a value that cannot be pickled.
+    """
+
+    def __init__(self, plan: _plan.Plan, files: list[str]) -> None:
+        self._plan = plan
+        self._reach = reach = _reach.Reach()
+        paths = [file if os.path.exists(file) else file.rpartition("#")[0] for file in files]
+        shipped = [_reach.file_digest(path) for path in paths if os.path.exists(path)]
+        for node in plan.nodes:
+            if "functions" in node:
+                chain = plan.chains[node["functions"]]
+                for caller in (function.caller for function in chain.functions if function.caller and function.caller.remember):
+                    caller.identity = _identity(caller, reach, shipped)
+                node["code"] = reach.digest((chain.reads, chain.functions, shipped))
+        self.definitions = reach.definitions
+        try:
+            self.pickle = _restore.dumps(plan.chains, reach.definitions, reach.modules)
+        except Exception as error:
+            if isinstance(error, DefinitionError) and not reach.problems:
+                raise
+            problem = next((each for each in reach.problems if str(error) in each), f"a function cannot be pickled ({error})")
+            advice = "" if isinstance(error, DefinitionError) else ": create it in the function, or in __init__ of a class for map_batches"
+            raise DefinitionError(problem + advice) from None
+
+    def write(self, directory: str, name: str, options: Mapping[str, bool], words: list[str], is_remote: bool) -> list[str]:
+        """Writes the files into a private directory, and returns the options of ``jangada run`` with those for the files."""
+        words = list(words)
+        is_elsewhere = is_remote or bool(take(words, "--environment", removes=False))
+        python = (take(words, "--python") or ["" if is_elsewhere else sys.executable])[-1]
+        is_same = not is_elsewhere and python == sys.executable
+        if is_remote:
+            self._check_variables([each.partition("=")[0] for each in take(words, "--env", removes=False)])
+        files = os.path.join(directory, "files")
+        own = os.path.join(files, ".jangada")
+        os.makedirs(own)
+        self._link_modules(files)
+        for package in () if is_same else (_PACKAGE, os.path.dirname(cloudpickle.__file__)):
+            _link_package(package, os.path.join(own, os.path.basename(package)))
+        libraries = [each for each in sorted(self._reach.libraries) if each in sys.modules and _is_installed(each)]
+        settings = {
+            "python": "{}.{}".format(*sys.version_info),
+            "libraries": {} if is_same else {each: _worker.version_of(each) for each in libraries},
+            "argv": sys.argv,
+            "path": _reach.library_paths() if is_same else [],
+            "reads_environment": bool(self._reach.variables),
+            "ships_package": not is_same,
+            "environment": None if is_remote else _write(directory, "environment.json", json.dumps(_environment()).encode()),
+        }
+        _write(own, "settings.json", json.dumps(settings).encode())
+        _write(own, "job.pickle", self.pickle)
+        main = os.path.join(_PACKAGE if is_same else ".jangada/jangada", "_main.py")
+        command = [os.path.abspath(python) if os.sep in python else python or _finder(own, words), main]
+        plan = {"protocol": PROTOCOL, "name": name, "command": command, "context": {}, "nodes": self._plan.nodes, **options}
+        shipped = [f"--file={os.path.join(files, each)}#{each}" for each in sorted(os.listdir(files))]
+        return ["--plan", _write(directory, "plan.json", _text.dumps(plan)), *shipped, *words]
+
+    def _check_variables(self, passed: list[str]) -> None:
+        for name, function in self._reach.variables.items():
+            if name in os.environ and name not in passed and not _OF_THE_MACHINE.fullmatch(name):
+                raise DefinitionError(
+                    f"{function} reads the environment variable {name}, which tasks on a cluster do not get from you: read it outside"
+                    f" the function, or add --env {name} to use the worker's value"
+                )
+
+    def _link_modules(self, files: str) -> None:
+        for module, path in self._reach.modules.items():
+            package = self._reach.package(module)
+            target = os.path.join(files, *(package[0] if package else module).split("."))
+            if package and package[0] == module:
+                _link_package(package[1], target)
+            elif not package and os.path.isfile(path):
+                _link(path, os.path.join(os.path.dirname(target), os.path.basename(path)))
+            elif not package:
+                os.makedirs(target, exist_ok=True)
+
+
+def _finder(directory: str, words: list[str]) -> str:
+    """Writes a script that starts the worker's interpreter that is most like this one, and returns its name."""
+    if take(words, "--environment", removes=False):
+        return "python3"
+    candidates = shlex.join([sys.executable, "python{}.{}".format(*sys.version_info)])
+    _write(directory, "python", f"""#!/bin/sh
+for python in {candidates}; do
+  if command -v "$python" >/dev/null && "$python" -S -c '' 2>/dev/null; then exec "$python" "$@"; fi
+done
+exec python3 "$@"
+""".encode())
+    return ".jangada/python"
+
+
+def _identity(caller: Any, reach: _reach.Reach, shipped: list) -> str:
+    """Names the results of a function. With a key function, they stay valid when the code changes, so only its name counts."""
+    if caller.remember is True:
+        return reach.digest((caller.function, shipped))
+    function = caller.function
+    name = getattr(function, "__qualname__", "<")
+    is_unique = "<" not in name and not getattr(function, "__closure__", None)
+    return hashlib.sha256(name.encode()).hexdigest() if is_unique else reach.digest(function)
+
+
+def _is_installed(name: str) -> bool:
+    """Returns whether a module is a library that is not part of Python or of this package."""
+    path = getattr(sys.modules[name], "__file__", None) or ""
+    return name not in ("jangada", "cloudpickle", "__main__") and bool({"site-packages", "dist-packages"} & set(path.split(os.sep)))
+
+
+def _environment() -> dict[str, str]:
+    """Returns the variables that tasks on this machine inherit. They are not shipped, so no stored job contains them."""
+    return {name: value for name, value in os.environ.items() if not name.startswith(("JANGADA_", "PYTHON")) and name != "PWD"}
+
+
+def _write(directory: str, name: str, content: bytes) -> str:
+    with open(os.path.join(directory, name), "wb") as file:
+        file.write(content)
+    return file.name
+
+
+def _link(source: str, target: str) -> None:
+    os.makedirs(os.path.dirname(target), exist_ok=True)
+    os.symlink(os.path.abspath(source), target)
+
+
+def _link_package(directory: str, target: str) -> None:
+    for file in _reach.package_files(directory):
+        _link(file, os.path.join(target, os.path.relpath(file, directory)))

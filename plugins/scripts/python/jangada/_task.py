@@ -1,0 +1,114 @@
+"""The state of the task that runs in this process. A process runs one task at a time."""
+
+from __future__ import annotations
+
+import operator
+import reprlib
+from typing import Any, Callable, Iterator, NamedTuple, Optional, Sequence
+
+from ._errors import DefinitionError
+
+#: Reads the entry with a name, or creates it if a content is given. Returns the content of the entry, or None.
+Store = Callable[[str, Optional[bytes]], Optional[bytes]]
+
+_short = reprlib.Repr()
+_short.maxstring = _short.maxother = 120
+_short.maxlist = _short.maxdict = 12
+
+
+def describe(value: Any) -> str:
+    """Returns the start of a value's representation, for messages."""
+    return _short.repr(value)
+
+
+class Label(str):
+    """Names an operator and its line. It is not part of the hash of a function, so lines may move before a resume."""
+
+
+class Place(NamedTuple):
+    """The position of a record. The offset counts bytes, or rows in a Parquet file."""
+
+    file: str | None = None
+    offset: int | None = None
+
+    def __str__(self) -> str:
+        return "" if self.file is None else f" (file {self.file}{'' if self.offset is None else f', offset {self.offset}'})"
+
+
+class Task:
+    """What the functions of a task share.
+
+    Attributes:
+        instances: The objects of the classes of ``map_batches``. They outlive the task.
+        rejects: The skipped records that have not been sent yet, as pairs of a label and a description.
+        ticks: Changes whenever a function makes progress without taking a record.
+        file: The file from which the current records come.
+        first_row: The index in that file of the first row of the current Arrow table.
+        code: The hash of the task's functions.
+    """
+
+    def __init__(self, store: Store, instances: dict, code: str) -> None:
+        self.code = code
+        self.first_row = 0
+        self.store = store
+        self.instances = instances
+        self.counters: dict[str, int] = {}
+        self.rejects: list[tuple[Any, dict]] = []
+        self.ticks = 0
+        self.file: str | None = None
+        self._records: Sequence[Any] = ()
+        self._offsets: Sequence[int] = ()
+        self._rest: Iterator[Any] = iter(())
+
+    def follow(self, records: list, offsets: Sequence[int] = ()) -> Iterator[Any]:
+        """Returns an iterator over the next input records, and knows from then on which of them is being processed."""
+        self._records, self._offsets, self._rest = records, offsets, iter(records)
+        self.ticks += 1
+        return self._rest
+
+    def _index(self) -> int:
+        return len(self._records) - operator.length_hint(self._rest) - 1
+
+    def progress(self) -> tuple[int, int]:
+        return self.ticks, self._index()
+
+    def record(self) -> Sequence[Any]:
+        """Returns a list with the record that was taken last, or an empty list after the end of the input."""
+        return self._records[self._index() : self._index() + 1]
+
+    def place(self) -> Place:
+        index = self._index()
+        has_offset = self.file is not None and 0 <= index < len(self._offsets) and self._offsets[index] >= 0
+        return Place(self.file, self._offsets[index] if has_offset else None)
+
+
+_current: Task | None = None
+
+
+def current() -> Task:
+    assert _current is not None
+    return _current
+
+
+def is_running() -> bool:
+    return _current is not None
+
+
+def enter(task: Task | None) -> None:
+    global _current
+    _current = task
+
+
+class Counter:
+    """A sum over all tasks that the job reports. Each task is counted once, however many attempts it needs."""
+
+    def __init__(self, name: str) -> None:
+        self._name = name
+
+    def add(self, amount: int = 1) -> None:
+        """Adds to the counter. Call this in a function of the job, in the thread that called the function."""
+        if _current is None:
+            raise DefinitionError(f"counter '{self._name}' can be added to only in a function of the job, in the task's own process")
+        if not hasattr(amount, "__index__"):
+            raise TypeError(f"counter '{self._name}' takes integers, not {describe(amount)}")
+        _current.counters[self._name] = _current.counters.get(self._name, 0) + operator.index(amount)

@@ -1,0 +1,141 @@
+"""Converts values to and from the text of files: lines, JSON, and the rows that the engine reads and writes as JSON."""
+
+from __future__ import annotations
+
+import base64
+import dataclasses
+import datetime
+import decimal
+import enum
+import json
+import pathlib
+import re
+import struct
+import uuid
+from typing import Any, Callable
+
+from ._task import describe
+
+#: JSON has no way to emit the digits of a decimal, so they pass the encoder inside a string with this mark.
+_DECIMAL_MARK = "\0decimal\0"
+_MARKED_DECIMAL = re.compile(r'"\\u0000decimal\\u0000([-+.\w]+)"')
+#: Python before 3.11 parses only fractions of 3 or 6 digits.
+_FRACTION = re.compile(r"\.(\d+)")
+
+
+def _plain(value: Any) -> Any:
+    """Converts a value that the JSON encoder does not know."""
+    if isinstance(value, decimal.Decimal):
+        return f"{_DECIMAL_MARK}{value:f}"
+    if isinstance(value, (datetime.date, datetime.time)):
+        return value.isoformat()
+    if isinstance(value, (bytes, bytearray)):
+        return base64.b64encode(value).decode("ascii")
+    if isinstance(value, (uuid.UUID, pathlib.PurePath)):
+        return str(value)
+    if isinstance(value, enum.Enum):
+        return value.value
+    if dataclasses.is_dataclass(value) and not isinstance(value, type):
+        return {each.name: getattr(value, each.name) for each in dataclasses.fields(value)}
+    if type(value).__module__ == "numpy":
+        return value.astype(str).tolist() if value.dtype.kind == "M" else value.tolist()
+    advice = "convert it with sorted()" if isinstance(value, (set, frozenset)) else "convert it with map, or use write_parquet"
+    raise TypeError(f"the {type(value).__name__} {describe(value)} has no form in JSON: {advice}")
+
+
+_encode = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"), default=_plain).encode
+_encode_as_ascii = json.JSONEncoder(separators=(",", ":"), default=_plain).encode
+
+
+def dumps(value: Any) -> bytes:
+    """Returns one line of JSON. A decimal is a number, a date has the form of ISO 8601, and bytes are Base64."""
+    text = _encode(value)
+    try:
+        result = text.encode()
+    except UnicodeEncodeError:  # Only an escape can hold half of a character.
+        text = _encode_as_ascii(value)
+        result = text.encode()
+    return _MARKED_DECIMAL.sub(r"\1", text).encode() if "\\u0000decimal" in text else result
+
+
+def _iso(parse: Callable[[str], Any]) -> Callable[[str], Any]:
+    def fraction(match: re.Match) -> str:
+        if match[1][6:].strip("0"):
+            raise ValueError(f"the time {match.string} has nanoseconds, which Python lacks: read the file with pyarrow and pandas")
+        return "." + match[1][:6].ljust(6, "0")
+
+    return lambda text: parse(_FRACTION.sub(fraction, text).replace("Z", "+00:00"))
+
+
+#: The tags of the engine; see docs/internals/formats/scripts.md. The results are those of pyarrow.
+_TAGS: dict[str, Callable[[Any], Any]] = {
+    "\0decimal": decimal.Decimal,
+    "\0bytes": base64.b64decode,
+    "\0double": float,
+    "\0exact_sum": float,
+    "\0float": lambda text: struct.unpack("f", struct.pack("f", float(text)))[0],
+    "\0date": datetime.date.fromisoformat,
+    "\0time": _iso(datetime.time.fromisoformat),
+    "\0date_time": _iso(datetime.datetime.fromisoformat),
+    "\0instant": _iso(datetime.datetime.fromisoformat),
+    "\0map": lambda entries: [tuple(entry) for entry in entries],
+}
+
+
+def _untag(members: dict) -> Any:
+    if len(members) == 1:
+        ((name, value),) = members.items()
+        if name in _TAGS:
+            return _TAGS[name](value)
+    return members
+
+
+def loads(row: bytes) -> Any:
+    """Parses JSON that the engine has written."""
+    text = row.decode("utf-8", "surrogateescape")
+    return json.loads(text, object_hook=_untag) if '{"\\u0000' in text else json.loads(text)
+
+
+def line(record: Any) -> bytes:
+    """Returns the line that ``write_text`` writes for a record."""
+    if not isinstance(record, (tuple, list)):
+        return _column(record).encode("utf-8", "surrogateescape")
+    columns = _columns(record, [])
+    if any("\t" in column for column in columns):
+        raise ValueError(f"a column of {describe(record)} has a tab: replace it, or use write_json")
+    return "\t".join(columns).encode("utf-8", "surrogateescape")
+
+
+def pair_line(pair: Any) -> bytes:
+    """Returns the line that ``write_text`` writes for a pair. A value that is a string may contain tabs."""
+    key, value = pair
+    return line((key,)) + b"\t" + line(value)
+
+
+def _columns(record: Any, columns: list[str]) -> list[str]:
+    for item in record:
+        if isinstance(item, (tuple, list)):
+            _columns(item, columns)
+        else:
+            columns.append(_column(item))
+    return columns
+
+
+def _column(value: Any) -> str:
+    if type(value) is str:
+        return value
+    if value is None:
+        return ""
+    if type(value) is bool:
+        return "true" if value else "false"
+    if isinstance(value, bytes):
+        return value.decode("utf-8", "surrogateescape")
+    if isinstance(value, enum.Enum):
+        return _column(value.value)
+    if isinstance(value, (str, int, float, decimal.Decimal, uuid.UUID, pathlib.PurePath)):
+        return str(value)
+    if isinstance(value, (datetime.date, datetime.time)):
+        return value.isoformat()
+    if type(value).__module__ == "numpy" and value.shape == ():
+        return _column(bool(value)) if value.dtype.kind == "b" else str(value)
+    raise TypeError(f"the {type(value).__name__} {describe(value)} has no text form: format it with map, or use write_json")

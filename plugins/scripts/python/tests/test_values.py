@@ -1,0 +1,199 @@
+"""Tests of keys, values, calls and hashes that need no Java."""
+
+import asyncio
+import dataclasses
+import datetime
+import gzip
+import itertools
+import os
+import pathlib
+import random
+import subprocess
+import sys
+import tempfile
+import threading
+import unittest
+from decimal import Decimal
+from unittest import mock
+
+import jobs
+from jangada import DefinitionError, _calls, _keys, _values
+from jangada.testing import run_local
+
+
+def result(function, records=(0,)):
+    return run_local(lambda job: function(job.of(records)).map(repr).write_text())
+
+
+class KeysTest(unittest.TestCase):
+    def check(self, keys):
+        for first, second in itertools.product(keys, repeat=2):
+            one, other = _keys.encode(first, True), _keys.encode(second, True)
+            self.assertEqual((one < other, one == other), (first < second, first == second), (first, second))
+
+    def test_numbers_compare_as_in_python(self):
+        draws = random.Random(1)
+        plain = [0, -0.0, 1, True, 0.1, Decimal("0.1"), 2**53, 2**53 + 1, 10**400, 10**401, Decimal("1e-400"), 5e-324, float("inf")]
+        plain += [Decimal(draws.getrandbits(draws.randrange(1, 70))).scaleb(-draws.randrange(20)) for _ in range(20)]
+        plain += [2**64 + draws.randrange(5000) for _ in range(10)]
+        numbers = plain + [-number for number in plain]
+        self.check(numbers)
+        self.check([(number, text) for number in numbers[::4] for text in ("", "a")])
+
+    def test_texts_and_tuples_compare_as_in_python(self):
+        texts = ["", "\0", "\0\0", "a", "a\0", "a\0b", "ab", "é", "\ud800", "\uffff", "😀"]
+        self.check(texts)
+        self.check([(), *[(text,) for text in texts], *[(text, number) for text in texts for number in (-1, 2)]])
+        self.check([(text.encode("utf-8", "surrogatepass") + end, 1) for text in texts for end in (b"", b"\xff")])
+
+    def test_times_compare_as_in_python(self):
+        zones = [datetime.timezone(datetime.timedelta(hours=hours)) for hours in (-3, 0, 1)]
+        self.check([datetime.datetime(year, 1, 1, hour, tzinfo=zone) for year in (2, 2026) for hour in (0, 1, 3) for zone in zones])
+        self.check([datetime.date.min, datetime.date(1969, 12, 31), datetime.date.max])
+        self.check([datetime.timedelta.min, datetime.timedelta(0), datetime.timedelta(microseconds=1), datetime.timedelta.max])
+
+    def test_key_with_its_own_equality_is_refused(self):
+        @dataclasses.dataclass(frozen=True)
+        class Folded:
+            text: str
+
+            def __eq__(self, other):
+                return self.text.lower() == other.text.lower()
+
+        with self.assertRaisesRegex(TypeError, "cannot be a key"):
+            _keys.encode(Folded("a"))
+
+    def test_rows_can_be_distinct(self):
+        self.assertEqual(len(result(lambda rows: rows.distinct(), [{"a": 1, "b": [2]}, {"b": [2], "a": 1.0}, {"a": 1}]).output), 2)
+
+
+class ValuesTest(unittest.TestCase):
+    def test_decimals_and_infinities_keep_their_order(self):
+        prices = [Decimal("9.50"), Decimal("100.00"), Decimal("25.00")]
+        self.assertEqual(result(lambda all: all.aggregate(lambda a: a.max(abs).sum(abs)), prices).output, ["(Decimal('100.00'), Decimal('134.50'))"])
+        self.assertEqual(result(lambda all: all.order_by(float, reverse=True, limit=2), [1.0, -float("inf"), 3.0]).output, ["3.0", "1.0"])
+
+    def test_nan_is_the_largest_in_any_order(self):
+        for numbers in itertools.permutations([1.0, float("nan"), 2.0]):
+            self.assertEqual(result(lambda all: all.aggregate(lambda a: a.min(abs).max(abs).sum(abs)), numbers).output, ["(1.0, nan, nan)"])
+
+    def test_equal_values_have_equal_bytes_and_cycles_survive(self):
+        text, cycle = "ab" * 3, []
+        cycle.append(cycle)
+        self.assertEqual(_values.pack([text, text]), _values.pack([text, "".join(text)]))
+        copy = _values.unpack(_values.pack(cycle))
+        self.assertIs(copy[0], copy)
+
+    def test_top_first_and_cogroup(self):
+        def keyed(all):
+            return all.key_by(lambda number: number % 2)
+
+        self.assertEqual(result(lambda all: keyed(all).top(2).items(), range(7)).output, ["(0, 6)", "(0, 4)", "(1, 5)", "(1, 3)"])
+        self.assertEqual(result(lambda all: keyed(all).first().values(), range(3, 9)).output, ["4", "3"])
+        self.assertEqual(result(lambda all: keyed(all).cogroup(keyed(all.limit(1))).values(), [1, 2]).output, ["([2], [])", "([1], [1])"])
+
+    def test_json_keeps_half_a_character_and_the_digits_of_a_decimal(self):
+        self.assertEqual(run_local(lambda job: job.read_json().write_json(), '{"t":"cut \\ud83d"}').output, [{"t": "cut \ud83d"}])
+        from jangada import _text
+
+        self.assertEqual(_text.dumps([Decimal("12345678901234567.80")]), b"[12345678901234567.80]")
+
+    def test_local_runner_reads_real_files(self):
+        with tempfile.TemporaryDirectory() as root:
+            path = pathlib.Path(root, "year=2026", "a.csv.gz")
+            path.parent.mkdir()
+            path.write_bytes(gzip.compress(b"price,paid\n9.50,false\n,true\n"))
+            rows = run_local(lambda job: job.read_csv(types={"price": Decimal, "paid": bool}).map(repr).write_text(), pathlib.Path(root))
+        self.assertEqual(rows.output, ["{'price': Decimal('9.50'), 'paid': False, 'year': 2026}", "{'price': None, 'paid': True, 'year': 2026}"])
+
+
+@mock.patch.object(_calls, "_FIRST_PAUSE_SECONDS", 0.001)
+class CallsTest(unittest.TestCase):
+    def setUp(self):
+        self.addCleanup(jobs.CALLS.clear)
+
+    def test_failing_call_is_retried_and_then_skipped(self):
+        def flaky(number):
+            jobs.CALLS.append(number)
+            return 6 // (number and jobs.CALLS.count(number) - 1)
+
+        async def later(number):
+            return flaky(number)
+
+        for function in (flaky, later):
+            jobs.CALLS.clear()
+            found = result(lambda all: all.map(function, retries=2, on_error="skip"), [1, 0, 2])
+            self.assertEqual((found.output, sorted(jobs.CALLS), found.counters), (["6", "6"], [0, 0, 0, 1, 1, 2, 2], {"rejected": 1}))
+            self.assertEqual([(each["record"], each["reason"][:17]) for each in found.outputs["_rejects"]], [(0, "ZeroDivisionError")])
+
+    def test_limit_counts_the_whole_job(self):
+        with self.assertRaisesRegex(DefinitionError, "more than 2 records, the last because of ZeroDivisionError"):
+            result(lambda all: all.map(lambda number: 1 / number, on_error="skip", max_errors=2), [0, 0, 0])
+
+    def test_failing_batch_is_divided(self):
+        def define(all):
+            return all.flat_map(range).map_batches(lambda batch: [60 // (n - 3) for n in batch], format="list", on_error="skip")
+
+        self.assertEqual(result(define, [7]).output, ["-20", "-30", "-60", "60", "30", "20"])
+
+    def test_async_calls_overlap_within_their_limit_and_keep_their_order(self):
+        async def call(number):
+            jobs.CALLS.append(1)
+            await asyncio.sleep(0.01 * (number % 3))
+            jobs.CALLS.append(-1)
+            return number
+
+        self.assertEqual(result(lambda all: all.flat_map(range).map(call, concurrency=5), [40]).output, [str(n) for n in range(40)])
+        self.assertEqual(max(itertools.accumulate(jobs.CALLS)), 5)
+
+    def test_bad_rows_are_skipped_only_on_request(self):
+        text = '{"a": 1}\n{"a": \n\n[1]\n'
+        found = run_local(lambda job: job.read_json(on_error="skip").write_json(), text)
+        self.assertEqual((found.output, len(found.outputs["_rejects"])), ([{"a": 1}], 2))
+        with self.assertRaises(ValueError):
+            run_local(lambda job: job.read_json().write_json(), text)
+
+
+class ShippingTest(unittest.TestCase):
+    def test_variable_that_tasks_cannot_have_is_named(self):
+        lock, draws = threading.Lock(), random.Random(1)
+        for function, message in [
+            (lambda all: all.map(lambda number: lock.locked()), "the variable 'lock' of <lambda> .* holds a lock"),
+            (lambda all: all.map(lambda number: draws.random()), "generator 'draws', of which each task would get an equal copy"),
+            (lambda all: all.map(lambda number: all), "the variable 'all' .* no records inside a function"),
+            (lambda all: all.map(str, retry=1), "no option 'retry'"),
+            (lambda all: all.count() == 1, "only describes records"),
+        ]:
+            with self.subTest(message), self.assertRaisesRegex(DefinitionError, message):
+                result(function)
+        with self.assertRaisesRegex(AttributeError, r"use as_pairs\(\).reduce"):
+            result(lambda all: all.reduceByKey(max))
+
+    def test_hash_changes_with_what_a_function_computes_and_with_nothing_else(self):
+        script = """
+import dataclasses, re, helpers
+from jangada import _reach
+@dataclasses.dataclass
+class Config:
+    limit: int = 1
+WORDS, CONFIG, PATTERN, UNUSED = {"a", "b", "c", Config}, Config(), re.compile("x"), 1
+def keep(line, default=1):
+    "Text."
+    import lazy
+    return line in WORDS and line in {"x", "y"} and helpers.size(line) > CONFIG.limit and PATTERN and lazy.ON
+print(_reach.Reach().digest(keep))
+"""
+        files = {"job.py": script, "helpers.py": "EXTRA = 1\ndef size(line): return len(line) + EXTRA\ndef other(): return 1", "lazy.py": "ON = 1"}
+
+        def digest(old="", new="", seed=1):
+            with tempfile.TemporaryDirectory() as root:
+                for name, text in files.items():
+                    pathlib.Path(root, name).write_text(text.replace(old, new))
+                environment = {**os.environ, "PYTHONHASHSEED": str(seed), "PYTHONPATH": os.path.dirname(os.path.dirname(_keys.__file__))}
+                return subprocess.run([sys.executable, "job.py"], cwd=root, env=environment, check=True, capture_output=True).stdout
+
+        first = digest()
+        for change in [("def keep", "# A comment.\n\ndef keep"), ('"x"), 1', '"x"), 2'), ("Text.", "Other."), ("other(): return 1", "other(): 2")]:
+            self.assertEqual(digest(*change, seed=2), first, change)
+        for change in [("Config(),", "Config(2),"), ("EXTRA = 1", "EXTRA = 2"), ("default=1", "default=2"), ("ON = 1", "ON = 0"), ('("x")', '("y")')]:
+            self.assertNotEqual(digest(*change), first, change)

@@ -1,0 +1,83 @@
+package dev.jangada.scripts;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.Codec;
+import dev.jangada.api.format.WriteFormat;
+import dev.jangada.api.function.MapFunction;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * Stores Parquet files that a language package has encoded. A record is a {@link Frames#pair} of a heading and the next bytes
+ * of a file. The heading has the position of these bytes, the number of rows that they add, and the directory, separated by
+ * spaces.
+ *
+ * @param empty the file for a part without records, in Base64
+ * @param hasDirectories whether the files belong into subdirectories
+ */
+record PiecesOutput(String empty, boolean hasDirectories) implements WriteFormat<Utf8> {
+    private static String[] heading(Utf8 piece) {
+        return Frames.first(piece).toString(StandardCharsets.UTF_8).split(" ", 3);
+    }
+
+    @Override
+    public String id() {
+        return "parquet-pieces";
+    }
+
+    @Override
+    public String extension() {
+        return ".parquet";
+    }
+
+    @Override
+    public Optional<MapFunction<Utf8, String>> directories(Type<Utf8> type) {
+        return hasDirectories ? Optional.of(piece -> heading(piece)[2]) : Optional.empty();
+    }
+
+    @Override
+    public WriteFormat<Utf8> withoutDirectories() {
+        return new PiecesOutput(empty, false);
+    }
+
+    @Override
+    public Optional<WriteFormat<Utf8>> withCodec(Codec codec) {
+        throw new JobDefinitionException(
+                "pyarrow compresses this output: remove --compress, and use write_parquet(compression=...)");
+    }
+
+    @Override
+    public Writer<Utf8> open(OutputStream part, Type<Utf8> type) {
+        return new Writer<>() {
+            private long position;
+
+            @Override
+            public void write(Utf8 piece) throws IOException {
+                if (Long.parseLong(heading(piece)[0]) != position) {
+                    throw new IllegalStateException("the pieces of two Parquet files have reached one part");
+                }
+                Utf8 bytes = Frames.second(piece);
+                part.write(bytes.bytes(), bytes.offset(), bytes.length());
+                position += bytes.length();
+            }
+
+            @Override
+            public long rows(Utf8 piece) {
+                return Long.parseLong(heading(piece)[1]);
+            }
+
+            @Override
+            public void close() throws IOException {
+                if (position == 0) {
+                    part.write(Base64.getDecoder().decode(empty));
+                }
+            }
+        };
+    }
+}

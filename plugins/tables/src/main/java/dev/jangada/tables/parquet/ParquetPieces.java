@@ -1,0 +1,149 @@
+package dev.jangada.tables.parquet;
+
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.format.Splitting;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.RowGroup;
+
+/**
+ * Reads the stored bytes of Parquet files, for a library in another process that decodes them. Each record starts with a letter:
+ *
+ * <ul>
+ *   <li>{@code F} precedes the footer.
+ *   <li>{@code D} precedes a position in the file, in eight bytes, and the bytes at that position.
+ *   <li>{@code G} precedes the index of a row group, and the start and the end of this task's rows in it, as text. The bytes of
+ *       that group have been sent.
+ * </ul>
+ *
+ * @param columns the names of the columns to read, or empty for all
+ * @param footers whether only the footers are read
+ */
+public record ParquetPieces(Optional<List<String>> columns, boolean footers) implements ReadFormat<Utf8> {
+    private static final int PIECE_BYTES = 1 << 20;
+
+    /** Tasks share the rows of a group up to this size, so that a small file can use all slots. Each reads the whole group. */
+    private static final long MAX_SHARED_BYTES = 16 << 20;
+
+    /** Readers take this many bytes more from each column of a file by an old writer (PARQUET-816). */
+    private static final int PADDING_BYTES = 100;
+
+    /** A record, before its bytes are read. */
+    private record Piece(long position, int length, String rows) {}
+
+    @Override
+    public String id() {
+        return footers
+                ? "parquet-footers"
+                : "parquet-pieces" + columns.map(List::toString).orElse("");
+    }
+
+    @Override
+    public Type<Utf8> type() {
+        return Type.TEXT;
+    }
+
+    @Override
+    public Splitting splitting() {
+        return footers ? Splitting.NONE : Splitting.BYTES;
+    }
+
+    @Override
+    public boolean readsSequentially(String fileName) {
+        return false;
+    }
+
+    private Stream<Piece> pieces(InputRange file, long fileLength, RowGroup group, int index) {
+        List<ColumnMetaData> chunks =
+                group.getColumns().stream().map(ColumnChunk::getMeta_data).toList();
+        long start = chunks.stream().mapToLong(Footer::start).min().orElse(0);
+        long size = chunks.stream()
+                .mapToLong(ColumnMetaData::getTotal_compressed_size)
+                .sum();
+        double span = size > MAX_SHARED_BYTES ? 1 : Math.max(1, Math.min(size, fileLength - start));
+        LongUnaryOperator row = at -> (long) (Math.max(0, Math.min(1, (at - start) / span)) * group.getNum_rows());
+        long first = row.applyAsLong(file.start());
+        long last = row.applyAsLong(file.end());
+        Stream<Piece> bytes = chunks.stream()
+                .filter(chunk -> columns.map(names ->
+                                names.contains(chunk.getPath_in_schema().get(0)))
+                        .orElse(true))
+                .flatMap(chunk -> {
+                    long end = Math.min(
+                            fileLength, Footer.start(chunk) + chunk.getTotal_compressed_size() + PADDING_BYTES);
+                    return LongStream.iterate(Footer.start(chunk), at -> at < end, at -> at + PIECE_BYTES)
+                            .mapToObj(at -> new Piece(at, (int) Math.min(PIECE_BYTES, end - at), ""));
+                });
+        return first == last
+                ? Stream.empty()
+                : Stream.concat(bytes, Stream.of(new Piece(start, 0, "G" + index + " " + first + " " + last)));
+    }
+
+    @Override
+    public Reader<Utf8> open(InputRange file) throws IOException {
+        Footer footer = Footer.read(file);
+        long length = file.fileLength();
+        List<RowGroup> groups = footers ? List.of() : footer.metadata().getRow_groups();
+        Iterator<Piece> pieces = IntStream.range(0, groups.size())
+                .boxed()
+                .flatMap(index -> pieces(file, length, groups.get(index), index))
+                .iterator();
+        return new Reader<>() {
+            private byte[] record = {};
+            private long offset;
+            private long bytes;
+
+            @Override
+            public boolean next() throws IOException {
+                if (record.length == 0) {
+                    record = new byte[1 + footer.length()];
+                    record[0] = 'F';
+                    file.read(length - footer.length(), record, 1, footer.length());
+                    return true;
+                } else if (!pieces.hasNext()) {
+                    return false;
+                }
+                Piece piece = pieces.next();
+                offset = piece.position();
+                bytes += piece.length();
+                if (piece.rows().isEmpty()) {
+                    record = new byte[1 + Long.BYTES + piece.length()];
+                    ByteBuffer.wrap(record).put((byte) 'D').putLong(offset);
+                    file.read(offset, record, 1 + Long.BYTES, piece.length());
+                } else {
+                    record = piece.rows().getBytes(StandardCharsets.US_ASCII);
+                }
+                return true;
+            }
+
+            @Override
+            public Utf8 record() {
+                return Utf8.wrap(record);
+            }
+
+            @Override
+            public long offset() {
+                return offset;
+            }
+
+            @Override
+            public long bytesRead() {
+                return bytes;
+            }
+        };
+    }
+}
