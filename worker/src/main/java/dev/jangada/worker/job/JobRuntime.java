@@ -57,9 +57,9 @@ public final class JobRuntime implements Closeable {
     private volatile StepPlan stepPlan = new StepPlan(KeyRanges.NONE, PlanCursor.START);
     private final JobClasses classes;
     private final StepCache cache = new StepCache();
-    private final IdleCommands idleCommands = new IdleCommands(() -> directory().makeRuntime());
     private final Object unpacking = new Object();
     private volatile JobPaths paths;
+    private volatile IdleCommands idleCommands = newIdleCommands();
     /** Written under {@link #unpacking}. */
     private volatile @Nullable RuntimeJob runtime;
 
@@ -100,6 +100,8 @@ public final class JobRuntime implements Closeable {
         }
         if (newer.getVersion() != description.getVersion()) {
             paths = new JobPaths(newer.getRequest(), shared.artifacts());
+            idleCommands.close(); // They have the files from before the resume.
+            idleCommands = newIdleCommands();
         }
 
         description = newer;
@@ -260,6 +262,10 @@ public final class JobRuntime implements Closeable {
     /** Returns whether the job runs only built-in code. */
     public boolean isBuiltIn() {
         return JobLoader.isBuiltIn(request());
+    }
+
+    private IdleCommands newIdleCommands() {
+        return new IdleCommands(() -> directory().makeRuntime());
     }
 
     IdleCommands idleCommands() {
