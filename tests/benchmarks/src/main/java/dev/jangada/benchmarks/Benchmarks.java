@@ -1,6 +1,5 @@
 package dev.jangada.benchmarks;
 
-import dev.jangada.benchmarks.load.ScaleBenchmark;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -64,28 +63,6 @@ public final class Benchmarks {
                     int jobs)
             throws Exception {
         new LatencyBenchmark(workDirectory(), out).run(jobs);
-        return 0;
-    }
-
-    @Command(
-            name = "scale",
-            description = "Simulate a sort of sparse files on many workers, with 400 MB of heap for each master.")
-    int scale(
-            @Option(
-                            names = "--terabytes",
-                            defaultValue = "100",
-                            description = "size of the input (default: ${DEFAULT-VALUE})")
-                    int terabytes,
-            @Option(
-                            names = "--workers",
-                            defaultValue = "1000",
-                            description = "simulated workers (default: ${DEFAULT-VALUE})")
-                    int workers,
-            @Option(names = "--masters", defaultValue = "3", description = "masters (default: ${DEFAULT-VALUE})")
-                    int masters,
-            @Option(names = "--no-certificates", description = "run without TLS") boolean isPlain)
-            throws Exception {
-        new ScaleBenchmark(workDirectory(), out).run(terabytes, workers, masters, !isPlain);
         return 0;
     }
 
