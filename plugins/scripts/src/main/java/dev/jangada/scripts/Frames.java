@@ -19,16 +19,17 @@ final class Frames {
     private static final int HEAD_BYTES = 1 + Integer.BYTES;
     private static final int MAX_PAYLOAD_BYTES = 64 << 20;
 
-    private final BiConsumer<Character, ByteBuffer> receiver;
+    private final BiConsumer<Character, byte[]> receiver;
     private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
     private @Nullable ByteBuffer payload;
 
     /** Creates a splitter that passes the letter and the payload of each frame to a receiver, which may keep the payload. */
-    Frames(BiConsumer<Character, ByteBuffer> receiver) {
+    Frames(BiConsumer<Character, byte[]> receiver) {
         this.receiver = receiver;
     }
 
     /** Takes the next bytes of the process's output. */
+    @SuppressWarnings("ByteBufferBackingArray") // The payload was allocated here.
     void accept(byte[] block) {
         for (int at = 0; at < block.length; ) {
             ByteBuffer target = payload == null ? head : payload;
@@ -45,7 +46,7 @@ final class Frames {
             ByteBuffer complete = payload;
             if (complete != null && !complete.hasRemaining()) {
                 payload = null;
-                receiver.accept((char) head.clear().get(0), complete.flip());
+                receiver.accept((char) head.clear().get(0), complete.array());
             }
         }
     }
@@ -67,11 +68,12 @@ final class Frames {
     }
 
     /** Passes on the records of a payload in the form of {@link #list}, and returns their number. */
-    static int forEach(ByteBuffer payload, Consumer<Utf8> action) {
-        int count = payload.getInt();
+    static int forEach(byte[] payload, Consumer<Utf8> action) {
+        ByteBuffer lengths = ByteBuffer.wrap(payload);
+        int count = lengths.getInt();
         for (int i = 0, at = (1 + count) * Integer.BYTES; i < count; i++) {
-            int length = payload.getInt();
-            action.accept(Utf8.wrap(payload.array(), at, length));
+            int length = lengths.getInt();
+            action.accept(Utf8.wrap(payload, at, length));
             at += length;
         }
         return count;

@@ -154,7 +154,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
         }
     }
 
-    private void receive(char letter, ByteBuffer payload) {
+    private void receive(char letter, byte[] payload) {
         if (hasEnded) {
             throw violation("wrote output after its last frame");
         }
@@ -163,14 +163,13 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
             case 'A' -> batchesAhead--;
             case 'Q' -> answer = ask(payload);
             case 'E' ->
-                end(JsonValue.parse(new String(payload.array(), StandardCharsets.UTF_8))
-                        .members());
+                end(JsonValue.parse(new String(payload, StandardCharsets.UTF_8)).members());
             default -> throw violation("wrote a frame of an unknown kind");
         }
     }
 
     /** Reads the entry with a name, or creates it if a content follows the name. */
-    private Utf8 ask(ByteBuffer payload) {
+    private Utf8 ask(byte[] payload) {
         List<Utf8> words = new ArrayList<>();
         Frames.forEach(payload, words::add);
         WriteOnceStore store = call.store()

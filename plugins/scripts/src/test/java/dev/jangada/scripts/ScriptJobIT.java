@@ -82,7 +82,7 @@ class ScriptJobIT {
             List<String> seen = new ArrayList<>();
             Frames frames = new Frames((letter, payload) -> {
                 seen.add(letter.toString());
-                if (payload.hasRemaining()) {
+                if (payload.length > 0) {
                     Frames.forEach(payload, record -> seen.add(record.toString()));
                 }
             });
