@@ -82,6 +82,7 @@ final class TranscriptCommands {
             case "lost" -> lost(rest, FetchErrorKind.MISSING);
             case "corrupt" -> lost(rest, FetchErrorKind.CORRUPT);
             case "cut-off" -> lost(rest, FetchErrorKind.CUT_OFF);
+            case "slow-link" -> lost(rest, FetchErrorKind.SLOW_LINK);
             case "unreached" -> lost(rest, FetchErrorKind.UNREACHABLE);
             default -> ofAttempt(words.get(0), attempt(rest.get(0)), worker(rest.get(1)), rest.subList(2, rest.size()));
         };

@@ -136,6 +136,9 @@ final class LossDecisions {
      */
     static void outputsLost(CommandContext context, Step step, WorkerRef holder, List<Integer> maps, String cause) {
         context.emit(new Event.MapOutputsLost(step.id(), holder, maps, cause));
+        if (maps.isEmpty()) {
+            return; // A report can arrive after the outputs were stored. No commit of a map would unblock the reduces.
+        }
         Stage reduces = step.stage(TaskKind.REDUCE).orElseThrow();
         if (reduces.count(TaskState.READY) > 0) {
             context.emit(new Event.StageBlocked(step.id(), TaskKind.REDUCE));
