@@ -35,7 +35,7 @@ def digest(text: str) -> bytes:
 def bands(text: str) -> list[bytes]:
     """Returns the bands of a text's MinHash signature. Similar texts probably have one in common."""
     words = np.fromiter(map(zlib.crc32, text.lower().encode().split()), np.uint32)
-    shingles = np.zeros(max(1, len(words) - SHINGLE_WORDS + 1), np.uint32)
+    shingles: np.ndarray = np.zeros(max(1, len(words) - SHINGLE_WORDS + 1), np.uint32)
     for start in range(min(SHINGLE_WORDS, len(words))):
         shingles = (shingles ^ shingles >> 15) * np.uint32(0x9E3779B1) + words[start : start + len(shingles)]
     signature = (_FACTORS * shingles).min(axis=1).reshape(BANDS, BAND_SIZE)

@@ -79,7 +79,8 @@ def read(columns: list | None, rejects: Any, file_column: str | None, footers: b
     """Decodes the pieces of Parquet files. It yields a table without rows for each file, and then tables of a few megabytes."""
     notices = _functions.Notices(None if footers else rejects, file_column)
     task, sent = notices.task, _SentBytes()
-    file, added, names = None, {}, None
+    added: dict = {}
+    file = names = None
 
     def completed(table: Any) -> Any:
         for name, value in added.items():
@@ -158,7 +159,7 @@ def _kind(kind: Any) -> str:
 def _fits(found: Any, wanted: Any, is_declared: bool) -> bool:
     """Returns whether values of one type keep their meaning in another. A declared type also takes other numbers, and text."""
     if pa.types.is_dictionary(wanted) or pa.types.is_dictionary(found):
-        return _fits(*[each.value_type if pa.types.is_dictionary(each) else each for each in (found, wanted)], is_declared)
+        found, wanted = [each.value_type if pa.types.is_dictionary(each) else each for each in (found, wanted)]
     if isinstance(wanted, pa.BaseExtensionType):
         return found == wanted or _fits(found, wanted.storage_type, is_declared)
     kinds = _kind(found), _kind(wanted)
@@ -515,8 +516,8 @@ def to_pandas(table: Any) -> Any:
 class Tables(_calls.Lists):
     """Describes batches that are Arrow tables."""
 
-    record = staticmethod(lambda table: table.to_pylist()[0])
-    describe = staticmethod(lambda table: f"a batch of {len(table):,} rows that starts with {describe(table[:1].to_pylist()[0])}")
+    record: Any = staticmethod(lambda table: table.to_pylist()[0])
+    describe: Any = staticmethod(lambda table: f"a batch of {len(table):,} rows that starts with {describe(table[:1].to_pylist()[0])}")
 
 
 class Frames(Tables):

@@ -304,11 +304,11 @@ class Caller:
 class Records:
     """Describes items that are single records. Pairs and batches have descriptions of their own."""
 
-    keep = staticmethod(_values.snapshot)
-    arguments = staticmethod(lambda item: (item,))
-    record = staticmethod(lambda item: item)
-    describe = staticmethod(lambda item: f"the record {describe(item)}")
-    parts = staticmethod(lambda item: ())
+    keep: Any = staticmethod(_values.snapshot)
+    arguments: Any = staticmethod(lambda item: (item,))
+    record: Any = staticmethod(lambda item: item)
+    describe: Any = staticmethod(lambda item: f"the record {describe(item)}")
+    parts: Any = staticmethod(lambda item: ())
 
 
 class Values(Records):
@@ -382,7 +382,7 @@ class _Memory:
                 self._next += 1
                 self._cached.append(_values.unpack(content))
         known = next((entry[key] for entry in self._cached if entry.get(key)), None) or self._new.get(key) or self._retried(key)
-        return key, known and (_values.unpack(known),)
+        return key, (_values.unpack(known),) if known else None
 
     def _retried(self, key: bytes) -> bytes | None:
         """Returns the result of a call that failed at first. It has an entry of its own, because it is out of order."""

@@ -62,7 +62,9 @@ def _paths(source: Any) -> Iterator[str]:
 
 def _directories(paths: list[str]) -> list[dict]:
     """Returns the values of each file's key=value directories."""
-    found = [dict(map(urllib.parse.unquote, name.split("=", 1)) for name in path.split(os.sep)[:-1] if "=" in name[1:]) for path in paths]
+    unquote = urllib.parse.unquote
+    names = [[name.split("=", 1) for name in path.split(os.sep)[:-1] if "=" in name[1:]] for path in paths]
+    found = [{unquote(key): unquote(text) for key, text in each} for each in names]
     missing = ("__HIVE_DEFAULT_PARTITION__", "NULL")
     texts = {key for each in found for key, text in each.items() if text not in missing and not re.fullmatch("0|-?[1-9][0-9]{0,17}", text)}
     return [{key: None if text in missing else text if key in texts else int(text) for key, text in each.items()} for each in found]

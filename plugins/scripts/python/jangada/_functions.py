@@ -119,7 +119,8 @@ DECODERS: dict[str, Callable[[list], list]] = {
 
 def _pieces(pairs: Iterator[bytes]) -> Iterator[tuple]:
     """Yields a key, some of its values, and whether more follow. A pair with an empty key continues the last key."""
-    key, values, size = None, [], 0
+    values: list = []
+    key, size = None, 0
     for pair in pairs:
         encoded, content = _values.split(pair)
         if values and (encoded or size >= _PIECE_BYTES):

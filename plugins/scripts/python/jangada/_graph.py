@@ -144,7 +144,7 @@ class _Elements:
     """What records and pairs have in common. Not thread-safe."""
 
     _FORM = "records"
-    _PACK = staticmethod(_values.pack)
+    _PACK: Any = staticmethod(_values.pack)
 
     def __init__(self, job: Sources, node: Node, origin: Origin = Origin()) -> None:
         self._job = job
@@ -293,7 +293,7 @@ class DataSet(_Elements, Generic[T]):
     @overload
     def map(self, function: Callable[[T, Unpack[Sides]], R], *broadcasts: Unpack[Sides], **options: Unpack[Options]) -> DataSet[R]: ...
 
-    def map(self, function: Any, *broadcasts: Any, **options: Any) -> DataSet[Any]:
+    def map(self, function: Any, *broadcasts: Any, **options: Any) -> DataSet[Any]:  # type: ignore[misc]
         """Transforms each record into one record."""
         caller = self._caller(function, options)
 
@@ -409,7 +409,7 @@ class DataSet(_Elements, Generic[T]):
         """Counts all records. The result has one record, even if there are none. In a session, ``count().first()`` gives it."""
         measure = len if self._batches else lambda record: 1
         counts = self._call(lambda records: [((), sum(map(measure, records)))], _values.pack_pair, "pairs", source=self._batches)
-        return KeyedDataSet(self._job, counts).union(self._job.of([((), 0)]).as_pairs()).sum().values()
+        return KeyedDataSet[Any, int](self._job, counts).union(self._job.of([((), 0)]).as_pairs()).sum().values()
 
     def aggregate(self, aggregates: Callable[[Aggregates[T]], Aggregates[T]]) -> DataSet[tuple]:
         """Computes aggregates of all records, as in ``lambda all: all.count().max(len)``.
@@ -888,7 +888,7 @@ class KeyedJoined(Generic[K, V, W]):
     def map(self, function: Callable[[V, W, Unpack[Sides]], R], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, R]:
         """Transforms each match into the value ``function(left, right)``."""
         check(function)
-        return self._matches.map_values(lambda match, *sides: function(*match, *sides), *broadcasts)
+        return self._matches.map_values(lambda match, *sides: function(match[0], match[1], *sides), *broadcasts)
 
     def flat_map(self, function: Callable[[V, W, Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, R]:
         """Transforms each match into the values that ``function(left, right)`` returns or yields."""
@@ -896,7 +896,7 @@ class KeyedJoined(Generic[K, V, W]):
 
         def stage(matches: Iterator[tuple], *sides: Any) -> Iterator[tuple]:
             for key, match in matches:
-                for result in _functions.several("flat_map", function(*match, *sides)):
+                for result in _functions.several("flat_map", function(match[0], match[1], *sides)):
                     yield key, result
 
         return self._matches._pairs(stage, broadcasts)._watched(_checks.state(function, lambda match: tuple(match[1]), _checks.several))

@@ -101,7 +101,8 @@ def _time(key: Any) -> bytes:
         letter, since = b"d", key - _EPOCH.date()
     elif isinstance(key, datetime.time):
         since = datetime.datetime.combine(_EPOCH, key.replace(tzinfo=None)) - _EPOCH
-        letter, since = (b"g", since) if key.utcoffset() is None else (b"h", since - key.utcoffset())
+        offset = key.utcoffset()
+        letter, since = (b"g", since) if offset is None else (b"h", since - offset)
     else:
         letter, since = b"i", key
     nanoseconds = since // _MICROSECOND * 1000 + getattr(since, "nanoseconds", 0)  # pandas has nanoseconds.

@@ -232,9 +232,10 @@ class Session(Sources):
         self._echo = threading.Thread(target=self._copy_errors, daemon=True)
         self._echo.start()
         atexit.register(self.close)
-        ready = self._process.stdout.readline()
+        answers: Any = self._process.stdout
+        ready = answers.readline()
         if not ready:
-            self._process.stdout.close()
+            answers.close()
             self.close()
             raise JobFailed("the session has not started; see the message above", self._process.returncode)
         self._is_remote = not json.loads(ready)["embedded"]
