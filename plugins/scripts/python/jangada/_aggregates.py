@@ -6,6 +6,7 @@ import decimal
 import math
 from typing import Any, Callable, Generic, TypeVar
 
+from . import _plan
 from ._errors import DefinitionError
 from ._task import describe
 
@@ -18,7 +19,8 @@ class Aggregates(Generic[T]):
     As in SQL, a value that is None is skipped. Without values, a count is 0 and any other aggregate is None.
     """
 
-    def __init__(self, kinds: tuple = (), functions: tuple = ()) -> None:
+    def __init__(self, kinds: tuple = (), functions: tuple = (), variables: tuple = ()) -> None:
+        self._variables = variables
         self._kinds = kinds
         self._functions = functions
 
@@ -45,7 +47,7 @@ class Aggregates(Generic[T]):
     def _with(self, kind: str, function: Any) -> Aggregates[T]:
         if not callable(function):
             raise DefinitionError(f"{kind} needs a function of a record, but got {describe(function)}")
-        return Aggregates((*self._kinds, kind), (*self._functions, function))
+        return Aggregates((*self._kinds, kind), (*self._functions, function), (*self._variables, *_plan.variables(function)))
 
 
 def listed(describe: Callable[[Aggregates[Any]], Any]) -> tuple[tuple, tuple]:
@@ -53,6 +55,7 @@ def listed(describe: Callable[[Aggregates[Any]], Any]) -> tuple[tuple, tuple]:
     result = describe(Aggregates()) if callable(describe) else None
     if not isinstance(result, Aggregates) or not result._kinds:
         raise DefinitionError("aggregate needs a function that lists aggregates, such as lambda all: all.count().sum(amount)")
+    _plan.check_variables(result._variables, _plan.caller()[1])
     return result._kinds, result._functions
 
 

@@ -172,14 +172,49 @@ def _fits(found: Any, wanted: Any, is_declared: bool) -> bool:
     return is_declared and kinds in (("int", "float"), ("int", "decimal"))
 
 
+def _leaf_kind(value: Any) -> str:
+    if isinstance(value, datetime.datetime):
+        if getattr(value, "nanosecond", 0):
+            raise pa.ArrowInvalid("a time has nanoseconds, so its column needs that unit")
+        return "times without a zone" if value.utcoffset() is None else "times with a zone"
+    if isinstance(value, (int, float, decimal.Decimal)) or (type(value).__module__ == "numpy" and value.shape == () and value.dtype.kind in "iuf"):
+        return "numbers"
+    return "lists" if isinstance(value, (list, tuple, set)) or getattr(value, "shape", ()) else "str" if isinstance(value, str) else type(value).__name__
+
+
+def _check_alike(values: list) -> None:
+    """Refuses values of different kinds at any depth. pyarrow would convert some of them to the kind of the first."""
+    classes = set(map(type, values)) - {type(None)}
+    if classes <= {int, float} or (len(classes) == 1 and classes <= {str, bytes, bool, datetime.date, decimal.Decimal}):
+        return
+    present = [value for value in values if value is not None]
+    kinds = set(map(_leaf_kind, present))
+    if len(kinds) > 1:
+        raise TypeError(f"it has both {' and '.join(sorted(kinds))}")
+    if isinstance(present[0], dict):
+        for name in dict.fromkeys(itertools.chain.from_iterable(present)):
+            _check_alike([value.get(name) for value in present])
+    elif kinds == {"lists"}:
+        inner = list(itertools.chain.from_iterable(value for value in present if not hasattr(value, "dtype")))
+        is_map = set(map(type, inner)) == {tuple} and set(map(len, inner)) == {2}
+        for part in map(list, zip(*inner)) if is_map else [inner]:
+            _check_alike(part)
+
+
 def _infer(values: list) -> Any:
-    if {datetime.date, datetime.datetime} <= set(map(type, values)):
-        raise TypeError("it has both dates and times")
+    _check_alike(values)
     return pa.array(values)
+
+
+def _has_fraction(value: Any) -> bool:
+    parts = value.values() if isinstance(value, dict) else value if isinstance(value, (list, tuple)) else None
+    return type(value) is float if parts is None else any(map(_has_fraction, parts))
 
 
 def _column(name: str, values: list, wanted: Any, is_declared: bool) -> Any:
     """Converts values to a type, or to the type that they have if that is None."""
+    if any(kind.__name__ in ("NaTType", "NAType") for kind in set(map(type, values))):
+        values = [None if type(each).__name__ in ("NaTType", "NAType") else each for each in values]
     try:
         if wanted is None:
             return _infer(values)
@@ -187,9 +222,13 @@ def _column(name: str, values: list, wanted: Any, is_declared: bool) -> Any:
             values = [decimal.Decimal(str(each)) if isinstance(each, (str, float)) else each for each in values]
         try:
             found = _infer(values)
-        except (pa.ArrowException, OverflowError):  # Maps and large unsigned integers have no inferred type.
-            if pa.types.is_integer(wanted) and float in map(type, values):
-                raise
+        except (pa.ArrowException, OverflowError):  # Maps, nanoseconds and large unsigned integers have no inferred type.
+            found = None
+        if found is None or "map<" in str(wanted):
+            if not re.search("float|double", str(wanted)) and _has_fraction(values):
+                raise TypeError("they have floats")
+            if found is None and "map<" not in str(wanted) and not re.search(r"uint64|\[ns|extension|decimal", str(wanted)):
+                _infer(values)
             return pa.array(values, wanted)
         if found.type == wanted:
             return found
@@ -197,7 +236,7 @@ def _column(name: str, values: list, wanted: Any, is_declared: bool) -> Any:
             return found.cast(wanted)
         if not _fits(found.type, wanted, is_declared):
             raise TypeError(f"they are of the type {found.type}")
-        if re.search(r"\[m?s[],]", str(wanted)) and "map<" not in str(wanted):
+        if re.search(r"\[m?s[],]", str(wanted)):
             found.cast(wanted)  # Refuses a time that would lose its fraction.
         try:
             return pa.array(values, wanted)
@@ -449,15 +488,15 @@ def batches(size: int, are_records: bool, items: Iterator[Any]) -> Iterator[Any]
 
 
 def _to_numpy(column: Any) -> Any:
-    """Lists of one length become a matrix. Integers with missing values stay exact, as objects."""
+    """Lists of one length become a matrix. Integers with missing values, nested values and times with a zone stay exact, as objects."""
     import numpy as np
 
     column = column.combine_chunks() if isinstance(column, pa.ChunkedArray) else column
     if _kind(column.type) == "list" and not column.null_count and len(set(column.value_lengths().to_pylist())) == 1:
         flat = _to_numpy(column.flatten())
         return flat.reshape(len(column), len(flat) // len(column), *flat.shape[1:])
-    if column.null_count and pa.types.is_integer(column.type):
-        return np.array(column.to_pylist(), object)
+    if (column.null_count and pa.types.is_integer(column.type)) or _kind(column.type) in ("instant", "list", "struct", "map"):
+        return np.fromiter(column.to_pylist(), object, len(column))
     return np.array(column.to_numpy(zero_copy_only=False))
 
 
@@ -483,6 +522,8 @@ def as_table(batch: Any) -> Any:
     if isinstance(batch, (pa.Table, pa.RecordBatch)):
         return batch if isinstance(batch, pa.Table) else pa.Table.from_batches([batch])
     if type(batch).__module__.split(".")[0] == "pandas" and type(batch).__name__ == "DataFrame":
+        if not any(batch.index.names) and batch.index.dtype.kind not in "iu" and len(batch):
+            raise TypeError("a DataFrame has an index without a name, which would be lost: call reset_index(), or name it")
         named = batch.reset_index() if any(batch.index.names) else batch.copy()
         return pa.Table.from_pandas(named, preserve_index=False, nthreads=1).replace_schema_metadata()
     if isinstance(batch, Mapping):

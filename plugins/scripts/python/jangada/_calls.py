@@ -8,6 +8,7 @@ import hashlib
 import re
 import threading
 import time
+import types
 from typing import Any, Callable, Iterable, Iterator, Literal, Mapping, NamedTuple, TypedDict
 
 from . import _task, _text, _values
@@ -78,6 +79,14 @@ def _bytes(size: Any) -> int:
     if not match or float(match[1]) * _UNITS[match[2]] < 2**20:
         raise DefinitionError(f'memory={size!r} is not a size of at least 1 MiB: write, for example, "16GiB"')
     return int(float(match[1]) * _UNITS[match[2]])
+
+
+def finished(result: Any) -> Any:
+    """Refuses a coroutine, which a plain function has returned without awaiting it."""
+    if type(result) is types.CoroutineType:
+        result.close()
+        raise DefinitionError("a plain function has returned a coroutine: pass the async function itself, or functools.partial of it")
+    return result
 
 
 def callee(function: Any) -> Any:
@@ -168,7 +177,7 @@ class Caller:
     def __init__(self, function: Any, label: Label, options: Mapping[str, Any], is_located: bool, is_class: bool = False) -> None:
         unknown = sorted(set(options) - set(Options.__annotations__))
         if unknown:
-            raise DefinitionError(f"{label} has no option '{unknown[0]}': its options are {', '.join(Options.__annotations__)}")
+            raise DefinitionError(f"{label} has no option '{unknown[0]}': its options are {', '.join(Options.__annotations__)}, and for batches size and format")
         self.function = function
         self.is_class = is_class
         self.is_async = is_async(function, is_class)
@@ -272,7 +281,7 @@ class Caller:
                 _task.current().ticks += 1
                 time.sleep(_pause(attempt))
             try:
-                outcome = _Outcome(convert(call(argument(item))))
+                outcome = _Outcome(convert(finished(call(argument(item)))))
                 break
             except Exception as error:
                 outcome = _Outcome(error=error)

@@ -21,8 +21,9 @@ _MAX_PAIRS = 2_000_000
 _PEEKED_VALUES = 100
 #: The values of a key are decoded in pieces of about this size.
 _PIECE_BYTES = 64 << 10
-#: The flag CO_GENERATOR of the module inspect.
+#: The flags CO_GENERATOR and CO_VARARGS of the module inspect.
 _GENERATOR_FLAG = 0x20
+_VARIABLE_ARGUMENTS_FLAG = 0x04
 
 
 class Function(NamedTuple):
@@ -238,8 +239,6 @@ def flat_map_calls(caller: _calls.Caller, kind: Any, items: Iterator[Any], *side
 
 def map_lists(caller: _calls.Caller, size: int, records: Iterator[Any], *sides: Any) -> Iterator[Any]:
     def convert(result: Any) -> list:
-        if hasattr(result, "columns"):
-            raise TypeError(f'with format="list", the function of map_batches must return a list, not a {type(result).__name__}')
         return list(several("map_batches", result))
 
     for _, results in caller.results(lists(records, size), sides, convert, _calls.Lists):
@@ -273,16 +272,18 @@ def count_early(keys: Iterator[Any]) -> Iterator[tuple]:
 class _Group:
     """The values of one key. A second loop over them would silently find nothing, so it is refused."""
 
-    __slots__ = ("_first", "_current", "_continues", "_pieces", "_is_spent")
+    __slots__ = ("_first", "_current", "_continues", "_pieces", "_is_spent", "_is_iterated")
 
     def __init__(self, first: list, continues: bool, pieces: Iterator[Any]) -> None:
         self._first = first
         self._current = iter(first)
         self._continues = continues
         self._pieces = pieces
-        self._is_spent = False
+        self._is_spent = self._is_iterated = False
 
     def __iter__(self) -> Iterator[Any]:
+        self._is_spent |= self._is_iterated  # A second loop would miss what the first has taken.
+        self._is_iterated = True
         self._check()
         return self._rest()
 
@@ -331,6 +332,8 @@ class _Group:
 
 def several(method: str, result: Any) -> Iterable[Any]:
     """Checks the result of a function that returns any number of records."""
+    if hasattr(result, "columns"):
+        raise TypeError(f"the function of {method} returned a table, not records: return its rows, or use map_batches")
     if result is None or isinstance(result, (str, bytes, dict)):
         raise TypeError(
             f"the function of {method} must return a list or yield its records, but returned {describe(result)}"
@@ -404,6 +407,13 @@ def check(function: Any, may_be_async: bool = False) -> Any:
         raise DefinitionError(f"an operator needs a function, but got {describe(function)}")
     if not may_be_async and _calls.is_async(function):
         raise DefinitionError("the function of this operator cannot be async: use map, flat_map, filter or map_batches")
+    return function
+
+
+def check_for_pairs(function: Any) -> Any:
+    """Refuses a function of one tuple, as Spark has them."""
+    if getattr(getattr(function, "__code__", None), "co_argcount", 0) == 1 and not _flags(function) & _VARIABLE_ARGUMENTS_FLAG:
+        raise DefinitionError("a function of pairs gets two arguments: write lambda key, value: ..., or call items() first")
     return function
 
 

@@ -10,7 +10,7 @@ from typing import TypedDict, TypeVar, Union, overload
 
 from . import _aggregates, _calls, _checks, _columns, _functions, _keys, _plan, _tables, _task, _text, _values
 from ._aggregates import Aggregates
-from ._calls import Needs, Options
+from ._calls import Needs, Options, finished
 from ._errors import DefinitionError
 from ._functions import Function, Stage, as_dict, check, check_condition
 from ._plan import Node
@@ -182,6 +182,10 @@ class _Elements:
         return KeyedDataSet(self._job, self._call(stage, _values.pack_pair, "pairs", sides, caller), self._origin.changed())
 
     def _caller(self, function: Any, options: Mapping[str, Any], is_class: bool = False) -> _calls.Caller:
+        if self._job._loop and callable(options.get("remember")):
+            raise DefinitionError(f"{_plan.label()} is in a loop, where one key has several results: use remember=True")
+        if not is_class and isinstance(function, type) and any("__call__" in vars(each) for each in function.__mro__):
+            raise DefinitionError(f"{_plan.label()} got the class {function.__name__}: pass an object of it, or use map_batches")
         return _calls.Caller(check(function, may_be_async=True), _plan.label(), options, self._node.is_located, is_class)
 
     def _plain(self) -> Node:
@@ -299,7 +303,7 @@ class DataSet(_Elements, Generic[T]):
 
         def stage(records: Iterator[Any], *sides: Any) -> Iterator[Any]:
             if caller.is_plain():
-                return (function(record, *sides) for record in records)
+                return (finished(function(record, *sides)) for record in records)
             return (result for _, result in caller.results(records, sides, _same))
 
         return self._records(stage, broadcasts, caller)._watched(_checks.state(function))
@@ -319,7 +323,7 @@ class DataSet(_Elements, Generic[T]):
 
         def stage(records: Iterator[Any], *sides: Any) -> Iterator[Any]:
             if caller.is_plain():
-                return (record for record in records if condition(record, *sides))
+                return (record for record in records if finished(condition(record, *sides)))
             return (record for record, holds in caller.results(records, sides, bool) if holds)
 
         return self._records(stage, broadcasts, caller)._watched(_checks.state(condition, outcome=bool))._with(self._origin)
@@ -475,6 +479,8 @@ class DataSet(_Elements, Generic[T]):
             limit: The number of records to keep from the start. Up to 100,000 are found without a full sort.
         """
         check(key)
+        if limit is not None and (type(limit) is not int or limit < 0):
+            raise DefinitionError(f"order_by needs a limit of at least 0, not {describe(limit)}")
         keyed = self._call(lambda records: ((key(record), record) for record in records), _values.pack_sorted, "bytes")
         DataSet(self._job, keyed)._watched(_checks.state(key))
         return DataSet(self._job, self._job._add("sort", keyed, descending=bool(reverse), limit=limit), self._origin)
@@ -631,7 +637,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
         def stage(pairs: Iterator[tuple], *sides: Any) -> Iterator[tuple]:
             if caller.is_plain():
-                return ((key, function(value, *sides)) for key, value in pairs)
+                return ((key, finished(function(value, *sides))) for key, value in pairs)
             return ((pair[0], result) for pair, result in caller.results(pairs, sides, _same, _calls.Values))
 
         result = self._pairs(stage, broadcasts, caller)
@@ -639,17 +645,17 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def filter(self, condition: Callable[[K, V, Unpack[Sides]], object], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, V]:
         """Keeps the pairs for which ``condition(key, value)`` holds."""
-        check_condition(check(condition))
-        result = self._pairs(lambda pairs, *sides: ((k, v) for k, v in pairs if condition(k, v, *sides)), broadcasts)
+        check_condition(check(_functions.check_for_pairs(condition)))
+        result = self._pairs(lambda pairs, *sides: ((k, v) for k, v in pairs if finished(condition(k, v, *sides))), broadcasts)
         return result._watched(_checks.state(condition, tuple, outcome=bool))._marked(self._has_one_value_per_key)
 
     def map(self, function: Callable[[K, V, Unpack[Sides]], R], *broadcasts: Unpack[Sides], **options: Unpack[Options]) -> DataSet[R]:
         """Transforms each pair into the record ``function(key, value)``."""
-        caller = self._caller(function, options)
+        caller = self._caller(_functions.check_for_pairs(function), options)
 
         def stage(pairs: Iterator[tuple], *sides: Any) -> Iterator[Any]:
             if caller.is_plain():
-                return (function(key, value, *sides) for key, value in pairs)
+                return (finished(function(key, value, *sides)) for key, value in pairs)
             return (result for _, result in caller.results(pairs, sides, _same, _calls.Pairs))
 
         return self._records(stage, broadcasts, caller)._watched(_checks.state(function, tuple))
@@ -658,7 +664,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         self, function: Callable[[K, V, Unpack[Sides]], Several[R]], *broadcasts: Unpack[Sides], **options: Unpack[Options]
     ) -> DataSet[R]:
         """Transforms each pair into the records that ``function(key, value)`` returns or yields."""
-        caller = self._caller(function, options)
+        caller = self._caller(_functions.check_for_pairs(function), options)
         stage = _functions.flat_map(lambda pair, *sides: caller.function(*pair, *sides))
         if not caller.is_plain():
             stage = functools.partial(_functions.flat_map_calls, caller, _calls.Pairs)
@@ -686,6 +692,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
         Floats are added exactly and rounded once, so the result does not depend on their order.
         """
+        self._require_several_values("sum", "values().aggregate(lambda all: all.sum(lambda value: value))")
         return self._summarize("sum")
 
     def first(self) -> KeyedDataSet[K, V]:
@@ -694,12 +701,12 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return self._reduce(lambda first, second: first)
 
     def top(self, count: int, key: Callable[[V], Any] = _same, reverse: bool = False) -> KeyedDataSet[K, V]:
-        """Keeps the largest values of each key, the largest first, or with `reverse` the smallest. Earlier values win ties."""
+        """Keeps the largest values of each key, the largest first, or with `reverse` the smallest. Earlier values win ties, and None is skipped."""
         self._require_several_values("top", "items().order_by(lambda pair: pair[1], reverse=True, limit=n)")
         if type(count) is not int or count < 1:
             raise DefinitionError(f"top needs a number of at least 1, not {describe(count)}")
         check(key)
-        ranked = self.map_values(lambda value: [(_keys.encode(key(value), sorts=True), value)])
+        ranked = self.map_values(lambda value: [(_keys.encode(rank, True), value) for rank in [key(value)] if rank is not None])
         best = ranked._reduce(lambda first, second: sorted(first + second, key=lambda each: each[0], reverse=not reverse)[:count])
         return best._pairs(lambda pairs: ((k, value) for k, values in pairs for _, value in values))
 
@@ -720,6 +727,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def average(self) -> KeyedDataSet[K, float]:
         """Computes the mean of the values of each key, which must be ints, floats or decimals."""
+        self._require_several_values("average", "values().aggregate(lambda all: all.average(lambda value: value))")
         return self._summarize("average")
 
     def _summarize(self, kind: str) -> KeyedDataSet[K, Any]:
@@ -789,7 +797,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def sort_by_key(self) -> KeyedDataSet[K, V]:
         """Sorts all pairs by key, so that the output files are sorted when they are read in sequence."""
-        return self.items().order_by(lambda pair: pair[0]).as_pairs()
+        return self.items().order_by(lambda pair: pair[0]).as_pairs()._marked(self._has_one_value_per_key)
 
     def _grouped(self, stage: Stage, sides: Sequence[Any]) -> KeyedDataSet[Any, Any]:
         return _Elements(self._job, self._job._add("group", self._plain(), form="groups"), self._origin)._pairs(stage, sides)
@@ -879,7 +887,14 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return self._job._finish(lambda _: self._job._add("save", objects, name=name, append=appends, **schemas), NotImplemented, options)
 
 
-class KeyedJoined(Generic[K, V, W]):
+class _Matches:
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> Any:
+            raise AttributeError(f"the matches of a join have no method {name}: first call map(lambda left, right: ...)")
+
+
+class KeyedJoined(_Matches, Generic[K, V, W]):
     """The matches of a join of pairs. A function receives the two values of a match, and its results keep the key."""
 
     def __init__(self, matches: KeyedDataSet[K, Any]) -> None:
@@ -902,7 +917,7 @@ class KeyedJoined(Generic[K, V, W]):
         return self._matches._pairs(stage, broadcasts)._watched(_checks.state(function, lambda match: tuple(match[1]), _checks.several))
 
 
-class Joined(Generic[T, U]):
+class Joined(_Matches, Generic[T, U]):
     """The matches of a join of records. A function receives the two records of a match."""
 
     def __init__(self, matches: KeyedJoined[Any, T, U]) -> None:

@@ -81,7 +81,7 @@ class _Variable(NamedTuple):
 
 
 def variables(function: Any, depth: int = 5) -> Iterator[_Variable]:
-    """Yields the variables that a function captures, also through other functions, and the global variables of a lambda."""
+    """Yields the variables that a function captures, also through other functions, and the global variables of the script that it uses."""
     if isinstance(function, _calls.Caller):
         function = function.function
     if depth == 0 or not isinstance(function, types.FunctionType):
@@ -97,8 +97,11 @@ def variables(function: Any, depth: int = 5) -> Iterator[_Variable]:
         from . import _reach
 
         for name in _reach.read(function.__code__).globals:
-            if name in function.__globals__ and not callable(function.__globals__[name]):
-                yield _Variable(name, function.__globals__, function.__globals__[name])
+            if name in function.__globals__:
+                value = function.__globals__[name]
+                if getattr(value, "__qualname__", None) != name:  # A notebook may define a function or class again.
+                    yield _Variable(name, function.__globals__, value)
+                yield from variables(value, depth - 1) if value is not function else ()
 
 
 def ancestors(ends: Sequence[Node]) -> list[Node]:
@@ -129,7 +132,7 @@ class Plan:
         order = ancestors(sinks)
         readers: dict[Node, list[Node]] = {node: [] for node in order}
         for node in order:
-            _check_variables(node)
+            check_variables(node.variables, node.line)
             for source in node.inputs + node.sides:
                 readers[source].append(node)
         _checks.check_order(list(sinks), readers)
@@ -192,12 +195,12 @@ def _may_share(chain: list[Node], reader: Node) -> bool:
     return reader.op == "call" and reader.loop is chain[-1].loop and not (_needs(reader) and any(map(_needs, chain)))
 
 
-def _check_variables(node: Node) -> None:
+def check_variables(captured: Sequence[_Variable], line: str) -> None:
     """Refuses a variable that was assigned after a function captured it, such as the variable of a for loop."""
-    for variable in node.variables:
+    for variable in captured:
         if variable.is_assigned():
             name = variable.name
             raise DefinitionError(
-                f"the function at {node.line} uses the variable '{name}', which was assigned again: functions run later and see"
+                f"the function at {line} uses the variable '{name}', which was assigned again: functions run later and see"
                 f" only its last value, so call the operator again, or bind the value, as in lambda record, {name}={name}: ..."
             )

@@ -16,6 +16,7 @@ import importlib.util
 import logging
 import os
 import random
+import re
 import sys
 import sysconfig
 import types
@@ -40,6 +41,7 @@ class Code(NamedTuple):
 
     Attributes:
         names: All names of global variables, attributes and modules.
+        passed: The variables that are used for more than to get an attribute.
         imports: The name, level and imported names of each import statement.
     """
 
@@ -48,6 +50,7 @@ class Code(NamedTuple):
     names: tuple
     strings: frozenset
     imports: tuple
+    passed: frozenset
 
 
 @functools.lru_cache(maxsize=4096)
@@ -67,6 +70,13 @@ def read(code: types.CodeType) -> Code:
         tuple(sorted(set(code.co_names).union(*(each.names for each in inner)))),
         frozenset(each for each in code.co_consts if type(each) is str).union(*(each.strings for each in inner)),
         tuple(imports) + sum((each.imports for each in inner), ()),
+        frozenset(
+            name
+            for step, following in zip(steps, steps[1:])
+            if step.opname.startswith("LOAD_") and step.opname not in ("LOAD_CONST", "LOAD_CLOSURE")
+            and following.opname not in ("LOAD_ATTR", "LOAD_METHOD")
+            for name in (step.argval if type(step.argval) is tuple else (step.argval,))
+        ).union(*(each.passed for each in inner)),
     )
 
 
@@ -275,7 +285,7 @@ class _Walk:
         elif kind is types.CodeType:
             self._note(read(value).digest)
         elif isinstance(value, types.ModuleType):
-            self._module(value.__name__, [name for name in vars(value) if not name.startswith("__")])
+            self._module(value.__name__, None)
         elif isinstance(value, type):
             self._class(value)
         elif kind is _calls.Caller:
@@ -321,7 +331,7 @@ class _Walk:
         module = getattr(value, "__module__", None) or "builtins"
         is_own = self._reach.add_module(module)
         self._note(self._reach.data(module) if is_own else None)
-        is_named = is_importable(value) or module == "builtins"
+        is_named = is_importable(value) or (module == "builtins" and isinstance(value, type))
         if is_named:
             self._note(module, value.__qualname__)
         elif isinstance(value, type) or (module == "__main__" and value.__qualname__.isidentifier()):
@@ -335,13 +345,13 @@ class _Walk:
             for name in sorted(vars(kind).keys() - _DESCRIPTIONS):
                 self._variable(name, f"the class {kind.__name__}", vars(kind)[name])
 
-    def _variable(self, name: str, owner: str, value: Any, names: tuple | None = None) -> None:
+    def _variable(self, name: str, owner: str, value: Any, user: Code | None = None) -> None:
         before = self._where
         if owner:
             self._where = f"the variable '{name}' of {owner}"
         self._note(name)
-        if isinstance(value, types.ModuleType) and names is not None:
-            self._module(value.__name__, names)
+        if isinstance(value, types.ModuleType) and user is not None:
+            self._module(value.__name__, None if name in user.passed else user)
         else:
             self.visit(value)
         self._where = before
@@ -368,17 +378,21 @@ class _Walk:
                     f"{owner} uses the random number generator '{name}', of which each task would get an equal copy:"
                     " create one in the function and seed it from the record, or use sample"
                 )
-            self._variable(name, owner, value, code.names)
+            self._variable(name, owner, value, code)
+        if owner and {"globals", "eval", "query"} & set(code.names) and function.__module__ not in (None, "__main__"):
+            self._module(function.__module__, None)
+        if owner and "argv" in code.names:
+            self._note([word for word in sys.argv[1:] if not re.fullmatch(r"--(resume|from-step|keep-results).*|job-\d+", word)])
         self._variable("defaults", owner, (function.__defaults__, function.__kwdefaults__, vars(function)))
         imports = [(_absolute(name, level, function.__globals__.get("__package__")), members) for name, level, members in code.imports]
         if "import_module" in code.names or "__import__" in code.names:
             imports += [(name, ()) for name in sorted(sys.modules) if own_path(name)]
         for name, members in imports:
             for each in (name, *(f"{name}.{member}" for member in members if own_path(f"{name}.{member}"))):
-                self._module(each, code.names)
+                self._module(each, code)
 
-    def _module(self, name: str, members: Any, depth: int = 0) -> None:
-        """Visits those members of an own module that a function names."""
+    def _module(self, name: str, user: Code | None, depth: int = 0) -> None:
+        """Visits those members of an own module that some code names, or all of them if it may pass the module on."""
         self._note(name)
         if not self._reach.add_module(name) and name != "__main__":
             return
@@ -387,13 +401,12 @@ class _Walk:
             self._note(self._reach.sources(name))
             return
         values = vars(sys.modules[name])
-        if "getattr" in members and name != "__main__":
-            members = [each for each in values if not each.startswith("__")]
+        members = list(values) if user is None or name.rpartition(".")[2] in user.passed else user.names
         for member in (each for each in members if each in values and not each.startswith("__")):
             if not isinstance(values[member], types.ModuleType):
                 self._variable(member, f"the module {name}", values[member])
-            elif depth < 4:
-                self._module(values[member].__name__, members, depth + 1)
+            elif depth < (4 if user else 1):
+                self._module(values[member].__name__, user, depth + 1)
 
 
 def _is_random(value: Any) -> bool:

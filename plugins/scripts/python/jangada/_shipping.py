@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import decimal
 import hashlib
 import json
 import os
@@ -51,12 +52,16 @@ class Shipment:
         self._reach = reach = _reach.Reach()
         paths = [file if os.path.exists(file) else file.rpartition("#")[0] for file in files]
         shipped = [_reach.file_digest(path) for path in paths if os.path.exists(path)]
+        context = decimal.getcontext()
+        arithmetic = context.prec, context.rounding
+        identities: list[str] = []
         for node in plan.nodes:
             if "functions" in node:
                 chain = plan.chains[node["functions"]]
                 for caller in (function.caller for function in chain.functions if function.caller and function.caller.remember):
-                    caller.identity = _identity(caller, reach, shipped)
-                node["code"] = reach.digest((chain.reads, chain.functions, shipped))
+                    identities.append(_identity(caller, reach, (shipped, arithmetic)))
+                    caller.identity = f"{identities[-1]}-{identities.count(identities[-1])}"  # Two operators may have equal keys.
+                node["code"] = reach.digest((chain.reads, chain.functions, shipped, arithmetic))
         self.definitions = reach.definitions
         try:
             self.pickle = _restore.dumps(plan.chains, reach.definitions, reach.modules)
@@ -133,13 +138,13 @@ exec python3 "$@"
     return ".jangada/python"
 
 
-def _identity(caller: Any, reach: _reach.Reach, shipped: list) -> str:
+def _identity(caller: Any, reach: _reach.Reach, shipped: tuple) -> str:
     """Names the results of a function. With a key function, they stay valid when the code changes, so only its name counts."""
     if caller.remember is True:
         return reach.digest((caller.function, shipped))
     function = caller.function
     name = getattr(function, "__qualname__", "<")
-    is_unique = "<" not in name and not getattr(function, "__closure__", None)
+    is_unique = "<" not in name and not getattr(function, "__closure__", None) and not hasattr(function, "__self__")
     return hashlib.sha256(name.encode()).hexdigest() if is_unique else reach.digest(function)
 
 

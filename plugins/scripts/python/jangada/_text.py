@@ -27,6 +27,8 @@ def _plain(value: Any) -> Any:
     """Converts a value that the JSON encoder does not know."""
     if isinstance(value, decimal.Decimal):
         return f"{_DECIMAL_MARK}{value:f}"
+    if type(value).__name__ in ("NaTType", "NAType"):
+        return None
     if isinstance(value, (datetime.date, datetime.time)):
         return value.isoformat()
     if isinstance(value, (bytes, bytearray)):

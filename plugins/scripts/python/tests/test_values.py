@@ -4,6 +4,7 @@ import asyncio
 import dataclasses
 import datetime
 import gzip
+import importlib.util
 import itertools
 import os
 import pathlib
@@ -154,6 +155,43 @@ class CallsTest(unittest.TestCase):
             run_local(lambda job: job.read_json().write_json(), text)
 
 
+class HabitsTest(unittest.TestCase):
+    def test_habit_that_would_give_a_wrong_result_is_refused(self):
+        def sums(all):
+            for index in (0, 1):
+                all = all.sum(lambda row: row[index])
+            return all
+
+        async def holds(number, limit):
+            return number > limit
+
+        for function, message in [
+            (lambda all: all.map(lambda n: (n, 2)).aggregate(sums), "index=index"),
+            (lambda all: all.filter(lambda n: holds(n, 2)), "returned a coroutine"),
+            (lambda all: all.key_by(abs).map_groups(lambda key, values: 0 in values and 1 in values).values(), "only once"),
+            (lambda all: all.key_by(abs).map(lambda pair: pair[1]), "two arguments"),
+            (lambda all: all.count_by_value().sort_by_key().top(1), "only one value"),
+            (lambda all: all.iterate(2, lambda same, loop: same.map(abs, remember=abs)), "in a loop"),
+        ]:
+            with self.subTest(message), self.assertRaisesRegex((DefinitionError, RuntimeError), message):
+                result(function)
+
+    def test_operators_do_not_share_remembered_results(self):
+        def define(all):
+            return all.map(str, remember=bool).union(all.map(lambda n: n + 1).map(str, remember=bool))
+
+        self.assertEqual(result(define, [1]).output, ["'1'", "'2'"])
+
+    @unittest.skipUnless(importlib.util.find_spec("pyarrow"), "needs pyarrow")
+    def test_column_of_mixed_kinds_is_refused(self):
+        from jangada import _arrow
+
+        noon = datetime.datetime(2026, 1, 1, 12)
+        for values in ([noon, noon.replace(tzinfo=datetime.timezone.utc)], [[noon.date()], [noon]], [["a"], "bc"], [noon, 0], ["a", b"b"]):
+            with self.subTest(values), self.assertRaisesRegex(ValueError, "it has both"):
+                _arrow.table_of([{"a": value} for value in values])
+
+
 class ShippingTest(unittest.TestCase):
     def test_variable_that_tasks_cannot_have_is_named(self):
         lock, draws = threading.Lock(), random.Random(1)
@@ -171,7 +209,7 @@ class ShippingTest(unittest.TestCase):
 
     def test_hash_changes_with_what_a_function_computes_and_with_nothing_else(self):
         script = """
-import dataclasses, re, helpers
+import dataclasses, re, helpers, settings
 from jangada import _reach
 @dataclasses.dataclass
 class Config:
@@ -180,10 +218,11 @@ WORDS, CONFIG, PATTERN, UNUSED = {"a", "b", "c", Config}, Config(), re.compile("
 def keep(line, default=1):
     "Text."
     import lazy
-    return line in WORDS and line in {"x", "y"} and helpers.size(line) > CONFIG.limit and PATTERN and lazy.ON
+    return line in WORDS and line in {"x", "y"} and helpers.size(line) > CONFIG.limit and PATTERN and lazy.ON and vars(settings)["RATE"]
 print(_reach.Reach().digest(keep))
 """
         files = {"job.py": script, "helpers.py": "EXTRA = 1\ndef size(line): return len(line) + EXTRA\ndef other(): return 1", "lazy.py": "ON = 1"}
+        files["settings.py"] = "RATE = 3"
 
         def digest(old="", new="", seed=1):
             with tempfile.TemporaryDirectory() as root:
@@ -195,5 +234,5 @@ print(_reach.Reach().digest(keep))
         first = digest()
         for change in [("def keep", "# A comment.\n\ndef keep"), ('"x"), 1', '"x"), 2'), ("Text.", "Other."), ("other(): return 1", "other(): 2")]:
             self.assertEqual(digest(*change, seed=2), first, change)
-        for change in [("Config(),", "Config(2),"), ("EXTRA = 1", "EXTRA = 2"), ("default=1", "default=2"), ("ON = 1", "ON = 0"), ('("x")', '("y")')]:
+        for change in [("Config(),", "Config(2),"), ("EXTRA = 1", "EXTRA = 2"), ("default=1", "default=2"), ("ON = 1", "ON = 0"), ("RATE = 3", "RATE = 4")]:
             self.assertNotEqual(digest(*change), first, change)
