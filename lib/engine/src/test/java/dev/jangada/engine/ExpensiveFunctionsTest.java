@@ -62,6 +62,10 @@ class ExpensiveFunctionsTest {
     }
 
     private static Stream<Shape> shapes() {
+        return Stream.concat(sorts(), others());
+    }
+
+    private static Stream<Shape> sorts() {
         return Stream.of(
                 new Shape("map and sort", RECORDS, (job, lines) -> sort(lines.map(line -> paid(line)))),
                 new Shape(
@@ -94,7 +98,11 @@ class ExpensiveFunctionsTest {
                         (job, lines) -> lines.keyBy(String::length)
                                 .partitionByRange()
                                 .sortValuesBy(line -> paid(line))
-                                .writeText()),
+                                .writeText()));
+    }
+
+    private static Stream<Shape> others() {
+        return Stream.of(
                 new Shape(
                         "join",
                         3 * RECORDS,

@@ -52,15 +52,7 @@ public final class Resizing implements JobDefinition {
                             return 1L;
                         })
                         .writeText();
-            case "repartition" ->
-                numbers(job)
-                        .distinct()
-                        .repartition(6)
-                        .map(number -> {
-                            gate.pass();
-                            return number;
-                        })
-                        .writeText();
+            case "repartition" -> repartition(job, gate);
             case "merge" ->
                 grown(numbers(job))
                         .mapGroups((key, values) -> 1L)
@@ -86,6 +78,17 @@ public final class Resizing implements JobDefinition {
                         .writeText();
             default -> throw new IllegalArgumentException(shape);
         }
+    }
+
+    private static void repartition(JobBuilder job, Gate gate) {
+        numbers(job)
+                .distinct()
+                .repartition(6)
+                .map(number -> {
+                    gate.pass();
+                    return number;
+                })
+                .writeText();
     }
 
     private static DataSet<Long> numbers(JobBuilder job) {

@@ -122,12 +122,12 @@ class PythonIT {
                 class Config:
                     limit: float = 0.5
                 CONFIG = Config()
-                def verdicts(number):
+                def checks(number):
                     import words
                     return number, number > ARGS.limit, number > CONFIG.limit, words.keeps(number)
                 def in_children(numbers):
                     with multiprocessing.get_context("spawn").Pool(1) as pool:
-                        return pool.map(verdicts, list(numbers))
+                        return pool.map(checks, list(numbers))
                 if __name__ == "__main__":
                     CONFIG.limit = words.LIMIT = 0.9
                     words.Settings.largest = 0.98
