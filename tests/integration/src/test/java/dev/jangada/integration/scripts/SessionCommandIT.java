@@ -199,7 +199,10 @@ class SessionCommandIT {
     private List<String> command(String... options) {
         List<String> line = new ArrayList<>(CommandProcess.line(
                 Stream.concat(Stream.of("session"), Stream.of(options)).toList()));
-        line.add(1, "-Djava.io.tmpdir=" + temporary);
+        if (line.get(0).endsWith("java")) { // The launcher script reads TMPDIR instead.
+            line.add(1, "-Djava.io.tmpdir=" + temporary);
+        }
+        line.addAll(0, List.of("env", "TMPDIR=" + temporary));
         return line;
     }
 
