@@ -93,7 +93,7 @@ class JobHandleIT {
         List<CompletableFuture<JobStatus>> ends =
                 jobs.stream().map(JobHandle::completion).toList();
         assertThat(Thread.getAllStackTraces().keySet())
-                .filteredOn(thread -> thread.getName().equals("jangada-completions"))
+                .filteredOn(thread -> thread.getName().startsWith("jangada-completions"))
                 .hasSize(1);
 
         masters.kill(1);
