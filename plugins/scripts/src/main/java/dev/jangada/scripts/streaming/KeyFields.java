@@ -9,7 +9,6 @@ import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.scripts.json.JsonText;
-import dev.jangada.scripts.json.NumberKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
