@@ -31,6 +31,11 @@ _CACHED_ENTRIES = 2
 #: The flags CO_COROUTINE and CO_ASYNC_GENERATOR of the module inspect.
 _ASYNC_FLAGS = 0x80 | 0x200
 _UNITS = {"": 1, "k": 10**3, "m": 10**6, "g": 10**9, "t": 10**12, "ki": 2**10, "mi": 2**20, "gi": 2**30, "ti": 2**40}
+#: What users of Ray Data try first.
+_EQUIVALENTS = {
+    "batch_size": "use size", "batch_format": "use format", "num_gpus": "use gpus",
+    **dict.fromkeys(("fn_args", "fn_kwargs", "fn_constructor_args", "fn_constructor_kwargs"), "pass functools.partial(function, arguments)"),
+}
 
 
 class Needs(TypedDict, total=False):
@@ -177,7 +182,8 @@ class Caller:
     def __init__(self, function: Any, label: Label, options: Mapping[str, Any], is_located: bool, is_class: bool = False) -> None:
         unknown = sorted(set(options) - set(Options.__annotations__))
         if unknown:
-            raise DefinitionError(f"{label} has no option '{unknown[0]}': its options are {', '.join(Options.__annotations__)}, and for batches size and format")
+            advice = _EQUIVALENTS.get(unknown[0]) or f"its options are {', '.join(Options.__annotations__)}, and for batches size and format"
+            raise DefinitionError(f"{label} has no option '{unknown[0]}': {advice}")
         self.function = function
         self.is_class = is_class
         self.is_async = is_async(function, is_class)

@@ -19,6 +19,7 @@ Stage = Callable[..., Iterable[Any]]
 _MAX_KEYS = 100_000
 _MAX_PAIRS = 2_000_000
 _PEEKED_VALUES = 100
+_MAX_SHAPES = 100
 #: The values of a key are decoded in pieces of about this size.
 _PIECE_BYTES = 64 << 10
 #: The flags CO_GENERATOR and CO_VARARGS of the module inspect.
@@ -251,6 +252,28 @@ def cogroup(groups: Iterator[tuple]) -> Iterator[tuple]:
         for side, value in values:
             both[side].append(value)
         yield key, both
+
+
+def join_keys(stage: Stage, label: str, name: str, records: Iterator[Any], *sides: Any) -> Iterator[tuple]:
+    """Runs a stage whose pairs reach a join, and fails unless all keys of both sides are of one kind, such as numbers.
+
+    The first task to see a key puts its kind into the store, so the outcome does not depend on the order of the tasks.
+    """
+    store, shapes = _task.current().store, set()
+    for pair in stage(records, *sides):
+        shape = _keys.shape(pair[0])
+        if shape not in shapes and len(shapes) < _MAX_SHAPES:
+            shapes.add(shape)
+            for position, kind, part in _keys.kinds(pair[0]):
+                own = f"{kind}the {type(part).__name__} {describe(part)}".encode("utf-8", "backslashreplace")
+                other = store(f"{name}-{position}", None) or store(f"{name}-{position}", own) or own
+                if other[0] != own[0]:
+                    where = f"element {position - 1} of the keys" if position else "the keys"
+                    raise DefinitionError(
+                        f"{label} compares values that can never be equal in {where}, such as"
+                        f" {' and '.join(sorted(each[1:].decode() for each in (own, other)))}: convert both sides to one type"
+                    )
+        yield pair
 
 
 def count_early(keys: Iterator[Any]) -> Iterator[tuple]:

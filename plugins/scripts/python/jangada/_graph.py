@@ -52,8 +52,16 @@ _EQUIVALENTS = {
     "sum": "aggregate(lambda all: all.sum(f))", "mean": "aggregate(lambda all: all.average(f))", "max": "aggregate(lambda all: all.max(f))",
     "min": "aggregate(lambda all: all.min(f))", "reduce": "key_by(lambda record: 0).reduce(f)", "coalesce": "repartition(n)",
     "drop_duplicates": "key_by(f).first().values()", "subtract": "anti_join", "left_outer_join": "left_join", "full_outer_join": "full_join",
-    "cache": "write_parquet(path) and read_parquet(path); within one job, a data set is computed only once",
-    "persist": "write_parquet(path) and read_parquet(path); within one job, a data set is computed only once",
+    "take_sample": "sample(fraction, seed).take(n)", "random_sample": "sample(fraction, seed)", "pluck": "map(lambda record: record[name])",
+    "foldby": "key_by(f).reduce(merge)", "show": "limit(20).to_pandas()", "head": "limit(n).to_pandas()", "take_batch": "limit(n).to_arrow()",
+    "schema": "limit(1).to_arrow().schema", "to_textfiles": "write_text(path)", "to_dataframe": "to_pandas()", "foreach": "map(f).discard()",
+    **dict.fromkeys(
+        ("fold_by_key", "aggregate_by_key", "combine_by_key"), "as_pairs().map_values(start).reduce(merge), where start makes a total of one value"
+    ),
+    **dict.fromkeys(
+        ("cache", "persist", "materialize"),
+        "the data set as it is, because a job computes it only once; between actions, use write_parquet and read_parquet, or loop with iterate",
+    ),
 }
 
 

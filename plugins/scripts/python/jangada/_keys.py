@@ -15,7 +15,7 @@ import numbers
 import pathlib
 import struct
 import uuid
-from typing import Any
+from typing import Any, Iterator
 
 from ._task import describe
 
@@ -23,6 +23,7 @@ STRING = b"s"
 
 _NUMBER = struct.Struct(">cdc").pack
 _INVERTED = bytes(range(255, -1, -1))
+_COMPARED_ELEMENTS = 8
 _EXACT_INTEGERS = 2**53
 _MICROSECOND = datetime.timedelta(microseconds=1)
 _EPOCH = datetime.datetime(1970, 1, 1)
@@ -46,6 +47,19 @@ def has_none(key: Any) -> bool:
     if isinstance(key, (tuple, list)):
         return any(map(has_none, key))
     return key is None or (hasattr(key, "__dataclass_fields__") and has_none(_fields(key)))
+
+
+def kinds(key: Any) -> Iterator[tuple[int, str, Any]]:
+    """Yields the position, kind and value of a key and of its first elements. Keys of different kinds are never equal."""
+    for position, part in enumerate((key, *key[:_COMPARED_ELEMENTS]) if isinstance(key, tuple) else (key,)):
+        letter = encode(part)[:1].decode()
+        if letter not in ("\1", "3", "4"):  # None, NaN and NaT stand for a missing value of any kind.
+            yield position, "2" if letter == "1" else letter, part
+
+
+def shape(key: Any) -> Any:
+    """Returns a value that is cheap to compute, and that usually determines the `kinds` of a key."""
+    return tuple(map(type, key[:_COMPARED_ELEMENTS])) if type(key) is tuple else type(key)
 
 
 def _nested(key: Any, sorts: bool) -> bytes:

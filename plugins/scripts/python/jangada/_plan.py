@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import itertools
 import os
 import sys
@@ -10,7 +11,7 @@ from typing import Any, Iterator, NamedTuple, Sequence
 
 from . import _calls, _checks, _task, _text
 from ._errors import DefinitionError
-from ._functions import Chain, Function
+from ._functions import Chain, Function, join_keys
 from ._task import Label
 
 #: The name of the output that lists skipped records.
@@ -136,6 +137,10 @@ class Plan:
             for source in node.inputs + node.sides:
                 readers[source].append(node)
         _checks.check_order(list(sinks), readers)
+        self._functions = {node: node.function for node in order if node.function}
+        if any(sink.op != "discard" for sink in sinks):  # A job without an output has no store.
+            for join in (node for node in order if node.op == "join"):
+                self._check_keys(join)
         waiting: dict[Node, list[Node]] = {}
         for node in order:
             if node.function is None:
@@ -149,6 +154,13 @@ class Plan:
         if self._rejects:
             self._add_rejects(sinks)
 
+    def _check_keys(self, join: Node) -> None:
+        """Lets the functions that compute the keys of a join compare their kinds. A resume does not see the earlier entries."""
+        name = Label(f"keys-{os.urandom(8).hex()}")
+        for node in dict.fromkeys(_producers(join.inputs)):
+            function = self._functions[node]
+            self._functions[node] = function._replace(stage=functools.partial(join_keys, function.stage, join.label, name), uses_store=True)
+
     def _add(self, op: str, origin: Node, inputs: list[int], **members: Any) -> int:
         self.nodes.append({"op": op, "inputs": inputs, "method": origin.method, "line": origin.line, **members})
         return len(self.nodes) - 1
@@ -159,7 +171,7 @@ class Plan:
 
     def _add_chain(self, nodes: list[Node]) -> int:
         first = nodes[0]
-        functions = tuple(node.function for node in nodes if node.function)
+        functions = tuple(self._functions[node] for node in nodes)
         chain = Chain(first.inputs[0].form if first.inputs else "bytes", functions, tuple(node.label for node in nodes), self._is_checked)
         call = self._add_call(
             first.op, first, [self._ids[each] for each in first.inputs], chain,
@@ -185,6 +197,12 @@ class Plan:
         chain = Chain("groups", (Function(_calls.list_rejects, _text.dumps),), (Label("rejects"),), False)
         lines = self._add_call("call", origin, [self._add("group", origin, [rejects], method="rejects")], chain, method="rejects")
         self._add("write", origin, [lines], format="json", output=REJECTS, method="rejects")
+
+
+def _producers(nodes: Sequence[Node]) -> Iterator[Node]:
+    """Yields the nearest functions whose pairs the engine passes on to some nodes. A semi or anti join passes on its left side."""
+    for node in nodes:
+        yield from [node] if node.function else _producers(node.inputs[:1] if node.op == "join" else node.inputs)
 
 
 def _needs(node: Node) -> dict:

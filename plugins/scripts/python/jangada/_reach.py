@@ -29,6 +29,10 @@ from ._values import PROTOCOL, SCALARS, cloudpickle
 _ATOMS = SCALARS | {bytes, complex, type(...), type(NotImplemented)}
 _SHIPPED_APART = ("jangada", "cloudpickle")
 _STANDARD = tuple({os.path.join(os.path.realpath(sysconfig.get_path(name)), "") for name in ("stdlib", "platstdlib")})
+#: Environment variables that describe a machine, so that a task should see its own.
+OF_THE_MACHINE = re.compile(r"HOME|PATH|USER|LOGNAME|HOSTNAME|PWD|TMPDIR|TZ|LANG|LC_.*|CUDA_VISIBLE_DEVICES|.*_THREADS|PYTHON.*")
+#: The renewal of a credential must not repeat finished work, and its hash must not be stored.
+_CREDENTIAL = re.compile(r"(.*_)?((API|ACCESS|SECRET|PRIVATE)_?KEY(_ID)?|TOKEN|SECRET|PASSWORD|PASSWD|CREDENTIALS)", re.IGNORECASE)
 #: The members of a class that do not affect what it computes.
 _DESCRIPTIONS = frozenset(
     "__dict__ __weakref__ __doc__ __firstlineno__ __static_attributes__ __annotations__ __annotate_func__ __annotations_cache__"
@@ -364,14 +368,14 @@ class _Walk:
         file = function.__code__.co_filename
         is_ours = os.path.dirname(file) == os.path.dirname(__file__)
         owner = "" if is_ours or _is_library(file) else f"{function.__name__} ({os.path.basename(file)}:{function.__code__.co_firstlineno})"
-        if owner and {"environ", "getenv"} & set(code.names):
-            self._reach.variables.update(dict.fromkeys(code.strings, owner))
         values = {name: function.__globals__[name] for name in code.globals if name in function.__globals__ and name != "__file__"}
         for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
             try:
                 values[name] = cell.cell_contents
             except ValueError:  # The variable has not been assigned.
                 pass
+        if owner and {"environ", "getenv"} & {*code.names, *values}:
+            self._environment(owner, code.strings.union(each for each in values.values() if type(each) is str))
         for name, value in values.items():
             if owner and _is_random(value):
                 raise DefinitionError(
@@ -390,6 +394,13 @@ class _Walk:
         for name, members in imports:
             for each in (name, *(f"{name}.{member}" for member in members if own_path(f"{name}.{member}"))):
                 self._module(each, code)
+
+    def _environment(self, owner: str, names: frozenset) -> None:
+        """Visits the environment variables that a function may read. Any of its strings may name one."""
+        self._reach.variables.update(dict.fromkeys(names, owner))
+        for name in sorted(names.intersection(os.environ)):
+            if not OF_THE_MACHINE.fullmatch(name) and not _CREDENTIAL.fullmatch(name):
+                self._note(name, os.environ[name])
 
     def _module(self, name: str, user: Code | None, depth: int = 0) -> None:
         """Visits those members of an own module that some code names, or all of them if it may pass the module on."""

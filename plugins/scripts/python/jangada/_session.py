@@ -337,6 +337,8 @@ class Session(Sources):
             raise DefinitionError(f"{_plan.label()} has no option '{name}': in a session, it takes wait, overwrite, resume and options")
         if output is not NotImplemented and not isinstance(output, (str, os.PathLike)):
             raise DefinitionError(f"{_plan.label()} needs the path of its output directory, not {_task.describe(output)}")
+        if output is not NotImplemented and "*" in os.fspath(output):
+            raise DefinitionError(f"{_plan.label()} names its files itself: pass a directory without *, not {os.fspath(output)!r}")
         words = [] if output is NotImplemented else [f"--output={_absolute(output)}"]
         words += ["--overwrite"] if options.get("overwrite") else []
         words += [f"--resume={options['resume']}"] if options.get("resume") else []
@@ -353,7 +355,11 @@ class Session(Sources):
         with tempfile.TemporaryDirectory(dir=self._directory.name) as directory:
             result = os.path.join(directory, "result")
             handle, definitions = self._start(sink, [f"--collect={result}"] if self._is_remote else [f"--output={result}", "--hold-for=0s"])
-            self._await(handle)
+            try:
+                self._await(handle)
+            except JobFailed as failure:  # The user knows nothing of this directory.
+                failure.args = (str(failure).replace(f" This job published nothing at {result}.", ""),)
+                raise
             collected: list = []
             with self._lock:
                 _values.register(definitions)

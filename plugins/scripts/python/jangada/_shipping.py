@@ -6,7 +6,6 @@ import decimal
 import hashlib
 import json
 import os
-import re
 import shlex
 import sys
 from typing import Any, Mapping
@@ -18,8 +17,6 @@ from ._values import cloudpickle
 PROTOCOL = 2
 
 _PACKAGE = os.path.dirname(os.path.abspath(__file__))
-#: Variables that describe a machine, so that a task should see its own.
-_OF_THE_MACHINE = re.compile(r"HOME|PATH|USER|LOGNAME|HOSTNAME|PWD|TMPDIR|TZ|LANG|LC_.*|CUDA_VISIBLE_DEVICES|.*_THREADS|PYTHON.*")
 
 
 def take(words: list[str], option: str, removes: bool = True) -> list[str]:
@@ -106,7 +103,7 @@ class Shipment:
 
     def _check_variables(self, passed: list[str]) -> None:
         for name, function in self._reach.variables.items():
-            if name in os.environ and name not in passed and not _OF_THE_MACHINE.fullmatch(name):
+            if name in os.environ and name not in passed and not _reach.OF_THE_MACHINE.fullmatch(name):
                 raise DefinitionError(
                     f"{function} reads the environment variable {name}, which tasks on a cluster do not get from you: read it outside"
                     f" the function, or add --env {name} to use the worker's value"

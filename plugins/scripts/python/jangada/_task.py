@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import operator
 import reprlib
+import threading
 from typing import Any, Callable, Iterator, NamedTuple, Optional, Sequence
 
 from ._errors import DefinitionError
@@ -83,6 +84,8 @@ class Task:
 
 
 _current: Task | None = None
+#: Async functions run in another thread than the other functions of their task.
+_counting = threading.Lock()
 
 
 def current() -> Task:
@@ -106,9 +109,10 @@ class Counter:
         self._name = name
 
     def add(self, amount: int = 1) -> None:
-        """Adds to the counter. Call this in a function of the job, in the thread that called the function."""
+        """Adds to the counter. Call this in a function of the job, or in a thread that the function waits for."""
         if _current is None:
             raise DefinitionError(f"counter '{self._name}' can be added to only in a function of the job, in the task's own process")
         if not hasattr(amount, "__index__"):
             raise TypeError(f"counter '{self._name}' takes integers, not {describe(amount)}")
-        _current.counters[self._name] = _current.counters.get(self._name, 0) + operator.index(amount)
+        with _counting:
+            _current.counters[self._name] = _current.counters.get(self._name, 0) + operator.index(amount)

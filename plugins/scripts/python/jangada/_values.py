@@ -70,19 +70,22 @@ class _Pickler(cloudpickle.Pickler):
         return reduced
 
 
-_fast = _Pickler(True)
+#: Picklers that are not in use. Each call takes its own, because other threads and ``__reduce__`` may call `pack` meanwhile.
+_idle: list[_Pickler] = []
 
 
 def pack(value: Any) -> bytes:
-    """Converts a record or a value that a later function will receive."""
-    global _fast
+    """Converts a record or a value that a later function will receive. Thread-safe."""
     if type(value) in SCALARS:
         return pickle.dumps(value, PROTOCOL)
     try:
-        pickle.Pickler.dump(_fast, value)
-        pieces = _fast.pieces
+        fast = _idle.pop()
+    except IndexError:
+        fast = _Pickler(True)
+    try:
+        pickle.Pickler.dump(fast, value)
     except Exception:  # The value has a cycle, or cannot be pickled.
-        _fast, careful = _Pickler(True), _Pickler(False)
+        careful = _Pickler(False)
         try:
             careful.dump(value)
         except Exception as error:
@@ -90,9 +93,10 @@ def pack(value: Any) -> bytes:
                 f"the {type(value).__name__} {describe(value)} cannot be pickled ({error}), so it cannot leave its task:"
                 " convert it to plain data, as with list(...) for an iterator"
             ) from None
-        pieces = careful.pieces
-    result = b"".join(pieces)
-    pieces.clear()
+        return b"".join(careful.pieces)
+    result = b"".join(fast.pieces)
+    fast.pieces.clear()
+    _idle.append(fast)
     return result
 
 

@@ -170,6 +170,8 @@ def _advice(error: BaseException) -> str:
         return " (a task sees only shipped files in its directory: add --file PATH, or put the file into a package)"
     if isinstance(error, MemoryError):
         return " (the task has run out of memory: use smaller batches, or more memory)"
+    if isinstance(error, (TypeError, AttributeError)) and "pyarrow.lib." in str(error):
+        return ' (a batch is an Arrow table, unless map_batches has format="numpy" or format="pandas")'
     if type(error).__name__ == "BdbQuit":
         return " (a task has no terminal for a debugger: run the script with --debug, or use jangada.testing.run_local)"
     return f" ({error._jangada_advice})" if hasattr(error, "_jangada_advice") else ""

@@ -63,8 +63,8 @@ def operators(job):
 
 def missing_values(job):
     """Joins and aggregates keys and values that are None."""
-    left = job.of([(None, "a"), ((1, None), "b"), ("null", "c"), (2, "d")])
-    right = job.of([(None, "w"), ((1, None), "x"), ("null", "y"), ("null", "z"), (3, "v")])
+    left = job.of([(None, "a"), ((1, None), "b"), ((1, "null"), "c"), ((2, ""), "d")])
+    right = job.of([(None, "w"), ((1, None), "x"), ((1, "null"), "y"), ((1, "null"), "z"), ((3, ""), "v")])
     key = operator.itemgetter(0)
     for name in ("join", "left_join", "full_join"):
         getattr(left, name)(right, key, key).map(lambda own, other: (own and own[1], other and other[1])).write_text(name)

@@ -13,6 +13,7 @@ import subprocess
 import sys
 import tempfile
 import threading
+import time
 import unittest
 from decimal import Decimal
 from unittest import mock
@@ -147,6 +148,27 @@ class CallsTest(unittest.TestCase):
         self.assertEqual(result(lambda all: all.flat_map(range).map(call, concurrency=5), [40]).output, [str(n) for n in range(40)])
         self.assertEqual(max(itertools.accumulate(jobs.CALLS)), 5)
 
+    def test_async_function_shares_nothing_with_the_other_functions_of_its_task(self):
+        class Slow:
+            def __init__(self, number):
+                self.number = number
+
+            def __reduce__(self):
+                time.sleep(0.0005)  # Lets the other thread pickle meanwhile.
+                return Slow, (_values.snapshot(complex(self.number)).real,)
+
+        def define(job):
+            seen = job.counter("seen")
+
+            async def same(record):
+                seen.add()
+                return record
+
+            job.of(range(600)).map(Slow).map(same, retries=1).map(lambda each: seen.add() or each).repartition(1).map(vars).write_json()
+
+        outcome = run_local(define)
+        self.assertEqual((outcome.output, outcome.counters), ([{"number": n} for n in range(600)], {"seen": 1200}))
+
     def test_bad_rows_are_skipped_only_on_request(self):
         text = '{"a": 1}\n{"a": \n\n[1]\n'
         found = run_local(lambda job: job.read_json(on_error="skip").write_json(), text)
@@ -175,6 +197,24 @@ class HabitsTest(unittest.TestCase):
         ]:
             with self.subTest(message), self.assertRaisesRegex((DefinitionError, RuntimeError), message):
                 result(function)
+
+    def test_join_of_keys_that_can_never_be_equal_is_refused(self):
+        day, noon = datetime.date(2026, 1, 1), datetime.datetime(2026, 1, 1, 12)
+        different = [("1", 1), ("a", b"a"), (day, noon), (day, str(day)), (noon, noon.astimezone()), ((1, "a"), (1, 2)), ((1,), [1]), ((1,), 1)]
+        for method in ("join", "left_join", "full_join", "semi_join", "anti_join"):
+            def joined(left, right):
+                def define(job):
+                    first = job.of([(None, 0), (left, 0)]).as_pairs()
+                    pairs = getattr(first.union(first).repartition(2), method)(job.of([(right, 0)]).as_pairs())
+                    (pairs if method in ("semi_join", "anti_join") else pairs.map(lambda *both: 0)).write_text()
+
+                return run_local(define).output
+
+            for keys in different:
+                with self.subTest((method, keys)), self.assertRaisesRegex(DefinitionError, f"^{method} .* can never be equal"):
+                    joined(*keys)
+            for keys in [(1, 1.0), (-1, Decimal(1)), ((1, None), (1, "a")), (("a",), ("a", "b")), ("a", float("nan"))]:
+                joined(*keys)
 
     def test_operators_do_not_share_remembered_results(self):
         def define(all):
@@ -209,14 +249,16 @@ class ShippingTest(unittest.TestCase):
 
     def test_hash_changes_with_what_a_function_computes_and_with_nothing_else(self):
         script = """
-import dataclasses, re, helpers, settings
+import dataclasses, os, re, helpers, settings
 from jangada import _reach
 @dataclasses.dataclass
 class Config:
     limit: int = 1
 WORDS, CONFIG, PATTERN, UNUSED = {"a", "b", "c", Config}, Config(), re.compile("x"), 1
+os.environ.update(MODEL="small", API_KEY="old", OTHER="unread")
 def keep(line, default=1):
     "Text."
+    print(os.environ["MODEL"], os.getenv("API_KEY"))
     import lazy
     return line in WORDS and line in {"x", "y"} and helpers.size(line) > CONFIG.limit and PATTERN and lazy.ON and vars(settings)["RATE"]
 print(_reach.Reach().digest(keep))
@@ -234,5 +276,8 @@ print(_reach.Reach().digest(keep))
         first = digest()
         for change in [("def keep", "# A comment.\n\ndef keep"), ('"x"), 1', '"x"), 2'), ("Text.", "Other."), ("other(): return 1", "other(): 2")]:
             self.assertEqual(digest(*change, seed=2), first, change)
+        for change in [('"old"', '"renewed"'), ("unread", "changed")]:
+            self.assertEqual(digest(*change), first, change)
+        self.assertNotEqual(digest("small", "large"), first)
         for change in [("Config(),", "Config(2),"), ("EXTRA = 1", "EXTRA = 2"), ("default=1", "default=2"), ("ON = 1", "ON = 0"), ("RATE = 3", "RATE = 4")]:
             self.assertNotEqual(digest(*change), first, change)

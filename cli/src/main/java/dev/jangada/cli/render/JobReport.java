@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Formats the state and the final report of a job. */
@@ -29,6 +30,10 @@ public final class JobReport {
 
     /** A frame of Node has a space before its parenthesis, and is shown. */
     private static final Pattern JAVA_FRAME = Pattern.compile("at \\S+\\([^()]*\\).*|\\.\\.\\. .* more");
+
+    /** The reason that the masters give for a failed task: the number of failures, the attempt, and its error. */
+    private static final Pattern FAILED_ATTEMPT = Pattern.compile(
+            "(?s)(?:task failed (\\d+) times, last as )?(\\S+ on \\S+)(?: failed, and trying again can't help)?: (.+)");
 
     private static final String SCRIPT_JOBS = "dev.jangada.scripts.";
 
@@ -168,7 +173,7 @@ public final class JobReport {
                 .append(" (")
                 .append(PrintableText.ofLine(job.name()))
                 .append(") failed: ")
-                .append(asSentence(job.reason()));
+                .append(causeFirst(job.reason()));
         // A removal job has no output, and a job that was stopped while publishing may have one.
         job.output()
                 .filter(output -> job.program().kind() != JobStatus.Program.Kind.REMOVAL)
@@ -188,6 +193,18 @@ public final class JobReport {
                     .forEach(line -> terminal.err().println("  | " + line));
         }
         terminal.err().flush();
+    }
+
+    /** Moves the name of the attempt behind its error, which is what the user has to act on. */
+    private static String causeFirst(String reason) {
+        Matcher failed = FAILED_ATTEMPT.matcher(reason);
+        if (!failed.matches()) {
+            return asSentence(reason);
+        }
+        String count = failed.group(1) == null || failed.group(1).equals("1")
+                ? "The failed attempt was "
+                : "The task failed " + failed.group(1) + " times, last as ";
+        return asSentence(failed.group(3)) + " " + count + failed.group(2) + ".";
     }
 
     private static String asSentence(String reason) {

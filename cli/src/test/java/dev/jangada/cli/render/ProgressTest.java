@@ -13,6 +13,7 @@ import dev.jangada.protocol.v1.StageInfo;
 import dev.jangada.protocol.v1.StepsInfo;
 import dev.jangada.protocol.v1.TaskStage;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -143,6 +144,25 @@ class ProgressTest {
         TestTerminal small = new TestTerminal();
         JobReport.success(status(job), small.console().out());
         assertThat(small.out()).startsWith("wordcount succeeded in 2.5 s: all steps in one task, 310 attempts\n");
+    }
+
+    @Test
+    void failureNamesItsCauseBeforeItsAttempt() {
+        String attempt = "job-7/map/3/0 on w2@1";
+        Map.of(
+                        attempt + " failed, and trying again can't help: no input",
+                        "The failed attempt was ",
+                        "task failed 1 times, last as " + attempt + ": no input",
+                        "The failed attempt was ",
+                        "task failed 4 times, last as " + attempt + ": no input",
+                        "The task failed 4 times, last as ")
+                .forEach((reason, rest) -> {
+                    TestTerminal terminal = new TestTerminal();
+                    JobStatus job =
+                            status(running(3, 0.1).setState(JobPhase.FAILED).setReason(reason));
+                    JobReport.failure(job, Optional.empty(), false, terminal.console());
+                    assertThat(terminal.err()).contains("(wordcount) failed: no input. " + rest + attempt + ".");
+                });
     }
 
     @Test

@@ -97,7 +97,8 @@ public record JobResumption(ResumeOptions options, Optional<JobSubmission> code,
     /** Says how to resume a job with new code, if its program runs scripts. */
     public static Optional<String> scriptAdvice(String job, String program) {
         String advice = "To change a script, repeat the command that submitted the job with --resume " + job
-                + ". To skip bad records, catch the error in the script; in Python, pass on_error=\"skip\".";
+                + ". To skip bad records, catch the error in the script; in Python, on_error=\"skip\" also lists them, but"
+                + " adding it repeats the finished work.";
         return program.startsWith("dev.jangada.scripts.") ? Optional.of(advice) : Optional.empty();
     }
 
