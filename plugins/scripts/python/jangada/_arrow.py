@@ -525,7 +525,11 @@ def as_table(batch: Any) -> Any:
         if not any(batch.index.names) and batch.index.dtype.kind not in "iu" and len(batch):
             raise TypeError("a DataFrame has an index without a name, which would be lost: call reset_index(), or name it")
         named = batch.reset_index() if any(batch.index.names) else batch.copy()
-        return pa.Table.from_pandas(named, preserve_index=False, nthreads=1).replace_schema_metadata()
+        try:
+            return pa.Table.from_pandas(named, preserve_index=False, nthreads=1).replace_schema_metadata()
+        except pa.ArrowException as error:
+            setattr(error, "_jangada_advice", 'a column of a DataFrame needs values of one type, and no maps: convert it, or use format="arrow"')
+            raise
     if isinstance(batch, Mapping):
         return pa.table({name: _from_column(name, values) for name, values in batch.items()})
     if isinstance(batch, list):

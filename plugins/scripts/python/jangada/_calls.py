@@ -61,15 +61,15 @@ class Options(Needs, total=False):
         retries: How often a call that raises an exception is repeated. The pauses start at 1 s, and double up to 60 s.
         on_error: With ``"skip"``, a record whose last call fails is left out and listed in the output ``_rejects``.
         max_errors: The job fails if the operator skips more records than this. The default is 1,000.
-        remember: Stores each result, so that later attempts and a resumed job do not repeat the call. With True, a result is
-            used for the same record and the same code. With a function, it is used for the same result of that function,
-            even after the code has been fixed.
+        remember: Stores each result, so that later attempts and a resumed job do not repeat the call for an equal record. With
+            True, the function's code must be the same too. With a version such as ``"v1"``, only the version and the function's
+            name must, so results outlive a fix. Change the version if they should not.
     """
 
     retries: int
     on_error: Literal["fail", "skip"]
     max_errors: int
-    remember: bool | Callable[[Any], Any]
+    remember: bool | str
 
 
 def _count(options: Mapping[str, Any], name: str, default: int, least: int) -> int:
@@ -191,10 +191,12 @@ class Caller:
         self.retries = _count(options, "retries", 0, 0)
         self.rejects = Rejects.of(label, options)
         self.remember = options.get("remember", False)
-        if not isinstance(self.remember, bool) and not callable(self.remember):
-            raise DefinitionError(f"remember must be True or a function that returns a key, not {describe(self.remember)}")
+        if not isinstance(self.remember, (bool, str)):
+            raise DefinitionError('remember finds results by the whole record: pass True, or a version such as "v1" to keep them after a fix')
         self.identity = ""
         self.needs = {name: _count(options["resources"], name, 0, 1) for name in options.get("resources", ())}
+        if type(options.get("gpus")) is float and 0 < options["gpus"] < 1:
+            raise DefinitionError(f"{label} cannot share a GPU with other tasks: use gpus=1, and larger batches to keep it busy")
         if _count(options, "gpus", 0, 0):
             self.needs["gpu"] = options["gpus"]
         if "memory" in options:
@@ -220,7 +222,7 @@ class Caller:
         function = self._instance() if self.is_class else self.function
         task = _task.current()
         reject = self.rejects and self.rejects.recorder()
-        memory = _Memory(self, sides, kind) if self.remember else None
+        memory = _Memory(self, sides) if self.remember else None
 
         def call(item: Any) -> Any:
             return function(*kind.arguments(item), *sides)
@@ -311,6 +313,8 @@ class Caller:
                     return _Outcome(convert([each async for each in started] if hasattr(started, "__aiter__") else await started))
                 except Exception as error:
                     outcome = _Outcome(error=error)
+                except asyncio.CancelledError as error:  # Nothing here cancels a call, so the function has done it.
+                    outcome = _Outcome(error=RuntimeError("the call was cancelled").with_traceback(error.__traceback__))
                 except SystemExit as error:  # It would end the loop's thread.
                     return _Outcome(error=DefinitionError(f"the job's code called sys.exit({error.code!r})"))
         return outcome
@@ -374,9 +378,8 @@ class _Memory:
     entries in order, and appends to them. A failed call is stored without a result, so that the search stops there.
     """
 
-    def __init__(self, caller: Caller, sides: tuple, kind: Any) -> None:
-        self._key = (lambda item: item) if caller.remember is True else lambda item: caller.remember(*kind.arguments(item))
-        self._identity = caller.identity, _digest(sides) if caller.remember is True else None
+    def __init__(self, caller: Caller, sides: tuple) -> None:
+        self._identity = caller.identity, _digest(sides)
         self._store = _task.current().store
         self._name = ""
         self._next = 0
@@ -388,7 +391,7 @@ class _Memory:
 
     def find(self, item: Any) -> tuple[bytes, tuple | None]:
         """Returns the key of an item, and a tuple with its result if that is known."""
-        key = _digest(self._key(item))
+        key = _digest(item)
         self._name = self._name or _digest((self._identity, key)).hex()
         while self._has_more and not any(key in entry for entry in self._cached):
             content = self._store(f"{self._name}-{self._next}", None)
@@ -397,6 +400,8 @@ class _Memory:
                 self._next += 1
                 self._cached.append(_values.unpack(content))
         known = next((entry[key] for entry in self._cached if entry.get(key)), None) or self._new.get(key) or self._retried(key)
+        if known:
+            _task.Counter("remembered").add()
         return key, (_values.unpack(known),) if known else None
 
     def _retried(self, key: bytes) -> bytes | None:

@@ -190,8 +190,6 @@ class _Elements:
         return KeyedDataSet(self._job, self._call(stage, _values.pack_pair, "pairs", sides, caller), self._origin.changed())
 
     def _caller(self, function: Any, options: Mapping[str, Any], is_class: bool = False) -> _calls.Caller:
-        if self._job._loop and callable(options.get("remember")):
-            raise DefinitionError(f"{_plan.label()} is in a loop, where one key has several results: use remember=True")
         if not is_class and isinstance(function, type) and any("__call__" in vars(each) for each in function.__mro__):
             raise DefinitionError(f"{_plan.label()} got the class {function.__name__}: pass an object of it, or use map_batches")
         return _calls.Caller(check(function, may_be_async=True), _plan.label(), options, self._node.is_located, is_class)

@@ -8,6 +8,7 @@ def _jangada_start():
     import json
     import os
     import sys
+    import time
 
     with open(os.path.join(".jangada", "settings.json"), encoding="utf-8") as file:
         settings = json.load(file)
@@ -16,6 +17,9 @@ def _jangada_start():
     sys.path += [path for path in settings["path"] if path not in sys.path]
     sys.path.insert(1 if settings["ships_package"] else len(sys.path), os.path.dirname(package))
     sys.argv[:] = settings["argv"]
+    if settings["time_zone"]:  # The script may have set it after the session had started.
+        os.environ["TZ"] = settings["time_zone"]
+        time.tzset()
 
     def refuse(reason):
         payload = json.dumps({"error": reason, "permanent": True}).encode()

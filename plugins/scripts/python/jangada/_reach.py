@@ -12,6 +12,7 @@ import copyreg
 import dis
 import functools
 import hashlib
+import importlib.machinery
 import importlib.util
 import logging
 import os
@@ -27,6 +28,7 @@ from ._errors import DefinitionError
 from ._values import PROTOCOL, SCALARS, cloudpickle
 
 _ATOMS = SCALARS | {bytes, complex, type(...), type(NotImplemented)}
+_CACHED = type(functools.lru_cache(len))
 _SHIPPED_APART = ("jangada", "cloudpickle")
 _STANDARD = tuple({os.path.join(os.path.realpath(sysconfig.get_path(name)), "") for name in ("stdlib", "platstdlib")})
 #: Environment variables that describe a machine, so that a task should see its own.
@@ -117,6 +119,35 @@ def own_path(name: str) -> str | None:
     for base in [os.path.join(each, *rest) for each in bases] if not candidates else ():
         candidates += [os.path.join(base, "__init__.py"), base + ".py", base]
     return next((path for path in candidates if path and os.path.exists(path) and not _is_library(path)), None)
+
+
+def _nested(code: types.CodeType) -> Iterator[types.CodeType]:
+    for each in code.co_consts:
+        if isinstance(each, types.CodeType):
+            yield each
+            yield from _nested(each)
+
+
+def check_unedited(name: str, path: str) -> None:
+    """Refuses an imported module whose file now has other functions, because tasks would import those."""
+    module = sys.modules.get(name)
+    loader = getattr(module, "__loader__", None)
+    if type(loader) is not importlib.machinery.SourceFileLoader:  # Other loaders, such as that of pytest, change the code.
+        return
+    try:
+        present = set(_nested(loader.source_to_code(loader.get_data(path), path)))
+    except SyntaxError:
+        present = set()
+    values = list(vars(module).values())
+    for value in values + [member for each in values if isinstance(each, type) for member in vars(each).values()]:
+        while type(value) in (staticmethod, classmethod, _CACHED) or (type(value) is types.FunctionType and "__wrapped__" in vars(value)):
+            value = value.__func__ if type(value) in (staticmethod, classmethod) else value.__wrapped__
+        code = value.__code__ if type(value) is types.FunctionType else None
+        if code and code.co_filename == path and code not in present and read(code).digest not in {read(each).digest for each in present}:
+            raise DefinitionError(
+                f"the function {code.co_name} in {path} has been edited since the module was imported, so tasks would run other"
+                f" code than this program: call importlib.reload({name}) and import its names again, or restart the program"
+            )
 
 
 def package_files(directory: str) -> Iterator[str]:
@@ -302,7 +333,7 @@ class _Walk:
             self.visit((value.__func__, getattr(value, "__self__", None)))
         elif kind is functools.cached_property:
             self.visit(value.func)
-        elif kind.__name__ == "_lru_cache_wrapper":
+        elif kind is _CACHED:
             self.visit(value.__wrapped__)
         elif value is os.environ or value is random.random.__self__ or isinstance(value, logging.Logger):  # type: ignore[attr-defined]
             self._note(kind.__name__)

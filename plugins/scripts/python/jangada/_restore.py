@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import decimal
 import enum
+import functools
 import hashlib
 import importlib
 import io
@@ -55,7 +56,15 @@ class _Pickler(cloudpickle.Pickler):
             self._singletons[id(sys.modules["random"].random.__self__)] = "random", "random", "__self__"
 
     def reducer_override(self, value: Any) -> Any:
-        return (_member, self._singletons[id(value)]) if id(value) in self._singletons else super().reducer_override(value)
+        if id(value) in self._singletons:
+            return _member, self._singletons[id(value)]
+        if type(value).__name__ == "_lru_cache_wrapper" and (value.__module__ == "__main__" or "<" in value.__qualname__):
+            return _cached, (value.__wrapped__, value.cache_parameters())  # Its own pickle is a name that a task cannot import.
+        return super().reducer_override(value)
+
+
+def _cached(function: Any, parameters: dict) -> Any:
+    return functools.lru_cache(**parameters)(function)
 
 
 def _digest(value: Any) -> bytes | None:
@@ -77,8 +86,15 @@ def _variables(module: types.ModuleType) -> Iterator[tuple[tuple, Any]]:
                 yield from (((name, each), getattr(value, each)) for each in ("__defaults__", "__kwdefaults__") if getattr(value, each))
             elif not issubclass(value, enum.Enum):
                 for member, each in vars(value).items():
-                    if not member.startswith(("__", "_abc_")) and not callable(each) and not hasattr(each, "__get__"):
+                    is_data = not member.startswith(("__", "_abc_")) and not callable(each) and not hasattr(each, "__get__")
+                    if is_data or _is_patch(each):
                         yield (name, member), each
+
+
+def _is_patch(member: Any) -> bool:
+    """Returns whether the script has put a function of its own into the class of a module."""
+    function = member.fget if type(member) is property else member.__func__ if type(member) in (staticmethod, classmethod) else member
+    return type(function) is types.FunctionType and function.__globals__.get("__name__") == "__main__"
 
 
 def dumps(chains: list, definitions: dict, modules: Iterable[str]) -> bytes:

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import decimal
-import hashlib
 import json
 import os
 import shlex
 import sys
 from typing import Any, Mapping
 
-from . import _plan, _reach, _restore, _text, _worker
+from . import _calls, _plan, _reach, _restore, _text, _worker
 from ._errors import DefinitionError
 from ._values import cloudpickle
 
@@ -50,15 +49,17 @@ class Shipment:
         paths = [file if os.path.exists(file) else file.rpartition("#")[0] for file in files]
         shipped = [_reach.file_digest(path) for path in paths if os.path.exists(path)]
         context = decimal.getcontext()
-        arithmetic = context.prec, context.rounding
+        settings = context.prec, context.rounding, os.environ.get("TZ")
         identities: list[str] = []
         for node in plan.nodes:
             if "functions" in node:
                 chain = plan.chains[node["functions"]]
                 for caller in (function.caller for function in chain.functions if function.caller and function.caller.remember):
-                    identities.append(_identity(caller, reach, (shipped, arithmetic)))
+                    identities.append(_identity(caller, reach, (shipped, settings)))
                     caller.identity = f"{identities[-1]}-{identities.count(identities[-1])}"  # Two operators may have equal keys.
-                node["code"] = reach.digest((chain.reads, chain.functions, shipped, arithmetic))
+                node["code"] = reach.digest((chain.reads, chain.functions, shipped, settings))
+        for name, path in reach.modules.items():
+            _reach.check_unedited(name, path)
         self.definitions = reach.definitions
         try:
             self.pickle = _restore.dumps(plan.chains, reach.definitions, reach.modules)
@@ -88,6 +89,7 @@ class Shipment:
             "python": "{}.{}".format(*sys.version_info),
             "libraries": {} if is_same else {each: _worker.version_of(each) for each in libraries},
             "argv": sys.argv,
+            "time_zone": os.environ.get("TZ"),
             "path": _reach.library_paths() if is_same else [],
             "reads_environment": bool(self._reach.variables),
             "ships_package": not is_same,
@@ -136,13 +138,11 @@ exec python3 "$@"
 
 
 def _identity(caller: Any, reach: _reach.Reach, shipped: tuple) -> str:
-    """Names the results of a function. With a key function, they stay valid when the code changes, so only its name counts."""
+    """Names the results of a function. With a version, they stay valid when the code changes, so only its name counts."""
     if caller.remember is True:
         return reach.digest((caller.function, shipped))
-    function = caller.function
-    name = getattr(function, "__qualname__", "<")
-    is_unique = "<" not in name and not getattr(function, "__closure__", None) and not hasattr(function, "__self__")
-    return hashlib.sha256(name.encode()).hexdigest() if is_unique else reach.digest(function)
+    function = _calls.callee(caller.function)
+    return reach.digest((caller.remember, getattr(function, "__qualname__", type(function).__qualname__)))
 
 
 def _is_installed(name: str) -> bool:

@@ -167,7 +167,7 @@ def _advice(error: BaseException) -> str:
     if isinstance(error, ModuleNotFoundError):
         return f" for {sys.executable}: install it on every worker and use --python, bring it with --environment, or ship it with --file"
     if isinstance(error, FileNotFoundError):
-        return " (a task sees only shipped files in its directory: add --file PATH, or put the file into a package)"
+        return " (a task sees only shipped files in its directory: add --file PATH or connect(files=...), or put the file into a package)"
     if isinstance(error, MemoryError):
         return " (the task has run out of memory: use smaller batches, or more memory)"
     if isinstance(error, (TypeError, AttributeError)) and "pyarrow.lib." in str(error):

@@ -4,16 +4,19 @@ import asyncio
 import collections
 import dataclasses
 import datetime
+import functools
 import glob
 import gzip
 import importlib.util
 import json
 import os
 import pathlib
+import sys
 import tempfile
 import time
 import unittest
 from decimal import Decimal
+from unittest import mock
 
 import jangada
 from jangada import DefinitionError, JobFailed
@@ -71,6 +74,28 @@ class ActionsTest(SessionTest):
         os.environ["LIMIT_OF_TEST"] = "0.9"
         self.assertEqual(session.of(["LIMIT_OF_TEST", "OPENBLAS_NUM_THREADS"]).map(lambda name: os.environ[name]).first(), "0.9")
         self.assertTrue(session.of([0]).map(lambda _: os.environ["OMP_NUM_THREADS"]).first())
+
+    def test_tasks_have_the_present_time_zone(self):
+        with mock.patch.dict(os.environ, TZ="JST-9"):
+            self.assertEqual(session.of([0]).map(datetime.datetime.fromtimestamp).first().hour, 9)
+
+    def test_module_that_was_edited_after_its_import_is_refused(self):
+        self.file("edited.py", "def version(_):\n    return 'old'\n")
+        with mock.patch.object(sys, "path", [str(self.root), *sys.path]), mock.patch.dict(sys.modules):
+            module = importlib.import_module("edited")
+            self.file("edited.py", "# A comment changes nothing.\ndef version(_):\n    return 'old'\n")
+            self.assertEqual(session.of([0]).map(module.version).first(), "old")
+            self.file("edited.py", "def version(_):\n    return 'newer'\n")
+            with self.assertRaisesRegex(DefinitionError, r"importlib.reload\(edited\)"):
+                session.of([0]).map(module.version).first()
+            self.assertEqual(session.of([0]).map(importlib.reload(module).version).first(), "newer")
+
+    def test_cached_function_may_call_itself(self):
+        @functools.cache
+        def fibonacci(number):
+            return number if number < 2 else fibonacci(number - 1) + fibonacci(number - 2)
+
+        self.assertEqual(session.of([80]).map(fibonacci).first(), 23416728348467685)
 
     def test_each_record_is_seen_once_wherever_the_function_stands(self):
         calls = self.root / "calls"
@@ -141,6 +166,17 @@ class BadDataTest(SessionTest):
             answers.map(lambda number: number).write_text(self.root / function.__name__, resume=failure.exception.job)
             self.assertEqual(self.lines(f"{function.__name__}/part-*"), [str(n) for n in range(400)])
             self.assertEqual(collections.Counter(self.lines("calls"))["398"], 1)
+
+    def test_remembered_result_needs_the_same_record_and_version(self):
+        def run(name, prompt, answer, version, divisor, **options):
+            answers = session.of(["a"]).map(lambda text: prompt + text).map(lambda text: text + answer, remember=version)
+            return answers.map(lambda text: text * (1 // divisor)).write_text(self.root / name, **options)
+
+        for name, *fixed, expected in [("code", "1", "!", "v1", "1a?"), ("record", "2", "?", "v1", "2a?"), ("version", "1", "!", "v2", "1a!")]:
+            with self.assertRaises(JobFailed) as failure:
+                run(name, "1", "?", "v1", 0)
+            counters = run(name, *fixed, 1, resume=failure.exception.job).counters
+            self.assertEqual((self.lines(f"{name}/part-*"), counters.get("remembered", 0)), ([expected], name == "code"))
 
     def test_resume_keeps_finished_steps_unless_their_function_has_changed(self):
         calls, path = self.root / "calls", self.file("in", "a\nb\na\n")

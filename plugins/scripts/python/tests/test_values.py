@@ -193,7 +193,7 @@ class HabitsTest(unittest.TestCase):
             (lambda all: all.key_by(abs).map_groups(lambda key, values: 0 in values and 1 in values).values(), "only once"),
             (lambda all: all.key_by(abs).map(lambda pair: pair[1]), "two arguments"),
             (lambda all: all.count_by_value().sort_by_key().top(1), "only one value"),
-            (lambda all: all.iterate(2, lambda same, loop: same.map(abs, remember=abs)), "in a loop"),
+            (lambda all: all.map(abs, remember=lambda number: number % 2), "by the whole record"),
         ]:
             with self.subTest(message), self.assertRaisesRegex((DefinitionError, RuntimeError), message):
                 result(function)
@@ -218,7 +218,7 @@ class HabitsTest(unittest.TestCase):
 
     def test_operators_do_not_share_remembered_results(self):
         def define(all):
-            return all.map(str, remember=bool).union(all.map(lambda n: n + 1).map(str, remember=bool))
+            return all.map(str, remember="v1").union(all.map(lambda n: n + 1).map(str, remember="v1"))
 
         self.assertEqual(result(define, [1]).output, ["'1'", "'2'"])
 

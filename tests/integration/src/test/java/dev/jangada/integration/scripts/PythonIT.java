@@ -110,11 +110,12 @@ class PythonIT {
                 LIMIT = 0.5
                 class Settings:
                     largest = 1.0
+                    def unit(self): return "class"
                 def keeps(number):
                     return LIMIT < number < Settings.largest and str(number) != (HERE / "stop.txt").read_text()
                 """);
         shell().write("job.py", """
-                import argparse, dataclasses, multiprocessing, jangada, words
+                import argparse, dataclasses, functools, multiprocessing, jangada, words
                 parser = argparse.ArgumentParser()
                 parser.add_argument("--limit", type=float, default=0.5)
                 ARGS, rest = parser.parse_known_args()
@@ -122,15 +123,20 @@ class PythonIT {
                 class Config:
                     limit: float = 0.5
                 CONFIG = Config()
+                @functools.cache
+                def limit():
+                    return CONFIG.limit
                 def checks(number):
                     import words
-                    return number, number > ARGS.limit, number > CONFIG.limit, words.keeps(number)
+                    assert words.Settings().unit() == "script"
+                    return number, number > ARGS.limit, number > limit(), words.keeps(number)
                 def in_children(numbers):
                     with multiprocessing.get_context("spawn").Pool(1) as pool:
                         return pool.map(checks, list(numbers))
                 if __name__ == "__main__":
                     CONFIG.limit = words.LIMIT = 0.9
                     words.Settings.largest = 0.98
+                    words.Settings.unit = lambda self: "script"
                     jangada.run(lambda job: job.read_text().map(float).map_partitions(in_children).write_text(), rest)
                 """);
         shell().succeed("printf '0.6\\n0.95\\n0.97\\n0.99\\n' > in; python3 job.py in --limit 0.9 --output out");
