@@ -390,20 +390,23 @@ def write(compression: str, tables: Iterator[Any], directory: str = "") -> Itera
     position = count = 0
     writer = None
 
-    def pieces(last_rows: int | None = None) -> Iterator[bytes]:
+    def pieces(last_rows: int = 0) -> Iterator[bytes]:
         nonlocal position
-        content = b"".join(written)
+        parts, size = [], 0
+        for index, content in enumerate(written):
+            for start in range(0, len(content), _PIECE_BYTES):
+                parts.append(memoryview(content)[start : start + _PIECE_BYTES])
+                size += len(parts[-1])
+                is_last = index == len(written) - 1 and start + _PIECE_BYTES >= len(content)
+                if size >= _PIECE_BYTES // 2 or is_last:
+                    yield b"".join([_values.joined(f"{position} {last_rows if is_last else 0} {directory}".encode(), b""), *parts])
+                    position, parts, size = position + size, [], 0
         written.clear()
-        for start in range(0, len(content), _PIECE_BYTES):
-            piece = content[start : start + _PIECE_BYTES]
-            added = last_rows if last_rows and start + _PIECE_BYTES >= len(content) else 0
-            yield _values.joined(f"{position} {added} {directory}".encode(), piece)
-            position += len(piece)
 
     for group in iter(lambda: _gather(tables), []):
         table = pa.concat_tables(group)
         if writer is None:
-            sink = pa.PythonFile(types.SimpleNamespace(write=written.append, closed=False, close=int, flush=int), "w")
+            sink = pa.PythonFile(types.SimpleNamespace(write=lambda content: written.extend(filter(None, [content])), closed=False, close=int, flush=int), "w")
             writer = pq.ParquetWriter(sink, table.schema, compression=compression, write_page_checksum=True)
         if len(table):
             writer.write_table(table, len(table))

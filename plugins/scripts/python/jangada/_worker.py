@@ -61,13 +61,13 @@ class _Engine:
         """Returns the letter and the payload of the next frame. The letter is empty at the end of the input."""
         return self._early.popleft() if self._early else self._read()
 
-    def send(self, letter: bytes, payload: bytes = b"") -> None:
-        self._output.write(letter + len(payload).to_bytes(4, "big"))
-        self._output.write(payload)
+    def send(self, letter: bytes, *payload: bytes) -> None:
+        self._output.write(letter + sum(map(len, payload)).to_bytes(4, "big"))
+        self._output.writelines(payload)
         self._output.flush()
 
     def send_list(self, letter: bytes, records: list) -> None:
-        self.send(letter, b"".join([struct.pack(f">{1 + len(records)}I", len(records), *map(len, records)), *records]))
+        self.send(letter, struct.pack(f">{1 + len(records)}I", len(records), *map(len, records)), b"".join(records))
 
     def store(self, name: str, content: bytes | None) -> bytes | None:
         self.send_list(b"Q", [name.encode()] if content is None else [name.encode(), content])
@@ -230,7 +230,7 @@ def main(settings: dict) -> int:
             batches = engine.batches(task, header["store"])
             count = engine.send_all(chain.run(batches, sides, {}), task)
             collections.deque(batches, 0)
-            last = {"count": count, "counters": task.counters, "reusable": True}
+            last = {"count": count, "counters": task.counters, "reusable": True, "shared": not instances}
         except BaseException as error:
             last = _failure(error, task, reads)
         with _reporting:

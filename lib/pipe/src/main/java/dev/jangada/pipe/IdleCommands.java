@@ -28,7 +28,7 @@ public final class IdleCommands implements AutoCloseable {
     }
 
     /** Each period of idleness has its own timer, which distinguishes two entries for one command. */
-    private record Entry(Object key, RunningCommand command, CountDownLatch taken) {}
+    private record Entry(List<Object> keys, RunningCommand command, CountDownLatch taken) {}
 
     /** Creates an empty set, given the place for the working directories of its commands. */
     public IdleCommands(Directory directory) {
@@ -39,10 +39,11 @@ public final class IdleCommands implements AutoCloseable {
         return directory.create();
     }
 
-    /** Removes and returns a command that was kept under a key. */
-    synchronized Optional<RunningCommand> take(Object key) {
-        Optional<Entry> found =
-                entries.stream().filter(entry -> entry.key().equals(key)).findFirst();
+    /** Removes and returns a command that was kept under one of some keys. It prefers the earlier keys. */
+    synchronized Optional<RunningCommand> take(List<Object> keys) {
+        Optional<Entry> found = keys.stream()
+                .flatMap(key -> entries.stream().filter(entry -> entry.keys().contains(key)))
+                .findFirst();
         return found.filter(this::remove).map(Entry::command);
     }
 
@@ -52,9 +53,9 @@ public final class IdleCommands implements AutoCloseable {
     }
 
     /** Keeps a command for a while, and returns whether it has done so. */
-    synchronized boolean keep(Object key, RunningCommand command) {
+    synchronized boolean keep(List<Object> keys, RunningCommand command) {
         if (!isClosed) {
-            Entry entry = new Entry(key, command, new CountDownLatch(1));
+            Entry entry = new Entry(keys, command, new CountDownLatch(1));
             entries.add(entry);
             DaemonThreads.start("idle-command", () -> expire(entry));
         }

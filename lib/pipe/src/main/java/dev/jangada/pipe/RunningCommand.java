@@ -72,18 +72,23 @@ public final class RunningCommand implements AutoCloseable {
 
     /**
      * Like {@link #start}, for a command that uses {@link DataChannels#SEPARATE}. It takes over a command that an earlier task
-     * has {@linkplain #release released} under an equal key, if there is one.
+     * has {@linkplain #release released} under an equal key, or else one that accepts any key.
      *
      * @param out receives the output in blocks of any size
      */
     public static RunningCommand connect(Command command, Object key, Consumer<byte[]> out) {
         CommandScope scope = CommandScope.current();
         Optional<IdleCommands> idle = scope.idleCommands();
-        RunningCommand running = idle.flatMap(all -> all.take(List.of(key, scope.variables())))
+        RunningCommand running = idle.flatMap(all -> all.take(keys(command, key, true)))
                 .filter(RunningCommand::closeUnlessQuiet)
                 .orElseGet(() -> launch(command, DataChannels.SEPARATE, idle));
         running.attach(scope.inputs(), out, true);
         return running;
+    }
+
+    private static List<Object> keys(Command command, Object key, boolean isShared) {
+        List<Object> any = List.of(command.toString(), CommandScope.current().variables());
+        return isShared ? List.of(List.of(any, key), any) : List.of(List.of(any, key));
     }
 
     /** The supervisor reports the exit of a command on the standard error, so a quiet command is still alive. */
@@ -201,14 +206,15 @@ public final class RunningCommand implements AutoCloseable {
      * Offers a {@linkplain #connect connected} command that has completed its work to a later task. The command must write the
      * line {@code reporter:idle} to its standard error.
      *
+     * @param isShared whether a task with another key may take the command
      * @return true if the command was kept, in which case the caller must not use or close it
      */
-    public boolean release(Object key, TaskContext context) throws InterruptedException {
+    public boolean release(Object key, boolean isShared, TaskContext context) throws InterruptedException {
         await(errors::isIdle);
         errors.addCountersTo(context);
         return !hasExited()
                 && scope.idleCommands()
-                        .map(idle -> idle.keep(List.of(key, scope.variables()), this))
+                        .map(idle -> idle.keep(keys(command, key, isShared), this))
                         .orElse(false);
     }
 

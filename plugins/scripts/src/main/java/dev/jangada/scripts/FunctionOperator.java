@@ -55,6 +55,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
     private long received;
     private boolean hasEnded;
     private boolean isReusable;
+    private boolean isShared;
 
     /**
      * What a process has to run.
@@ -197,6 +198,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
                 .orElse(Map.of())
                 .forEach((name, amount) -> out.context().count(name, PlanNode.integer(amount)));
         isReusable = last.flag("reusable");
+        isShared = last.flag("shared");
         hasEnded = true;
     }
 
@@ -217,7 +219,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
             throw violation("exited before it had sent all of its results: do not end the process in a function");
         } else if (!isReusable) {
             process.finish(out.context());
-        } else if (process.release(call.header(), out.context())) {
+        } else if (process.release(call.header(), isShared, out.context())) {
             running = null;
         }
     }
