@@ -179,7 +179,8 @@ def _leaf_kind(value: Any) -> str:
         return "times without a zone" if value.utcoffset() is None else "times with a zone"
     if isinstance(value, (int, float, decimal.Decimal)) or (type(value).__module__ == "numpy" and value.shape == () and value.dtype.kind in "iuf"):
         return "numbers"
-    return "lists" if isinstance(value, (list, tuple, set)) or getattr(value, "shape", ()) else "str" if isinstance(value, str) else type(value).__name__
+    shape = getattr(value, "shape", ())
+    return "lists" if isinstance(value, (list, tuple, set)) or shape else "str" if isinstance(value, str) else type(value).__name__
 
 
 def _check_alike(values: list) -> None:

@@ -259,7 +259,8 @@ def join_keys(stage: Stage, label: str, name: str, records: Iterator[Any], *side
 
     The first task to see a key puts its kind into the store, so the outcome does not depend on the order of the tasks.
     """
-    store, shapes = _task.current().store, set()
+    store = _task.current().store
+    shapes: set = set()
     for pair in stage(records, *sides):
         shape = _keys.shape(pair[0])
         if shape not in shapes and len(shapes) < _MAX_SHAPES:

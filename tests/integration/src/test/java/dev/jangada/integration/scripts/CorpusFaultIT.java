@@ -71,8 +71,10 @@ class CorpusFaultIT {
         System.out.println(beforeResume + " signatures for " + documents + " documents, of which a tenth need none");
         assertThat(beforeResume).as("only running tasks were lost").isLessThan(documents * 14 / 10);
 
-        shell().succeed("mv corpus.py.fixed corpus.py; " + run + " --resume job-1");
+        String resumed = shell().succeed("mv corpus.py.fixed corpus.py; " + run + " --resume job-1");
 
+        System.out.println(shell().read("log") + resumed);
+        assertThat(resumed).contains("keeps the results of steps 1 to", "failover");
         assertThat(signatures()).isEqualTo(beforeResume);
         shell().succeed("""
                 python3 $EXAMPLES/../tests/benchmarks/python_jobs --run corpus_in_spark documents expected

@@ -75,6 +75,7 @@ class ScriptFaultIT {
     })
     void resultEqualsThatOfJavaAlsoWithTheLeaderAndAWorkerKilled(String java, String script, String inputs)
             throws Exception {
+        String python = shell.succeed("python3 -c 'import sys; print(sys.executable)'").strip();
         shell.write("gated", """
                 #!/bin/sh
                 place='%s'
@@ -82,8 +83,8 @@ class ScriptFaultIT {
                 if [ "$(wc -l < "$place/started")" -gt 2 ]; then
                   while [ -e "$place/gate" ]; do touch "$place/reached"; sleep 0.1; done
                 fi
-                exec python3 "$@"
-                """.formatted(shell.directory()));
+                exec %s "$@"
+                """.formatted(shell.directory(), python));
         String options = " " + inputs + masters + " --split-size 128KiB --reduce-tasks 2 --output ";
         shell.succeed("chmod +x gated; jangada run " + java + options + "java");
         shell.succeed(script + options + "calm; rm started; touch gate");
