@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Callable, Iterable, Literal, Mapping, Seq
 from . import _calls, _functions, _plan, _tables, _task, _text, _values
 from ._errors import DefinitionError
 from ._functions import Function
-from ._graph import DataSet, KeyedDataSet, names_of
+from ._graph import DataSet, KeyedDataSet, WriteOptions, names_of
 from ._plan import Node
 from ._task import Counter
 
@@ -223,6 +223,12 @@ class Sources:
         )
 
 
+def check_write_options(options: Mapping[str, Any]) -> None:
+    for name in options.keys() - WriteOptions.__annotations__:
+        advice = "use partition_by" if name.startswith("partition") else f"see help(jangada.DataSet.{_plan.caller()[0]})"
+        raise DefinitionError(f"{_plan.label()} has no option '{name}': {'use overwrite=True' if name == 'mode' else advice}")
+
+
 def _decoded(text: bytes) -> str:
     return text.decode("utf-8", "surrogateescape")
 
@@ -291,6 +297,7 @@ class JobBuilder(Sources):
         return {"names": [os.fspath(name) for name in inputs]}
 
     def _finish(self, sink: Callable[[str | None], Node], output: Any, options: Mapping[str, Any]) -> None:
+        check_write_options(options)
         for name in options:
             raise DefinitionError(f"{_plan.label()} takes '{name}' only in a session: with run(define), use the command line")
         if output is not NotImplemented and not isinstance(output, (str, type(None))):

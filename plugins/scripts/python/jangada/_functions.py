@@ -272,7 +272,7 @@ def join_keys(stage: Stage, label: str, name: str, records: Iterator[Any], *side
                     where = f"element {position - 1} of the keys" if position else "the keys"
                     raise DefinitionError(
                         f"{label} compares values that can never be equal in {where}, such as"
-                        f" {' and '.join(sorted(each[1:].decode() for each in (own, other)))}: convert both sides to one type"
+                        f" {' and '.join(sorted(each[1:].decode() for each in (own, other)))}: convert all keys to one type"
                     )
         yield pair
 
@@ -412,6 +412,17 @@ def _check_merged_to_none(value: Any) -> None:
         raise TypeError("the function of reduce returned None, as extend and update do: return the merged value")
 
 
+def merge_after_join(merge: Callable[[Any, Any], Any], first: Any, second: Any) -> Any:
+    """In Spark, the tuples that a function makes of a join's matches are new pairs. Here, adding them would concatenate them."""
+    result = merge(first, second)
+    if type(first) is type(second) is type(result) is tuple and (len(first), len(second), len(result)) == (2, 2, 4):
+        raise DefinitionError(
+            f"reduce has concatenated {describe(first)} and {describe(second)}, because the results of a join keep its key: to take"
+            " them as new pairs, call values().as_pairs() first; to concatenate them, use lists"
+        )
+    return result
+
+
 def merge_groups(merge: Callable[[Any, Any], Any]) -> Stage:
     def stage(groups: Iterator[tuple]) -> Iterator[tuple]:
         for key, group in groups:
@@ -434,10 +445,10 @@ def check(function: Any, may_be_async: bool = False) -> Any:
     return function
 
 
-def check_for_pairs(function: Any) -> Any:
+def check_for_pairs(function: Any, owner: str = "pairs", form: str = "key, value: ..., or call items() first") -> Any:
     """Refuses a function of one tuple, as Spark has them."""
     if getattr(getattr(function, "__code__", None), "co_argcount", 0) == 1 and not _flags(function) & _VARIABLE_ARGUMENTS_FLAG:
-        raise DefinitionError("a function of pairs gets two arguments: write lambda key, value: ..., or call items() first")
+        raise DefinitionError(f"a function of {owner} gets two arguments: write lambda {form}")
     return function
 
 

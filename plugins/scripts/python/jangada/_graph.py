@@ -205,7 +205,8 @@ class _Elements:
 
     def _same(self, other: Any, method: str) -> Any:
         if type(other) is not type(self) or other._job is not self._job:
-            raise DefinitionError(f"{method} needs a {type(self).__name__} of this job, not a {type(other).__name__}")
+            advice = ": as_pairs() takes tuples as pairs, and items() or values() gives records" if isinstance(other, _Elements) else ""
+            raise DefinitionError(f"{method} needs a {type(self).__name__} of this job, not a {type(other).__name__}{advice}")
         return other
 
     def _union(self: E, other: Any) -> E:
@@ -250,7 +251,7 @@ class _Elements:
     __iter__ = __bool__ = __int__ = __float__ = __lt__ = __gt__ = __le__ = __ge__ = __getitem__ = _refuse
 
     def __eq__(self, other: object) -> bool:
-        return self is other if isinstance(other, _Elements) else self._refuse()
+        return self is other or self._refuse()
 
     def __hash__(self) -> int:
         return id(self)
@@ -277,6 +278,11 @@ class _Elements:
 
 def _same(result: Any) -> Any:
     return result
+
+
+def _no_key(record: Any) -> Any:
+    """Stands for the key function that a user of Spark omits."""
+    raise DefinitionError("a join of records needs a key function for each side")
 
 
 class DataSet(_Elements, Generic[T]):
@@ -441,27 +447,29 @@ class DataSet(_Elements, Generic[T]):
             raise DefinitionError(f"sample({fraction!r}, {seed!r}) needs a fraction from 0 to 1, and an int of 64 bits as its seed")
         return self._then("sample", fraction=fraction, seed=seed)
 
-    def join(self, other: DataSet[U], key: Callable[[T], Any], other_key: Callable[[U], Any]) -> Joined[T, U]:
+    def join(self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key) -> Joined[T, U]:
         """Matches each record with each record of `other` that has the same key; see `KeyedDataSet.join`."""
         return Joined(self.key_by(key).join(self._keyed(other, other_key)))
 
-    def left_join(self, other: DataSet[U], key: Callable[[T], Any], other_key: Callable[[U], Any]) -> Joined[T, U | None]:
+    def left_join(self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key) -> Joined[T, U | None]:
         """Like `join`, but a record without a match is kept once, with None."""
         return Joined(self.key_by(key).left_join(self._keyed(other, other_key)))
 
-    def full_join(self, other: DataSet[U], key: Callable[[T], Any], other_key: Callable[[U], Any]) -> Joined[T | None, U | None]:
+    def full_join(self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key) -> Joined[T | None, U | None]:
         """Like `join`, but a record of either side without a match is kept once, with None."""
         return Joined(self.key_by(key).full_join(self._keyed(other, other_key)))
 
-    def semi_join(self, other: DataSet[U], key: Callable[[T], Any], other_key: Callable[[U], Any]) -> DataSet[T]:
+    def semi_join(self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key) -> DataSet[T]:
         """Keeps the records that have a match in `other`, each once."""
         return self.key_by(key).semi_join(self._keyed(other, other_key)).values()._with(self._origin)
 
-    def anti_join(self, other: DataSet[U], key: Callable[[T], Any], other_key: Callable[[U], Any]) -> DataSet[T]:
+    def anti_join(self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key) -> DataSet[T]:
         """Keeps the records that have no match in `other`."""
         return self.key_by(key).anti_join(self._keyed(other, other_key)).values()._with(self._origin)
 
     def _keyed(self, other: DataSet[U], key: Callable[[U], Any]) -> KeyedDataSet[Any, U]:
+        if key is _no_key:
+            raise DefinitionError("a join of records needs a key function for each side: to join tuples of a key and a value, call as_pairs() on both")
         self._same(other, "a join")
         return other.key_by(key)
 
@@ -622,9 +630,14 @@ class KeyedDataSet(_Elements, Generic[K, V]):
     _FORM = "pairs"
     _PACK = staticmethod(_values.pack_pair)
     _has_one_value_per_key = False
+    _follows_join = False
 
     def _marked(self, has_one_value_per_key: bool = True) -> KeyedDataSet[Any, Any]:
         self._has_one_value_per_key = has_one_value_per_key
+        return self
+
+    def _joined(self) -> KeyedDataSet[Any, Any]:
+        self._follows_join = True
         return self
 
     def _require_several_values(self, method: str, remedy: str) -> None:
@@ -766,8 +779,9 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def reduce(self, merge: Callable[[V, V], V]) -> KeyedDataSet[K, V]:
         """Merges the values of each key into one. `merge` must be associative, because it also runs before the shuffle."""
-        partial = self._pairs(_functions.merge_early(check(merge)))._watched(_checks.merge_of_pairs(merge))
-        return partial._grouped(_functions.merge_groups(merge), ())._watched(_checks.merge_of_groups(merge))._marked()
+        guarded = functools.partial(_functions.merge_after_join, check(merge)) if self._follows_join else check(merge)
+        partial = self._pairs(_functions.merge_early(guarded))._watched(_checks.merge_of_pairs(merge))
+        return partial._grouped(_functions.merge_groups(guarded), ())._watched(_checks.merge_of_groups(merge))._marked()
 
     def _reduce(self, merge: Callable[[V, V], V]) -> KeyedDataSet[K, V]:
         """Like `reduce`, for a function that needs no check."""
@@ -908,19 +922,19 @@ class KeyedJoined(_Matches, Generic[K, V, W]):
 
     def map(self, function: Callable[[V, W, Unpack[Sides]], R], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, R]:
         """Transforms each match into the value ``function(left, right)``."""
-        check(function)
-        return self._matches.map_values(lambda match, *sides: function(match[0], match[1], *sides), *broadcasts)
+        check(_functions.check_for_pairs(function, "a join", "left, right: ..."))
+        return self._matches.map_values(lambda match, *sides: function(match[0], match[1], *sides), *broadcasts)._joined()
 
     def flat_map(self, function: Callable[[V, W, Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, R]:
         """Transforms each match into the values that ``function(left, right)`` returns or yields."""
-        check(function)
+        check(_functions.check_for_pairs(function, "a join", "left, right: ..."))
 
         def stage(matches: Iterator[tuple], *sides: Any) -> Iterator[tuple]:
             for key, match in matches:
                 for result in _functions.several("flat_map", function(match[0], match[1], *sides)):
                     yield key, result
 
-        return self._matches._pairs(stage, broadcasts)._watched(_checks.state(function, lambda match: tuple(match[1]), _checks.several))
+        return self._matches._pairs(stage, broadcasts)._watched(_checks.state(function, lambda match: tuple(match[1]), _checks.several))._joined()
 
 
 class Joined(_Matches, Generic[T, U]):

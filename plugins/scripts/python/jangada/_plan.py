@@ -141,6 +141,9 @@ class Plan:
         if any(sink.op != "discard" for sink in sinks):  # A job without an output has no store.
             for join in (node for node in order if node.op == "join"):
                 self._check_keys(join)
+        else:
+            for node in (node for node in order if node.function and node.function.uses_store):
+                raise DefinitionError(f"{node.label} remembers results with the job's output, but discard leaves none: write the results")
         waiting: dict[Node, list[Node]] = {}
         for node in order:
             if node.function is None:

@@ -405,7 +405,7 @@ class _Walk:
                 values[name] = cell.cell_contents
             except ValueError:  # The variable has not been assigned.
                 pass
-        if owner and {"environ", "getenv"} & {*code.names, *values}:
+        if owner and {"environ", "getenv", "expandvars"} & {*code.names, *values}:
             self._environment(owner, code.strings.union(each for each in values.values() if type(each) is str))
         for name, value in values.items():
             if owner and _is_random(value):
@@ -428,6 +428,7 @@ class _Walk:
 
     def _environment(self, owner: str, names: frozenset) -> None:
         """Visits the environment variables that a function may read. Any of its strings may name one."""
+        names = names.union(*(re.findall(r"\$\{?(\w+)", each) for each in names))
         self._reach.variables.update(dict.fromkeys(names, owner))
         for name in sorted(names.intersection(os.environ)):
             if not OF_THE_MACHINE.fullmatch(name) and not _CREDENTIAL.fullmatch(name):

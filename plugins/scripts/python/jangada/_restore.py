@@ -23,6 +23,9 @@ from . import _values
 from ._errors import DefinitionError
 from ._values import PROTOCOL, cloudpickle
 
+#: Ends the path of the functions that the script has registered with a generic function. No attribute has this name.
+_REGISTRY = "<registry>"
+
 
 class Job(NamedTuple):
     """The content of a job's pickle.
@@ -34,6 +37,7 @@ class Job(NamedTuple):
 
     chains: list
     definitions: dict
+    modules: list
     variables: list
     decimals: decimal.Context
     log_level: int | None
@@ -78,17 +82,33 @@ def _digest(value: Any) -> bytes | None:
 
 def _variables(module: types.ModuleType) -> Iterator[tuple[tuple, Any]]:
     for name, value in list(vars(module).items()):
-        if name.startswith(("__", "@")) or isinstance(value, types.ModuleType):
-            continue
-        yield (name,), value
-        if isinstance(value, (type, types.FunctionType)) and (value.__module__, value.__qualname__) == (module.__name__, name):
-            if isinstance(value, types.FunctionType):
-                yield from (((name, each), getattr(value, each)) for each in ("__defaults__", "__kwdefaults__") if getattr(value, each))
-            elif not issubclass(value, enum.Enum):
-                for member, each in vars(value).items():
-                    is_data = not member.startswith(("__", "_abc_")) and not callable(each) and not hasattr(each, "__get__")
-                    if is_data or _is_patch(each):
-                        yield (name, member), each
+        if not name.startswith(("__", "@")) and not isinstance(value, types.ModuleType):
+            yield (name,), value
+            yield from _members(module.__name__, (name,), value)
+
+
+def _members(module: str, path: tuple, value: Any) -> Iterator[tuple[tuple, Any]]:
+    """Yields what a program may have changed in a function or class that is defined at a path of a module."""
+    if not isinstance(value, (type, types.FunctionType)) or (value.__module__, value.__qualname__) != (module, ".".join(path)):
+        return
+    if isinstance(value, types.FunctionType):
+        yield from (((*path, each), getattr(value, each)) for each in ("__defaults__", "__kwdefaults__") if getattr(value, each))
+        if "dispatch" in vars(value) and "registry" in vars(value):  # From functools.singledispatch.
+            yield (*path, _REGISTRY), {kind: each for kind, each in vars(value)["registry"].items() if _is_patch(each)}
+            return
+    elif issubclass(value, enum.Enum):
+        return
+    for member, each in list(vars(value).items()):
+        is_data = not member.startswith(("__", "_abc_")) and not callable(each) and not hasattr(each, "__get__")
+        if is_data or _is_patch(each):
+            yield (*path, member), each
+        elif isinstance(each, type):
+            yield from _members(module, (*path, member), each)
+
+
+def state(job: Job) -> list:
+    """Returns a value that changes when a task changes a variable of the user's modules, or imports a further one of them."""
+    return [(path, _digest(value)) for name in job.modules if name in sys.modules for path, value in _variables(sys.modules[name])]
 
 
 def _is_patch(member: Any) -> bool:
@@ -101,13 +121,13 @@ def dumps(chains: list, definitions: dict, modules: Iterable[str]) -> bytes:
     variables, singletons = [], {}
     for module in (sys.modules[name] for name in modules if name in sys.modules):
         for path, value in _variables(module):
-            digest = _digest(value)
+            digest = b"registered" if path[-1] == _REGISTRY else _digest(value)
             variables.append((module.__name__, path, digest, value if digest else type(value).__name__))
             if type(value) is object or digest is None:
                 singletons[id(value)] = (module.__name__, *path)
     log = sys.modules["logging"].root
     file = io.BytesIO()
-    _Pickler(file, singletons).dump(Job(chains, definitions, variables, decimal.getcontext(), log.level if log.handlers else None))
+    _Pickler(file, singletons).dump(Job(chains, definitions, list(modules), variables, decimal.getcontext(), log.level if log.handlers else None))
     return file.getvalue()
 
 
@@ -135,7 +155,10 @@ def _is_shipped_path(own: Any, submitted: Any) -> bool:
 def _restore(module: str, path: tuple, digest: bytes | None, value: Any) -> None:
     owner, absent = _member(module, *path[:-1]), object()
     own = getattr(owner, path[-1], absent)
-    if digest is None:
+    if path[-1] == _REGISTRY:
+        for kind, function in value.items():
+            owner.register(kind, function)
+    elif digest is None:
         if type(own).__name__ != value or (isinstance(own, (dict, list)) and _digest(own)):
             setattr(owner, path[-1], _Unavailable(
                 f"the variable {module}.{'.'.join(path)} was set to a {value} that cannot be pickled:"

@@ -15,7 +15,7 @@ import time
 from typing import Any, Callable, Iterable, Mapping, Sequence
 
 from . import _plan, _submit, _task, _values
-from ._builder import Input, Sources
+from ._builder import Input, Sources, check_write_options
 from ._errors import DefinitionError, JobFailed
 from ._functions import Function
 from ._plan import Node
@@ -333,8 +333,7 @@ class Session(Sources):
             raise
 
     def _finish(self, sink: Callable[[str | None], Node], output: Any, options: Mapping[str, Any]) -> JobHandle:
-        for name in options.keys() - {"wait", "overwrite", "resume", "options"}:
-            raise DefinitionError(f"{_plan.label()} has no option '{name}': in a session, it takes wait, overwrite, resume and options")
+        check_write_options(options)
         if output is not NotImplemented and not isinstance(output, (str, os.PathLike)):
             raise DefinitionError(f"{_plan.label()} needs the path of its output directory, not {_task.describe(output)}")
         if output is not NotImplemented and "*" in os.fspath(output):

@@ -214,6 +214,7 @@ def main(settings: dict) -> int:
     threading.Thread(target=_report_progress, daemon=True).start()
     instances: dict = {}
     job = None
+    state = None  # Of the modules at the start. A process in which that has changed serves only its own call.
     for _, payload in iter(engine.receive, (b"", b"")):
         header = json.loads(payload)
         task = _task.Task(engine.store, instances, header["code"])
@@ -221,8 +222,10 @@ def main(settings: dict) -> int:
         try:
             if job is None:
                 _check_libraries(settings["libraries"])
-            if job is None or not instances:  # Each task starts with the submitter's values, unless an object must live on.
-                job = _load(job is None)
+                job = _load(True)
+                state = _restore.state(job)
+            elif not instances:  # Each task starts with the submitter's values, unless an object must live on.
+                job = _load(False)
             chain = job.chains[header["functions"]]
             reads = chain.reads
             sides = [_unlisted(engine.receive()[1])[0] for function in chain.functions for _ in function.sides]
@@ -230,7 +233,9 @@ def main(settings: dict) -> int:
             batches = engine.batches(task, header["store"])
             count = engine.send_all(chain.run(batches, sides, {}), task)
             collections.deque(batches, 0)
-            last = {"count": count, "counters": task.counters, "reusable": True, "shared": not instances}
+            if instances or (state is not None and state != _restore.state(job)):
+                state = None
+            last = {"count": count, "counters": task.counters, "reusable": True, "shared": state is not None}
         except BaseException as error:
             last = _failure(error, task, reads)
         with _reporting:

@@ -90,6 +90,13 @@ class ActionsTest(SessionTest):
                 session.of([0]).map(module.version).first()
             self.assertEqual(session.of([0]).map(importlib.reload(module).version).first(), "newer")
 
+    def test_reduce_side_never_sees_what_the_map_side_has_put_into_a_module(self):
+        self.file("tables.py", "TABLE = {}\ndef fill(key):\n    TABLE[key] = key\n    return key\n")
+        with mock.patch.object(sys, "path", [str(self.root), *sys.path]), mock.patch.dict(sys.modules):
+            module = importlib.import_module("tables")
+            sizes = session.of(range(4)).key_by(module.fill).map_groups(lambda key, values: len(module.TABLE))
+            self.assertEqual(sizes.values().collect(), [0] * 4)
+
     def test_cached_function_may_call_itself(self):
         @functools.cache
         def fibonacci(number):

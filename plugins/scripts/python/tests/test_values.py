@@ -192,6 +192,11 @@ class HabitsTest(unittest.TestCase):
             (lambda all: all.filter(lambda n: holds(n, 2)), "returned a coroutine"),
             (lambda all: all.key_by(abs).map_groups(lambda key, values: 0 in values and 1 in values).values(), "only once"),
             (lambda all: all.key_by(abs).map(lambda pair: pair[1]), "two arguments"),
+            (lambda all: all.count() == all.count(), "only describes records"),
+            (lambda all: all.join(all), "call as_pairs"),
+            (lambda all: all.join(all, abs, abs).map(lambda pair: pair[1]), "lambda left, right"),
+            (lambda all: all.key_by(abs).join(all.key_by(abs)).flat_map(lambda *both: [both] * 2).reduce(tuple.__add__).values(), "keep its key"),
+            (lambda all: all.write_parquet(partition_cols=["a"], schema={"a": int}), "use partition_by"),
             (lambda all: all.count_by_value().sort_by_key().top(1), "only one value"),
             (lambda all: all.map(abs, remember=lambda number: number % 2), "by the whole record"),
         ]:

@@ -105,12 +105,16 @@ class PythonIT {
     void tasksSeeTheValuesOfTheSubmitter() throws IOException {
         shell().write("words/stop.txt", "0.97");
         shell().write("words/__init__.py", """
-                import pathlib
+                import functools, pathlib
                 HERE = pathlib.Path(__file__).parent
                 LIMIT = 0.5
                 class Settings:
                     largest = 1.0
                     def unit(self): return "class"
+                    class Inner:
+                        size = 1
+                @functools.singledispatch
+                def kind(value): return "any"
                 def keeps(number):
                     return LIMIT < number < Settings.largest and str(number) != (HERE / "stop.txt").read_text()
                 """);
@@ -128,7 +132,7 @@ class PythonIT {
                     return CONFIG.limit
                 def checks(number):
                     import words
-                    assert words.Settings().unit() == "script"
+                    assert (words.Settings().unit(), words.Settings.Inner.size, words.keeps.size, words.kind(1)) == ("script", 2, 3, "int")
                     return number, number > ARGS.limit, number > limit(), words.keeps(number)
                 def in_children(numbers):
                     with multiprocessing.get_context("spawn").Pool(1) as pool:
@@ -137,6 +141,8 @@ class PythonIT {
                     CONFIG.limit = words.LIMIT = 0.9
                     words.Settings.largest = 0.98
                     words.Settings.unit = lambda self: "script"
+                    words.Settings.Inner.size, words.keeps.size = 2, 3
+                    words.kind.register(int, lambda value: "int")
                     jangada.run(lambda job: job.read_text().map(float).map_partitions(in_children).write_text(), rest)
                 """);
         shell().succeed("printf '0.6\\n0.95\\n0.97\\n0.99\\n' > in; python3 job.py in --limit 0.9 --output out");

@@ -75,7 +75,8 @@ class ScriptFaultIT {
     })
     void resultEqualsThatOfJavaAlsoWithTheLeaderAndAWorkerKilled(String java, String script, String inputs)
             throws Exception {
-        String python = shell.succeed("python3 -c 'import sys; print(sys.executable)'").strip();
+        String python =
+                shell.succeed("python3 -c 'import sys; print(sys.executable)'").strip();
         shell.write("gated", """
                 #!/bin/sh
                 place='%s'
