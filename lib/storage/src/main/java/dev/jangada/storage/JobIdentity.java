@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param principal the user for whom the job runs, and who owns its output
  */
 public record JobIdentity(String cluster, String incarnation, String job, Principal principal) {
+    /** Owns the temporary local output in which an attempt collects files before it uploads them. */
+    public static final JobIdentity SPOOL = new JobIdentity("spool", "spool", "files");
 
     /** Identifies a job whose submitter was not authenticated. */
     public JobIdentity(String cluster, String incarnation, String job) {

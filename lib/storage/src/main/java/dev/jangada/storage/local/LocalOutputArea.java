@@ -1,5 +1,6 @@
 package dev.jangada.storage.local;
 
+import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
@@ -120,9 +121,10 @@ record LocalOutputArea(OutputLayout layout, PublishStep.Observer observer, boole
         return new Storage.Access(List.of(staging.directory().toString()), writes, List.of());
     }
 
+    /** A spool is exempt, because the temporary directory of a sandbox is inside its worker's directory. */
     private void checkOutsideWorkers() throws IOException {
         Path above = layout.parent();
-        if (above.getFileSystem() != FileSystems.getDefault()) {
+        if (above.getFileSystem() != FileSystems.getDefault() || layout.job().equals(JobIdentity.SPOOL)) {
             return;
         }
         while (above != null && !Files.exists(above)) {

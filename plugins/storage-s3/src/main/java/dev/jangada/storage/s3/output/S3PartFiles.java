@@ -37,9 +37,6 @@ final class S3PartFiles {
 
     private static final int READ_BYTES = 256 << 10;
 
-    /** The job identity of the local temporary output. */
-    private static final JobIdentity SPOOL = new JobIdentity("spool", "spool", "files");
-
     private final S3OutputLayout layout;
     private final S3Uploads uploads;
     private final PendingUploadStore pendingUploads;
@@ -58,7 +55,7 @@ final class S3PartFiles {
         this.partName = partName;
         this.attempt = attempt;
         this.directory = directory;
-        this.area = Storages.forPath("/").output(output().toString(), SPOOL);
+        this.area = Storages.forPath("/").output(output().toString(), JobIdentity.SPOOL);
         area.prepare(false);
     }
 
@@ -142,7 +139,7 @@ final class S3PartFiles {
 
     /** Uploads the files of a part that was committed to the local output, and stores their upload record. */
     private PartSummary uploadAll(PartSummary whole) throws StorageException {
-        area.publish(new Manifest(SPOOL, partName, List.of(whole)));
+        area.publish(new Manifest(JobIdentity.SPOOL, partName, List.of(whole)));
         Path manifest = output().resolve(OutputArea.MANIFEST);
         try {
             List<PartSummary> written = ManifestJson.read(manifest).parts();
