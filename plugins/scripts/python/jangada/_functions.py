@@ -265,13 +265,13 @@ def join_keys(stage: Stage, label: str, name: str, records: Iterator[Any], *side
         shape = _keys.shape(pair[0])
         if shape not in shapes and len(shapes) < _MAX_SHAPES:
             shapes.add(shape)
-            for position, kind, part in _keys.kinds(pair[0]):
-                own = f"{kind}the {type(part).__name__} {describe(part)}".encode("utf-8", "backslashreplace")
-                other = store(f"{name}-{position}", None) or store(f"{name}-{position}", own) or own
+            for position, aspect, letter, part in _keys.kinds(pair[0]):
+                own = f"{letter}the {type(part).__name__} {describe(part)}".encode("utf-8", "backslashreplace")
+                other = store(f"{name}-{position}-{aspect}", None) or store(f"{name}-{position}-{aspect}", own) or own
                 if other[0] != own[0]:
                     where = f"element {position - 1} of the keys" if position else "the keys"
                     raise DefinitionError(
-                        f"{label} compares values that can never be equal in {where}, such as"
+                        f"{label} compares values of different types in {where}, such as"
                         f" {' and '.join(sorted(each[1:].decode() for each in (own, other)))}: convert all keys to one type"
                     )
         yield pair

@@ -49,12 +49,17 @@ def has_none(key: Any) -> bool:
     return key is None or (hasattr(key, "__dataclass_fields__") and has_none(_fields(key)))
 
 
-def kinds(key: Any) -> Iterator[tuple[int, str, Any]]:
-    """Yields the position, kind and value of a key and of its first elements. Keys of different kinds are never equal."""
+def kinds(key: Any) -> Iterator[tuple[int, str, str, Any]]:
+    """Yields a position, a property, its letter and the value for a key and its first elements. All keys of a join must agree.
+
+    Keys of different kinds are never equal. Floats and decimals are equal only for some values: 0.5, but not 0.1.
+    """
     for position, part in enumerate((key, *key[:_COMPARED_ELEMENTS]) if isinstance(key, tuple) else (key,)):
         letter = encode(part)[:1].decode()
         if letter not in ("\1", "3", "4"):  # None, NaN and NaT stand for a missing value of any kind.
-            yield position, "2" if letter == "1" else letter, part
+            yield position, "kind", "2" if letter == "1" else letter, part
+            if isinstance(part, (float, decimal.Decimal)):
+                yield position, "fraction", "f" if isinstance(part, float) else "d", part
 
 
 def shape(key: Any) -> Any:

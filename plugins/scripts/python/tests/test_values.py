@@ -205,7 +205,7 @@ class HabitsTest(unittest.TestCase):
 
     def test_join_of_keys_that_can_never_be_equal_is_refused(self):
         day, noon = datetime.date(2026, 1, 1), datetime.datetime(2026, 1, 1, 12)
-        different = [("1", 1), ("a", b"a"), (day, noon), (day, str(day)), (noon, noon.astimezone()), ((1, "a"), (1, 2)), ((1,), [1]), ((1,), 1)]
+        different = [("1", 1), (Decimal("0.1"), 0.1), ((1, 0.1), (1, Decimal("0.1"))), ("a", b"a"), (day, noon), (day, str(day)), (noon, noon.astimezone()), ((1, "a"), (1, 2)), ((1,), [1]), ((1,), 1)]
         for method in ("join", "left_join", "full_join", "semi_join", "anti_join"):
             def joined(left, right):
                 def define(job):
@@ -216,7 +216,7 @@ class HabitsTest(unittest.TestCase):
                 return run_local(define).output
 
             for keys in different:
-                with self.subTest((method, keys)), self.assertRaisesRegex(DefinitionError, f"^{method} .* can never be equal"):
+                with self.subTest((method, keys)), self.assertRaisesRegex(DefinitionError, f"^{method} .* of different types"):
                     joined(*keys)
             for keys in [(1, 1.0), (-1, Decimal(1)), ((1, None), (1, "a")), (("a",), ("a", "b")), ("a", float("nan"))]:
                 joined(*keys)
