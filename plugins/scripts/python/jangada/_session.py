@@ -96,7 +96,8 @@ class _Request:
         """Waits for the end, and returns what the command has printed."""
         self.has_ended.wait()
         if self.exit_code != 0:
-            raise JobFailed("\n".join(self.messages).removeprefix("jangada: ") or "the job has failed", self.exit_code, self.job)
+            message = "\n".join(self.messages).removeprefix("jangada: ").replace("give --overwrite", "pass overwrite=True")
+            raise JobFailed(message or "the job has failed", self.exit_code, self.job)
         return self.output
 
 

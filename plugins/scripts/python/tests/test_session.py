@@ -60,6 +60,11 @@ class ActionsTest(SessionTest):
         keyed = session.of(range(5)).key_by(lambda number: Day(datetime.date(2026, 1, 1 + number % 2)))
         self.assertCountEqual(keyed.map_values(Decimal).sum().collect(), [(Day(datetime.date(2026, 1, 1)), 6), (Day(datetime.date(2026, 1, 2)), 4)])
 
+    def test_existing_output_names_the_option_of_a_session(self):
+        session.of([1]).write_text(self.root / "out")
+        with self.assertRaisesRegex(JobFailed, "pass overwrite=True"):
+            session.of([2]).write_text(self.root / "out")
+
     def test_handle_shows_and_cancels_a_running_job(self):
         handle = session.of([1]).map(lambda _: time.sleep(600)).write_json(self.root / "out", wait=False)
         with self.assertRaises(TimeoutError):
