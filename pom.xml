@@ -1,10 +1,10 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.jangada</groupId>
   <artifactId>jangada</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Jangada</name>
   <description>A MapReduce engine that keeps finished work when any machine fails</description>
@@ -14,6 +14,17 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
+  <url>${release.repository}</url>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${release.repository}</connection>
+    <url>${release.repository}</url>
+  </scm>
+  <developers>
+    <developer>
+      <name>${release.developer}</name>
+      <email>${release.email}</email>
+    </developer>
+  </developers>
 
   <modules>
     <module>tests/support</module>
@@ -53,29 +64,37 @@
   </modules>
 
   <properties>
+    <!-- The version of everything that the build makes. It is written nowhere else. -->
+    <revision>1.0.0-rc.1</revision>
+    <!-- The owners supply these when they publish. See docs/operations/releasing.md. -->
+    <release.repository/>
+    <release.developer/>
+    <release.email/>
+
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
 
     <!-- Libraries. docs/decisions/0001-dependencies.md gives the reason for each. -->
-    <asm.version>9.10.1</asm.version>
-    <awssdk.version>2.59.7</awssdk.version>
+    <asm.version>9.11.1</asm.version>
+    <awssdk.version>2.61.7</awssdk.version>
     <hadoop.version>3.5.0</hadoop.version>
-    <byte-buddy.version>1.18.14</byte-buddy.version>
+    <byte-buddy.version>1.18.17</byte-buddy.version>
     <docker-java.version>3.7.1</docker-java.version>
-    <grpc.version>1.83.1</grpc.version>
-    <jackson.version>2.22.3</jackson.version>
-    <jetty.version>12.1.13</jetty.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <logback.version>1.5.38</logback.version>
-    <metrics.version>4.2.39</metrics.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <grpc.version>1.86.0</grpc.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jetty.version>12.1.16</jetty.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <logback.version>1.6.10</logback.version>
+    <metrics.version>4.2.40</metrics.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <parquet.version>1.18.2</parquet.version>
     <picocli.version>4.7.7</picocli.version>
-    <prometheus.version>1.4.3</prometheus.version>
-    <protobuf.version>4.36.1</protobuf.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
 
     <!-- Test libraries. -->
     <archunit.version>1.5.0</archunit.version>
@@ -94,6 +113,8 @@
     <checks.skip>false</checks.skip>
     <!-- Lints to turn off in newer compilers, so that every JDK gives the same result. Starts with a comma. -->
     <checks.lint.newer/>
+    <!-- Lints to turn off in one module. Starts with a comma. -->
+    <checks.lint.module/>
     <!-- NullAway checks generics only on JDK 22 or newer, with -Dchecks.jspecify-mode=true. -->
     <checks.jspecify-mode>false</checks.jspecify-mode>
     <!--
@@ -112,6 +133,7 @@
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <deploy-plugin.version>3.1.4</deploy-plugin.version>
     <exec-plugin.version>3.6.4</exec-plugin.version>
+    <flatten-plugin.version>1.8.0</flatten-plugin.version>
     <install-plugin.version>3.1.4</install-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <protobuf-plugin.version>3.10.3</protobuf-plugin.version>
@@ -163,6 +185,14 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-bom</artifactId>
         <version>${protobuf.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- gRPC asks for an older Netty, without the latest security fixes. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -275,7 +305,7 @@
       <dependency>
         <groupId>commons-cli</groupId>
         <artifactId>commons-cli</artifactId>
-        <version>1.9.0</version>
+        <version>1.11.0</version>
       </dependency>
       <dependency>
         <groupId>dev.jangada</groupId>
@@ -465,7 +495,7 @@
       <dependency>
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.12</version>
+        <version>1.1.10.13</version>
       </dependency>
       <dependency>
         <groupId>io.trino.tpch</groupId>
@@ -475,7 +505,7 @@
       <dependency>
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
-        <version>1.5.7-28</version>
+        <version>1.6.0-3</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -485,7 +515,7 @@
       <dependency>
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
-        <version>1.12</version>
+        <version>1.13</version>
       </dependency>
 
       <dependency>
@@ -558,7 +588,7 @@
       <dependency>
         <groupId>org.eclipse.elk</groupId>
         <artifactId>org.eclipse.elk.alg.layered</artifactId>
-        <version>0.9.1</version>
+        <version>0.12.1</version>
       </dependency>
       <!-- The layout library declares version ranges for these. -->
       <dependency>
@@ -624,22 +654,84 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.21.0</version>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.19.0</version>
+        <version>3.22.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>33.6.0-jre</version>
+        <version>33.8.0-jre</version>
       </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>1.23.0</version>
+      </dependency>
+
+      <!-- These jars are empty or contain only annotations. The scope keeps them out of the installation. -->
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
         <version>2.50.0</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.android</groupId>
+        <artifactId>annotations</artifactId>
+        <version>4.1.1.4</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.findbugs</groupId>
+        <artifactId>jsr305</artifactId>
+        <version>3.0.2</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>listenablefuture</artifactId>
+        <version>9999.0-empty-to-avoid-conflict-with-guava</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.j2objc</groupId>
+        <artifactId>j2objc-annotations</artifactId>
+        <version>3.1</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-context</artifactId>
+        <version>${grpc.version}</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>javax.annotation</groupId>
+        <artifactId>javax.annotation-api</artifactId>
+        <version>1.3.2</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>animal-sniffer-annotations</artifactId>
+        <version>1.27</version>
+        <scope>provided</scope>
+      </dependency>
+      <!-- We use none of Google's API types, which take 3 MB. -->
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-protobuf</artifactId>
+        <version>${grpc.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.api.grpc</groupId>
+            <artifactId>proto-google-common-protos</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
 
       <dependency>
@@ -883,6 +975,34 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- The POM that other projects see has literal versions, no parent and no test dependencies. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>${flatten-plugin.version}</version>
+        <configuration>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <flattenedPomFilename>flattened.pom</flattenedPomFilename>
+          <updatePomFile>true</updatePomFile>
+          <pomElements>
+            <name>resolve</name>
+            <description>resolve</description>
+            <url>resolve</url>
+            <scm>resolve</scm>
+            <developers>resolve</developers>
+            <profiles>remove</profiles>
+          </pomElements>
+        </configuration>
+        <executions>
+          <execution>
+            <id>flatten</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <!-- FooTest: fast, no I/O. FooSimTest: seeded simulation. Both run in the test phase. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -896,6 +1016,7 @@
             <test.nightly>${test.nightly}</test.nightly>
             <test.timeout>${test.timeout}</test.timeout>
             <test.timeout.scale>${test.timeout.scale}</test.timeout.scale>
+            <test.version>${project.version}</test.version>
             <!-- Keeps the fuzzer's agent from instrumenting the classes of all other tests. -->
             <jazzer.hooks>false</jazzer.hooks>
           </systemPropertyVariables>
@@ -917,6 +1038,7 @@
           <forkedProcessTimeoutInSeconds>${test.jvm.timeout.seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
             <jangada.launcher>${test.launcher}</jangada.launcher>
+            <test.version>${project.version}</test.version>
             <test.nightly>${test.nightly}</test.nightly>
             <test.timeout>${test.timeout}</test.timeout>
             <test.timeout.scale>${test.timeout.scale}</test.timeout.scale>
@@ -1029,7 +1151,7 @@
                       serial      nothing here is ever serialised by Java
                       try         a resource may be opened for its scope alone (a lock, a span)
                   -->
-                  <arg>-Xlint:all,-processing,-classfile,-serial,-try${checks.lint.newer}</arg>
+                  <arg>-Xlint:all,-processing,-classfile,-serial,-try${checks.lint.newer}${checks.lint.module}</arg>
                   <arg>-Werror</arg>
                   <arg>-Xmaxwarns</arg>
                   <arg>1000</arg>
@@ -1092,7 +1214,6 @@
                       <message>Only released versions: a build must mean the same tomorrow.</message>
                       <excludes>
                         <exclude>dev.jangada:*</exclude>
-                        <exclude>dev.jangada.internal:*</exclude>
                         <exclude>dev.jangada.internal:*</exclude>
                       </excludes>
                     </requireReleaseDeps>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.jangada</groupId>
     <artifactId>jangada</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>jangada-release</artifactId>

@@ -1,5 +1,5 @@
 # values.schema.json rejects unknown keys. See docs/operations/deployment.md.
-image: jangada:0.1.0
+image: jangada:0.0.0
 imagePullPolicy: IfNotPresent
 # For example: [{name: my-registry}]
 imagePullSecrets: []

@@ -222,7 +222,7 @@ spec:
       automountServiceAccountToken: false
       containers:
         - name: console
-          image: "jangada:0.1.0"
+          image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           resources: {}
@@ -275,7 +275,7 @@ spec:
         - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway, labelSelector: {"matchLabels":{"app":"jangada-master"}}}
       containers:
         - name: master
-          image: "jangada:0.1.0"
+          image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"500m"}}
@@ -325,7 +325,7 @@ spec:
         - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway, labelSelector: {"matchLabels":{"app":"jangada-master"}}}
       containers:
         - name: master
-          image: "jangada:0.1.0"
+          image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"500m"}}
@@ -375,7 +375,7 @@ spec:
         - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway, labelSelector: {"matchLabels":{"app":"jangada-master"}}}
       containers:
         - name: master
-          image: "jangada:0.1.0"
+          image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"500m"}}
@@ -425,7 +425,7 @@ spec:
       terminationGracePeriodSeconds: 330 # the worker drains on SIGTERM
       containers:
         - name: worker
-          image: "jangada:0.1.0"
+          image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           resources: {"limits":{"memory":"3Gi"},"requests":{"cpu":"2"}}
@@ -474,7 +474,7 @@ spec:
       restartPolicy: OnFailure
       containers:
         - name: upgrade
-          image: "jangada:0.1.0"
+          image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           resources: {"limits":{"memory":"256Mi"},"requests":{"cpu":"50m"}}

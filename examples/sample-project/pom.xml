@@ -9,7 +9,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
-    <jangada.version>0.1.0-SNAPSHOT</jangada.version>
+    <jangada.version>1.0.0-rc.1</jangada.version>
     <junit.version>5.14.4</junit.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>

@@ -5,13 +5,18 @@
   <parent>
     <groupId>dev.jangada</groupId>
     <artifactId>jangada</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>jangada-protocol</artifactId>
   <name>Jangada Protocol</name>
   <description>The protobuf messages and gRPC services, with shared transport code</description>
+
+  <properties>
+    <!-- The code that protoc generates falls through switch cases. -->
+    <checks.lint.module>,-fallthrough</checks.lint.module>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.jangada</groupId>
     <artifactId>jangada</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -226,7 +226,7 @@
                 <artifactItem>
                   <groupId>software.amazon.awssdk</groupId>
                   <artifactId>s3-transfer-manager</artifactId>
-                  <version>${awssdk.version}</version>
+                  <version>2.59.7</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.apache.httpcomponents</groupId>

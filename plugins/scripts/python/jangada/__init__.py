@@ -27,7 +27,7 @@ from ._session import JobHandle, Session, connect
 from ._submit import Result, run, submit
 from ._task import Counter
 
-__version__ = "0.1.0"
+__version__ = "0.0.0"
 
 __all__ = [
     "Aggregates",

@@ -9,7 +9,7 @@ repositories {
 }
 
 dependencies {
-    implementation("dev.jangada:jangada-embedded:0.1.0-SNAPSHOT")
+    implementation("dev.jangada:jangada-embedded:${property("jangadaVersion")}")
 }
 
 java {

@@ -30,27 +30,27 @@
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-testing</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>${jangada.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-client</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>${jangada.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-embedded</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>${jangada.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-tables</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>${jangada.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-exec</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>${jangada.version}</version>
     </dependency>
   </dependencies>
 

@@ -40,7 +40,7 @@
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-embedded</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>${jangada.version}</version>
     </dependency>
   </dependencies>
 

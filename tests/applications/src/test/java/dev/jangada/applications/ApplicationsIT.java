@@ -126,6 +126,7 @@ class ApplicationsIT {
                 "--quiet",
                 "--gradle-user-home=" + DOWNLOADS.resolve("gradle"),
                 "-Prepository=" + directory.resolve("repository").toUri(),
+                "-PjangadaVersion=" + Artifact.VERSION,
                 "installDist");
 
         assertPrints(
@@ -147,6 +148,7 @@ class ApplicationsIT {
                 "-q",
                 "-Dmaven.repo.local=" + DOWNLOADS.resolve("maven"),
                 "-Drepository=" + directory.resolve("repository").toUri(),
+                "-Djangada.version=" + Artifact.VERSION,
                 "package");
     }
 

@@ -11,7 +11,7 @@ import java.nio.file.Path;
  */
 record Artifact(String module) {
     static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
-    static final String VERSION = "0.1.0-SNAPSHOT";
+    static final String VERSION = System.getProperty("test.version");
     static final Artifact CLIENT = new Artifact("release/client");
     static final Artifact EMBEDDED = new Artifact("release/embedded");
 
@@ -25,7 +25,8 @@ record Artifact(String module) {
 
     /** Returns the POM that Maven deploys. For a shaded jar, it lacks the dependencies that the jar contains. */
     Path pom() {
-        return PROJECT.resolve(module).resolve(module.startsWith("release/") ? "target/published.pom" : "pom.xml");
+        return PROJECT.resolve(module)
+                .resolve(module.startsWith("release/") ? "target/published.pom" : "target/flattened.pom");
     }
 
     /** Copies the POM and the jar into a repository directory. */
