@@ -585,10 +585,11 @@
         <artifactId>d3-hierarchy</artifactId>
         <version>3.1.2</version>
       </dependency>
+      <!-- Version 0.12.1 needs org.eclipse.xtext.xbase.lib at run time, but does not declare it. -->
       <dependency>
         <groupId>org.eclipse.elk</groupId>
         <artifactId>org.eclipse.elk.alg.layered</artifactId>
-        <version>0.12.1</version>
+        <version>0.9.1</version>
       </dependency>
       <!-- The layout library declares version ranges for these. -->
       <dependency>
