@@ -16,8 +16,4 @@ class HottestYears implements JobDefinition {
                 .out("hottest")
                 .define(job);
     }
-
-    public static void main(String... args) {
-        dev.jangada.client.Jangada.launch(HottestYears.class, args);
-    }
 }

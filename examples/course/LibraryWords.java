@@ -17,8 +17,4 @@ class LibraryWords implements JobDefinition {
                 .out("words")
                 .define(job);
     }
-
-    public static void main(String... args) {
-        dev.jangada.client.Jangada.launch(LibraryWords.class, args);
-    }
 }

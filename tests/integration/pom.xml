@@ -273,10 +273,9 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- SampleProjectIT runs the same Maven, and reads plugins from the same repository. -->
+          <!-- HadoopConfigurationIT runs the same Maven. -->
           <systemPropertyVariables>
             <maven.home>${maven.home}</maven.home>
-            <test.maven.repository>${settings.localRepository}</test.maven.repository>
           </systemPropertyVariables>
           <environmentVariables>
             <HADOOP_HOME>${hadoop.home}</HADOOP_HOME>

@@ -12,6 +12,7 @@ import dev.jangada.cli.admin.UploadsCommand;
 import dev.jangada.cli.admin.WorkersCommand;
 import dev.jangada.cli.file.CatCommand;
 import dev.jangada.cli.file.SchemaCommand;
+import dev.jangada.cli.init.InitCommand;
 import dev.jangada.cli.job.DataCommand;
 import dev.jangada.cli.job.HadoopCommand;
 import dev.jangada.cli.job.JobsCommand;
@@ -57,7 +58,7 @@ import picocli.CommandLine.ScopeType;
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  jangada run wordcount README.md docs --output counts",
+            "  jangada run wordcount books --output counts",
             "  jangada cluster start --dir /tmp/jangada --master-count 3 --worker-count 2",
             "  jangada status --masters PROFILE",
             "%nRun 'jangada COMMAND --help' for details, or 'jangada chaos --help' for fault injection."
@@ -80,6 +81,7 @@ public final class JangadaCommand {
     private static Map<String, Function<Terminal, Object>> commands() {
         Map<String, Function<Terminal, Object>> commands = new LinkedHashMap<>();
         commands.put("run", RunCommand::new);
+        commands.put("init", InitCommand::new);
         commands.put("stream", terminal -> new StreamCommand(terminal).commandLine());
         commands.put("hadoop", terminal -> new HadoopCommand(terminal).commandLine());
         commands.put("plan", PlanCommand::new);

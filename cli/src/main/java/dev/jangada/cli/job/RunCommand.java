@@ -55,7 +55,7 @@ import picocli.CommandLine.Option;
         customSynopsis = "jangada run [OPTIONS] JOB INPUT...",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  jangada run wordcount README.md docs --output counts",
+            "  jangada run wordcount books --output counts",
             "  jangada run SalesReport.java sales.csv --report sales.html",
             "  jangada run grep 'logs/*.log' --arg pattern=ERROR --output errors",
             "  jangada run com.example.TopUsers visits --jar jobs.jar --output top",

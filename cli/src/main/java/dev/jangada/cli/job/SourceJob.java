@@ -7,6 +7,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.internal.classpath.ClassLocations;
 import dev.jangada.client.internal.classpath.SourceFileCompiler;
+import dev.jangada.exec.Exec;
 import dev.jangada.planner.loader.UserClassLoader;
 import dev.jangada.tables.Csv;
 import java.io.File;
@@ -26,7 +27,8 @@ import org.slf4j.Logger;
 final class SourceJob {
 
     /** One class from each jar that a job may use. Other libraries of the framework are hidden from jobs at run time too. */
-    private static final List<Class<?>> VISIBLE = List.of(JobDefinition.class, Csv.class, Jangada.class, Logger.class);
+    private static final List<Class<?>> VISIBLE =
+            List.of(JobDefinition.class, Csv.class, Exec.class, Jangada.class, Logger.class);
 
     private static final String CLASS = ".class";
 

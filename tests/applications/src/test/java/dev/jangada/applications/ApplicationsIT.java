@@ -114,20 +114,8 @@ class ApplicationsIT {
 
     @Test
     void kotlinWithGradle() throws Exception {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(entry -> Files.isExecutable(Path.of(entry, "gradle"))),
-                "gradle is not on the PATH");
         Path project = copy("kotlin");
-        run(
-                project,
-                "gradle",
-                "--no-daemon",
-                "--quiet",
-                "--gradle-user-home=" + DOWNLOADS.resolve("gradle"),
-                "-Prepository=" + directory.resolve("repository").toUri(),
-                "-PjangadaVersion=" + Artifact.VERSION,
-                "installDist");
+        gradle(project, "installDist");
 
         assertPrints(
                 project,
@@ -137,6 +125,50 @@ class ApplicationsIT {
                 "rows: [Word(text=oh, count=2), Word(text=raft, count=4)]",
                 "totals: [Word(text=oh, count=2), Word(text=raft, count=8)]",
                 "plain class names @JvmRecord: true");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"maven", "gradle", "kotlin"})
+    void newProjectPassesItsTestsAndRuns(String template) throws Exception {
+        // The name of the installation has characters that XML, Kotlin and URLs treat specially.
+        Path installation = Files.createTempDirectory(directory, "R&D$home%");
+        Files.createSymbolicLink(installation.resolve("maven"), directory.resolve("repository"));
+        Path project = Files.createTempDirectory(directory, template);
+        List<String> printed = run(
+                        project, "env", "JANGADA_JAVA_OPTS=-Djangada.home=" + installation, LAUNCHER, "init", template)
+                .lines()
+                .toList();
+
+        String report = "build/test-results/test/TEST-com.example.RevenueTest.xml";
+        if (template.equals("maven")) {
+            maven(project);
+            report = "target/surefire-reports/TEST-com.example.RevenueTest.xml";
+        } else {
+            gradle(project, "build");
+        }
+
+        assertThat(project.resolve(report)).content().containsPattern("tests=\"[12]\"");
+        String[] command = printed.get(printed.size() - 1).strip().split(" ");
+        command[0] = LAUNCHER;
+        assertThat(run(project, command)).containsPattern("BR +3 +4,?500");
+    }
+
+    private static void gradle(Path project, String task) throws Exception {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(entry -> Files.isExecutable(Path.of(entry, "gradle"))),
+                "gradle is not on the PATH");
+        run(
+                project,
+                "gradle",
+                "--no-daemon",
+                "--quiet",
+                "--gradle-user-home=" + DOWNLOADS.resolve("gradle"),
+                "-Dorg.gradle.jvmargs=-Xmx1g " + FAST_START,
+                "-Pkotlin.compiler.execution.strategy=in-process", // No compiler daemon may outlive the test.
+                "-Prepository=" + directory.resolve("repository").toUri(),
+                "-PjangadaVersion=" + Artifact.VERSION,
+                task);
     }
 
     private static void maven(Path project) throws Exception {

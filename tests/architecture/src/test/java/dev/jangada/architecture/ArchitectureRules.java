@@ -45,7 +45,7 @@ final class ArchitectureRules {
             client:     api pipe planner data protocol security storage
             hadoop:     api pipe planner client engine protocol storage
             embedded:   client console master security storage worker
-            cli:        api formats pipe planner client console data embedded engine hadoop master protocol scripts security storage tables worker
+            cli:        api formats pipe planner client console data embedded engine exec hadoop master protocol scripts security storage tables worker
             simulator:  api core master protocol worker
             examples:   api tables
             chaos:      api cli client core engine examples master protocol security simulator storage worker

@@ -46,7 +46,7 @@ final class SourceFile extends SimpleJavaFileObject {
         }
     }
 
-    /** Projects nested in a module, such as the sample project, are not modules of the build. */
+    /** Projects nested in a module are not modules of the build. */
     private static boolean isModule(Path directory) {
         return Files.exists(directory.resolve("pom.xml")) && !Files.exists(directory.resolveSibling("src"));
     }

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.jangada.chaos.hook.Hook;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.cli.cluster.NodeOptions;
+import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.s3server.S3Server;
 import dev.jangada.storage.s3.client.TestStore;
 import java.io.IOException;
@@ -137,6 +138,7 @@ class CourseChainIT {
                         "raft6")
                 .redirectError(log.toFile());
         script.environment().putAll(environment);
+        script.environment().put("PATH", ExternalCommand.PROJECT.resolve("bin") + ":" + System.getenv("PATH"));
         Process chain = script.start();
         for (Hook write : writes) {
             CLUSTER.awaitReached("w1", write);

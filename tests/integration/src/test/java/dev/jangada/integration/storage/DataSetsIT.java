@@ -8,7 +8,6 @@ import dev.jangada.cli.TestTerminal;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
-import dev.jangada.client.internal.classpath.SourceFileCompiler;
 import dev.jangada.data.NamedDataSet;
 import dev.jangada.data.Warehouse;
 import dev.jangada.integration.jobs.DataJobs;
@@ -213,7 +212,7 @@ class DataSetsIT {
                 .containsIgnoringWhitespaces(text.substring(text.indexOf("Exec.on"), text.indexOf(".define(job)")));
         succeed("data put " + sample + " ../../examples/data/" + sample + ".txt --key-column 1");
 
-        jangada.run(Job.jar(SourceFileCompiler.compile(source), program).warehouse(home().location()));
+        succeed("run " + source);
 
         assertThat(succeed("data get " + asked).replace('\t', '=').lines()).containsExactly(expected.split(" "));
     }
