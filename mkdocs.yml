@@ -1,12 +1,14 @@
 # The documentation site. .ci/docs builds it; "mkdocs serve" previews it.
 site_name: Jangada
-site_description: A batch processing engine for Java with a replicated coordinator
+site_description: A batch processing engine whose jobs survive the loss of any process
 site_dir: target/site
 # Lets a reader browse the site from the file system, without a web server.
 use_directory_urls: false
 
 theme:
   name: material
+  logo: logo.svg
+  favicon: logo.svg
   # Use the system's fonts, so that pages load none from other sites.
   font: false
   features:
@@ -16,16 +18,23 @@ theme:
   palette:
     - media: "(prefers-color-scheme: light)"
       scheme: default
-      primary: teal
+      primary: custom
       toggle:
         icon: material/weather-night
         name: Switch to dark mode
     - media: "(prefers-color-scheme: dark)"
       scheme: slate
-      primary: teal
+      primary: custom
       toggle:
         icon: material/weather-sunny
         name: Switch to light mode
+
+extra_css:
+  - assets/site.css
+extra_javascript:
+  - assets/diagrams.js
+hooks:
+  - .ci/docs_hooks.py
 
 markdown_extensions:
   - tables
@@ -35,11 +44,13 @@ markdown_extensions:
   - pymdownx.superfences:
       custom_fences:
         - name: mermaid
-          class: mermaid
+          # assets/diagrams.js draws these.
+          class: diagram
           format: !!python/name:pymdownx.superfences.fence_code_format
 
 nav:
   - Home: index.md
+  - Install: install.md
   - Tutorials:
       - tutorials/first-job.md
       - tutorials/python.md
@@ -56,7 +67,9 @@ nav:
           - guides/test-a-job.md
           - guides/submit-a-job.md
           - guides/applications.md
+          - guides/gradle.md
           - guides/logging.md
+          - guides/debugging.md
           - guides/schedulers.md
           - guides/tables.md
           - guides/joins.md
@@ -65,6 +78,7 @@ nav:
           - guides/hadoop.md
           - guides/streaming.md
           - guides/node.md
+          - guides/kotlin.md
       - Solving problems:
           - guides/slow-jobs.md
           - guides/skew.md

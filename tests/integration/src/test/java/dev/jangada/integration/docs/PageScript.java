@@ -2,25 +2,21 @@ package dev.jangada.integration.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.integration.support.UserShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * A bash script that follows Markdown pages as a reader would.
+ * A bash script that follows Markdown pages as a reader would. {@code tests/page-script} has the rules.
  *
- * <p>The script runs each {@code sh} block. It saves each {@code java} block that has a public class in the current
- * directory. A {@code text} block directly after an {@code sh} block is the exact output expected from that block.
+ * <p>The script starts in an empty directory with {@code jangada} on the search path. The commands of a JDK and Maven
+ * fail, because a reader may not have them.
  */
 final class PageScript {
-    private static final Pattern PUBLIC_CLASS = Pattern.compile("(?m)^public (?:final )?class (\\w+)");
-
-    /** The start of an HTML comment above a block that is saved under the following name. */
-    private static final String FILE = "file:";
-
     private final StringBuilder script = new StringBuilder();
 
     /** Appends commands that are not on a page. */
@@ -30,41 +26,24 @@ final class PageScript {
     }
 
     /** Appends the blocks of a page, given by its path in the repository. */
-    PageScript follow(String page) throws IOException {
-        var blocks = CodeBlock.readAll(CodeBlock.PROJECT.resolve(page));
-        for (int i = 0; i < blocks.size(); i++) {
-            CodeBlock block = blocks.get(i);
-            Matcher publicClass = PUBLIC_CLASS.matcher(block.code());
-            if (block.language().equals("java") && publicClass.find()) {
-                add("cat >" + publicClass.group(1) + ".java" + hereDocument(block));
-            } else if (block.comment().startsWith(FILE)) {
-                add("cat >" + block.comment().substring(FILE.length()).strip() + hereDocument(block));
-            } else if (block.language().equals("sh")) {
-                boolean hasExpectedOutput = i + 1 < blocks.size() && isExpectedOutput(blocks.get(i + 1));
-                add(
-                        hasExpectedOutput
-                                ? "{\n" + block.code() + "} >actual.txt\ndiff - actual.txt"
-                                        + hereDocument(blocks.get(i + 1))
-                                : block.code());
-            }
-        }
-        return this;
+    PageScript follow(String page) {
+        return add(ExternalCommand.succeed(
+                CodeBlock.PROJECT.resolve("tests/page-script").toString(),
+                CodeBlock.PROJECT.resolve(page).toString()));
     }
 
-    /** Runs the script in {@code directory}, and fails the test with the script's trace if a command fails. */
+    /** Runs the script below {@code directory}, and fails the test with the script's trace if a command fails. */
     void run(Path directory, Map<String, String> environment) throws IOException, InterruptedException {
-        Path log = Files.createTempFile(directory, "script", ".log");
+        Path log = directory.resolve("script.log");
         var builder = new ProcessBuilder("bash", "-euxo", "pipefail", "-c", script.toString())
-                .directory(directory.toFile())
+                .directory(Files.createDirectory(directory.resolve("work")).toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         Map<String, String> variables = builder.environment();
-        variables.remove("JANGADA_MASTERS");
-        variables.remove("JANGADA_ALLOW_WRITE");
+        variables.keySet().removeAll(List.of("JANGADA_MASTERS", "JANGADA_ALLOW_WRITE", "CLASSPATH"));
         // The JDK that compiled the jars must also run them.
-        String javaHome = System.getProperty("java.home");
-        variables.put("JAVA_HOME", javaHome);
-        variables.put("PATH", javaHome + "/bin:" + variables.get("PATH"));
+        variables.put("JAVA_HOME", System.getProperty("java.home"));
+        variables.put("PATH", commands(directory) + ":" + UserShell.pythonFirst());
         variables.putAll(environment);
         Process shell = builder.start();
         try {
@@ -78,11 +57,14 @@ final class PageScript {
         }
     }
 
-    private static boolean isExpectedOutput(CodeBlock block) {
-        return block.language().equals("text") && block.textBefore().isEmpty();
-    }
-
-    private static String hereDocument(CodeBlock block) {
-        return " <<'END_OF_BLOCK'\n" + block.code() + "END_OF_BLOCK";
+    private static Path commands(Path directory) throws IOException {
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(bin.resolve("jangada"), CodeBlock.PROJECT.resolve("bin/jangada"));
+        for (String name : List.of("java", "javac", "jar", "mvn")) {
+            Path refusal = Files.writeString(
+                    bin.resolve(name), "#!/bin/sh\necho 'an installation has no " + name + "' >&2\nexit 127\n");
+            assertThat(refusal.toFile().setExecutable(true)).isTrue();
+        }
+        return bin;
     }
 }

@@ -13,7 +13,6 @@ class SchedulersGuideIT {
     @Test
     void commandsRunAsWritten(@TempDir Path directory) throws Exception {
         new PageScript()
-                .add("PATH=" + CodeBlock.PROJECT.resolve("bin").toAbsolutePath() + ":$PATH")
                 .follow("docs/guides/schedulers.md")
                 .add("test -e counts/2026-12-22/_SUCCESS")
                 .run(directory, Map.of("JANGADA_MASTERS", SharedCluster.masters()));

@@ -2,45 +2,41 @@ package dev.jangada.integration.docs;
 
 import dev.jangada.integration.support.UserShell;
 import dev.jangada.s3server.S3Server;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands and programs of the tutorials, and compares their output with the pages. */
 class TutorialsIT {
-    private static final String FIRST_JOB = "docs/tutorials/first-job.md";
-
     @TempDir
     private Path directory;
-
-    /** The tutorials create a directory next to the clone, so they start in a temporary directory that looks like one. */
-    @BeforeEach
-    void linkClone() throws IOException {
-        Files.createDirectory(clonePath());
-        for (String name : List.of("bin", "cli", "examples", "plugins")) {
-            Files.createSymbolicLink(clonePath().resolve(name), CodeBlock.PROJECT.resolve(name));
-        }
-    }
 
     @Test
     void jobTutorialsPrintTheOutputThatTheyShow() throws Exception {
         new PageScript()
-                .follow(FIRST_JOB)
+                .follow("docs/tutorials/first-job.md")
                 .follow("docs/tutorials/csv-to-parquet.md")
                 .follow("docs/tutorials/joins-and-iteration.md")
-                .run(clonePath(), Map.of());
+                .run(directory, Map.of());
+    }
+
+    @Test
+    @Tag("nightly")
+    void debuggingGuideShowsAFailureWithItsSourceLineAndRecord() throws Exception {
+        new PageScript()
+                .add("exec 2>printed")
+                .follow("docs/guides/debugging.md")
+                .add(
+                        "for text in NumberFormatException Total.java:6 'numbers.txt.* 4'; do grep -v '^+' printed | grep \"$text\"; done")
+                .run(directory, Map.of());
     }
 
     @Test
     void pythonTutorialPrintsTheOutputThatItShows() throws Exception {
         UserShell.requirePython("pyarrow", "pandas");
-        new PageScript().follow("docs/tutorials/python.md").run(clonePath(), python());
+        new PageScript().follow("docs/tutorials/python.md").run(directory, python());
     }
 
     @Test
@@ -50,21 +46,36 @@ class TutorialsIT {
         new PageScript()
                 .follow("docs/tutorials/python-corpus.md")
                 .follow("docs/tutorials/python-inference.md")
-                .run(clonePath(), python());
+                .run(directory, python());
     }
 
+    @Test
+    @Tag("nightly")
+    void pythonProjectPassesItsTestsAndRuns() throws Exception {
+        UserShell.requirePython();
+        new PageScript()
+                .add("jangada init python | grep '^  python3 ' >commands")
+                .add(". ./commands >printed")
+                .add("grep 'BR.*4,\\?500' printed")
+                .run(directory, python());
+    }
+
+    /** Takes the place of the wheel, which only a release has. {@code release/check-installation} installs it. */
     private static Map<String, String> python() {
-        return Map.of("PYTHONDONTWRITEBYTECODE", "1", "PATH", UserShell.pythonFirst());
+        return Map.of(
+                "PYTHONDONTWRITEBYTECODE",
+                "1",
+                "PYTHONPATH",
+                UserShell.PACKAGES.resolve("python").toString());
     }
 
     @Test
     @Tag("nightly")
     void failoverTutorialEndsWithIdenticalOutputs() throws Exception {
         new PageScript()
-                .follow(FIRST_JOB)
                 .add("trap 'jangada cluster stop --dir cluster || true' EXIT")
                 .follow("docs/tutorials/failover.md")
-                .run(clonePath(), Map.of());
+                .run(directory, Map.of());
     }
 
     @Test
@@ -72,15 +83,10 @@ class TutorialsIT {
     void replacingAllMachinesAndTheCodeRepeatsNoWork() throws Exception {
         try (S3Server s3 = S3Server.start(directory.resolve("s3"))) {
             new PageScript()
-                    .add("PATH=$PWD/bin:$PATH CLASSPATH=$PWD/cli/target/dist/lib/jangada-cli.jar; export CLASSPATH")
                     .add("STORAGE=s3://" + S3Server.BUCKET)
                     .add("trap 'kill $(jobs -p) || true' EXIT")
                     .follow("docs/tutorials/replace-everything.md")
-                    .run(clonePath(), s3.environment());
+                    .run(directory, s3.environment());
         }
-    }
-
-    private Path clonePath() {
-        return directory.resolve("clone");
     }
 }

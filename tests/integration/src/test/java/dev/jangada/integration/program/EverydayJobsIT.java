@@ -140,7 +140,7 @@ class EverydayJobsIT {
         }
     }
 
-    /** Runs the README's word count on a cluster, and the shortest word count embedded. */
+    /** Runs the shortest word count with the launcher of the JDK. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @Tag("nightly")
@@ -148,12 +148,8 @@ class EverydayJobsIT {
         Path home =
                 Path.of(System.getProperty("jangada.launcher")).resolve("../..").normalize();
         Path source = home.resolve("examples/WordCount.java");
-        if (onCluster) {
-            String[] blocks = Files.readString(home.resolve("README.md")).split("```(java\n)?");
-            source = Files.writeString(directory.resolve("WordCount.java"), block(blocks, "import dev.jangada"));
-        }
         assertThat(Files.readAllLines(source).stream().filter(line -> !line.isBlank()))
-                .hasSizeLessThanOrEqualTo(onCluster ? 12 : 5);
+                .hasSizeLessThanOrEqualTo(5);
         Path output = directory.resolve("output-" + runs++);
         Path log = directory.resolve("source.log");
         ProcessBuilder java = new ProcessBuilder(
@@ -212,13 +208,6 @@ class EverydayJobsIT {
         java.redirectErrorStream(true).redirectOutput(log.toFile());
         int code = java.start().waitFor();
         assertThat(code).as(Files.readString(log)).isZero();
-    }
-
-    private static String block(String[] blocks, String beginning) {
-        return Stream.of(blocks)
-                .filter(text -> text.startsWith(beginning))
-                .findFirst()
-                .orElseThrow();
     }
 
     @Test
