@@ -80,7 +80,6 @@
     <awssdk.version>2.61.7</awssdk.version>
     <hadoop.version>3.5.0</hadoop.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
-    <docker-java.version>3.7.1</docker-java.version>
     <grpc.version>1.86.0</grpc.version>
     <jackson.version>2.23.1</jackson.version>
     <jetty.version>12.1.16</jetty.version>
@@ -403,23 +402,6 @@
         <groupId>dev.jangada</groupId>
         <artifactId>jangada-benchmarks</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.docker-java</groupId>
-        <artifactId>docker-java-core</artifactId>
-        <version>${docker-java.version}</version>
-        <exclusions>
-          <!-- docker-java asks for an old Guava, but works with the version that gRPC uses. -->
-          <exclusion>
-            <groupId>com.google.guava</groupId>
-            <artifactId>guava</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>com.github.docker-java</groupId>
-        <artifactId>docker-java-transport-zerodep</artifactId>
-        <version>${docker-java.version}</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>

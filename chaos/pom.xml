@@ -29,14 +29,6 @@
       <artifactId>jangada-simulator</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.github.docker-java</groupId>
-      <artifactId>docker-java-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.docker-java</groupId>
-      <artifactId>docker-java-transport-zerodep</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -53,8 +45,9 @@
   </dependencies>
 
   <!--
-    target/dist/lib is what "bin/jangada chaos" runs in a clone: the distribution of the command, and jangada-chaos.jar,
-    whose manifest names every other jar next to it. It is written last, so its presence says that the rest is complete.
+    target/dist/lib is what "bin/jangada chaos" runs in a clone. It has the same jars as lib in an installation: those of
+    the command, and jangada-chaos.jar with the two that it adds. That jar is written last, so its presence says that the
+    rest is complete.
   -->
   <build>
     <finalName>jangada-chaos</finalName>
@@ -70,6 +63,20 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <excludeArtifactIds>jangada-cli</excludeArtifactIds>
+              <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>command</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includeArtifactIds>jangada-cli</includeArtifactIds>
+              <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
             </configuration>
           </execution>
@@ -81,10 +88,11 @@
           <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
           <archive>
             <manifest>
-              <addClasspath>true</addClasspath>
               <mainClass>dev.jangada.cli.JangadaCommand</mainClass>
             </manifest>
             <manifestEntries>
+              <!-- The manifest of jangada-cli.jar names all other jars. -->
+              <Class-Path>jangada-cli.jar jangada-simulator-${project.version}.jar byte-buddy-${byte-buddy.version}.jar</Class-Path>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>

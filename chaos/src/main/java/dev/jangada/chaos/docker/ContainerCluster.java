@@ -7,6 +7,7 @@ import dev.jangada.chaos.proxy.Link;
 import dev.jangada.chaos.system.SystemCommands;
 import dev.jangada.chaos.system.Watchdog;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,13 +55,14 @@ public final class ContainerCluster extends MultiHostTarget {
      * @throws IOException if Docker is unreachable or does not have the image
      */
     public static ContainerCluster of(String image, Path directory) throws IOException {
-        String obstacle = DockerEngine.unavailableReason();
-        if (!obstacle.isEmpty()) {
-            throw new IOException("no Docker engine answers (" + obstacle + "): start dockerd, or set DOCKER_HOST");
-        }
         DockerEngine engine = new DockerEngine();
+        try {
+            String unused = engine.version();
+        } catch (UncheckedIOException e) {
+            throw new IOException(
+                    "no Docker engine answers (" + e.getMessage() + "): start dockerd, or set DOCKER_HOST", e);
+        }
         if (!engine.hasImage(image)) {
-            engine.close();
             throw new IOException("the engine has no image " + image + ": build it with docker/build.sh");
         }
         return new ContainerCluster(engine, image, directory.toAbsolutePath());
@@ -80,7 +82,7 @@ public final class ContainerCluster extends MultiHostTarget {
 
     /** Returns a node's current IP address, or an empty string if it has none. */
     private String address(String node) {
-        return engine.address(container(node), network);
+        return engine.address(container(node));
     }
 
     @Override
@@ -250,7 +252,7 @@ public final class ContainerCluster extends MultiHostTarget {
         return SystemCommands.run(("nsenter -t " + pid + " -n iptables -w " + arguments).split(" "));
     }
 
-    /** Disconnects a container through the Docker API. It may get a new address when it is reconnected. */
+    /** Disconnects a container from its network. It may get a new address when it is reconnected. */
     @Override
     protected Healing unplug(String node) {
         engine.disconnect(container(node), network);
@@ -274,6 +276,5 @@ public final class ContainerCluster extends MultiHostTarget {
             engine.remove(container(node));
         }
         engine.removeNetwork(network);
-        engine.close();
     }
 }
