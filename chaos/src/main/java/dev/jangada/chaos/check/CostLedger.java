@@ -23,7 +23,7 @@ public final class CostLedger {
      */
     static final Duration GRACE_PERIOD = Duration.ofSeconds(15);
 
-    /** How long an overload of the machine still explains a loss after it has ended. */
+    /** How long an overload of the machine still explains a fence after it has ended. */
     static final Duration OVERLOAD_EFFECT = Duration.ofSeconds(5);
 
     /** Jobs wait at least this long for a worker that has its disk. */
@@ -35,7 +35,7 @@ public final class CostLedger {
     private final CheckResults findings;
     private final MachineLoad load;
     private final List<Account> accounts = new ArrayList<>();
-    private final List<Loss> lossesInOverload = new ArrayList<>();
+    private final List<Loss> fencesInOverload = new ArrayList<>();
 
     private static final class Account {
         private final String fault;
@@ -100,7 +100,8 @@ public final class CostLedger {
     }
 
     /**
-     * Charges a loss to a fault, and reports a violation if neither a fault nor an overload of the machine explains it.
+     * Charges a loss to the fault that explains it, or reports a violation. An overload of the machine can explain a
+     * fence, but never the loss of finished work.
      *
      * @param notBefore the earliest time of its cause. For a fence, that is when it was last known not to have happened.
      *     For finished work, it is when the job was last known not to exist, since damage may be found long after a fault
@@ -113,27 +114,31 @@ public final class CostLedger {
             }
         }
         // A worker that the machine starves is as silent as a dead one. Its fence follows a few seconds later.
-        if (!load.overloadedSince(notBefore.minus(OVERLOAD_EFFECT)).isZero()) {
-            if (lossesInOverload.size() < MAX_LOSSES_PER_FAULT) {
-                lossesInOverload.add(loss);
+        boolean wasOverloaded =
+                !load.overloadedSince(notBefore.minus(OVERLOAD_EFFECT)).isZero();
+        Optional<Account> latest =
+                accounts.isEmpty() ? Optional.empty() : Optional.of(accounts.get(accounts.size() - 1));
+        if (loss.kind() == Loss.Kind.ATTEMPT) {
+            // A fault of the masters touches no worker, but it can interrupt attempts.
+            latest.filter(account -> !wasOverloaded && !account.isOverAt(notBefore))
+                    .ifPresent(account -> add(account, loss));
+        } else if (loss.kind() == Loss.Kind.FENCE && wasOverloaded) {
+            if (fencesInOverload.size() < MAX_LOSSES_PER_FAULT) {
+                fencesInOverload.add(loss);
             }
-            return;
-        }
-        String when = "before the first fault";
-        if (!accounts.isEmpty()) {
-            Account latest = accounts.get(accounts.size() - 1);
-            add(latest, loss);
-            when = "after fault " + latest.fault;
-        }
-        if (loss.kind() != Loss.Kind.ATTEMPT) {
+        } else {
+            String when = latest.map(account -> "noticed after fault " + account.fault)
+                    .orElse("before the first fault");
             findings.violated(
-                    Check.COST_IS_EXPLAINED, when + ", a loss that no fault of that worker explains: " + loss.text());
+                    Check.COST_IS_EXPLAINED,
+                    "no fault explains this loss: " + loss.text() + " (" + when
+                            + (wasOverloaded ? "; the machine was overloaded)" : ")"));
         }
     }
 
-    /** Returns the first 10,000 losses that no fault explains, and that followed an overload of the machine. */
-    public List<Loss> lossesInOverload() {
-        return List.copyOf(lossesInOverload);
+    /** Returns the first 10,000 fences that no fault explains, and that followed an overload of the machine. */
+    public List<Loss> fencesInOverload() {
+        return List.copyOf(fencesInOverload);
     }
 
     private static void add(Account account, Loss loss) {

@@ -51,9 +51,6 @@ final class ChaosDockerCommand implements Callable<Integer> {
     @Option(names = "--image", paramLabel = "NAME", description = "The Docker image (default: ${DEFAULT-VALUE}).")
     private String image = "jangada";
 
-    @Option(names = "--report", paramLabel = "DIR", description = "Directory for the report and the logs.")
-    private Path report = Path.of(System.getProperty("jangada.home", ".")).resolve("target/chaos-docker");
-
     @Option(names = "--keep", description = "Keep the containers, the network and the files afterwards.")
     private boolean isKept;
 
@@ -65,6 +62,7 @@ final class ChaosDockerCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         long chosen = seed == null ? System.nanoTime() & 0xffff : seed;
+        Path report = output.createReportDirectory();
         Path workDirectory = Files.createTempDirectory("jangada-containers-");
         ContainerCluster target;
         try {
@@ -76,18 +74,18 @@ final class ChaosDockerCommand implements Callable<Integer> {
         }
         if (isKept) {
             terminal.printMessage("the containers, the network and the files in " + workDirectory + " will be kept");
-            return run(target, chosen);
+            return run(target, chosen, report);
         }
         try (Watchdog watchdog = target.startWatchdog();
                 target;
                 InterruptHook end = target.closeOnInterrupt()) {
-            return run(target, chosen);
+            return run(target, chosen, report);
         } finally {
             FileTrees.delete(workDirectory);
         }
     }
 
-    private int run(ContainerCluster target, long chosen) throws Exception {
+    private int run(ContainerCluster target, long chosen, Path report) throws Exception {
         ChaosRun.Plan plan = new ChaosRun.Plan(
                 chosen,
                 Duration.ofMillis((long) (minutes * 60_000)),
@@ -101,17 +99,18 @@ final class ChaosDockerCommand implements Callable<Integer> {
         } finally {
             target.collectLogs(report.resolve("logs"));
         }
-        String replay =
-                "docker/chaos-test --seed " + chosen + " --minutes " + minutes + (usesEveryWay ? " --every-way" : "");
+        String replay = Path.of(System.getProperty("jangada.home", ""), "docker", "chaos-test") + " --seed " + chosen
+                + " --minutes " + minutes + (usesEveryWay ? " --every-way" : "");
         Map<String, Integer> scenarios = new TreeMap<>();
         result.faults().hits().stream()
                 .map(fault -> fault.variant().scenario())
                 .filter(id -> !id.isEmpty())
                 .forEach(id -> scenarios.merge(id, 1, Integer::sum));
-        // A machine-readable list of how often each verification scenario was run, and whether all checks passed.
+        // A machine-readable list of how often each verification scenario was run, and the outcome of the run.
         Files.writeString(
                 report.resolve("scenarios.json"),
-                ProtoJson.pretty(Map.of("seed", chosen, "held", result.passed(), "scenarios", scenarios)));
-        return output.finish(result, report, replay);
+                ProtoJson.pretty(
+                        Map.of("seed", chosen, "outcome", result.outcome().name(), "scenarios", scenarios)));
+        return output.finish(result, replay);
     }
 }

@@ -96,12 +96,6 @@ final class ChaosRunCommand implements Callable<Integer> {
             description = "An empty directory for the cluster (default: a temporary one, removed if all checks pass).")
     private @Nullable Path directory;
 
-    @Option(
-            names = "--report",
-            paramLabel = "DIR",
-            description = "Directory for the report and the logs (default: target/chaos in the clone).")
-    private Path report = Path.of(System.getProperty("jangada.home", ".")).resolve("target/chaos");
-
     ChaosRunCommand(Terminal terminal) {
         this.terminal = terminal;
         this.output = new RunOutput(terminal);
@@ -116,10 +110,13 @@ final class ChaosRunCommand implements Callable<Integer> {
         if (!System.getProperty("os.name").equals("Linux")) {
             throw CommandException.usage("chaos tests need Linux: run this in a virtual machine or a container");
         }
+        if (ModuleLayer.boot().findModule("jdk.attach").isEmpty()) {
+            throw CommandException.usage("chaos tests need the Java module jdk.attach: set JAVA_HOME to a JDK");
+        }
         if (usesHosts) {
             requireTestBed();
         }
-        Files.createDirectories(report); // Fails before the run, not after it.
+        Path report = output.createReportDirectory();
         Path workDirectory = directory == null ? Files.createTempDirectory("jangada-chaos-") : directory;
         RunResult result;
         try (ChaosTarget target = target(workDirectory);
@@ -141,7 +138,7 @@ final class ChaosRunCommand implements Callable<Integer> {
         } else {
             terminal.printMessage("the cluster's files are in " + workDirectory);
         }
-        return output.finish(result, report, replay(chosen, kinds));
+        return output.finish(result, replay(chosen, kinds));
     }
 
     private static void requireTestBed() {

@@ -118,7 +118,7 @@ final class ChaosSimCommand implements Callable<Integer> {
     private void printFailure(Campaign.Failure failure) throws IOException {
         Schedule schedule = failure.schedule();
         terminal.out()
-                .println("FAILED --seed " + schedule.seed() + " --mode " + schedule.mode() + ", commit "
+                .println("FAILED --seed " + schedule.seed() + " --mode " + schedule.mode() + ", "
                         + BuildVersion.current() + ", configuration " + schedule.configuration());
         terminal.out().println(failure.violation().getMessage());
         if (isShrinking) {
@@ -132,7 +132,7 @@ final class ChaosSimCommand implements Callable<Integer> {
         }
         Path target = save;
         if (target != null) {
-            String text = "# " + result.violation().map(Throwable::getMessage).orElse("") + "\n# found at commit "
+            String text = "# " + result.violation().map(Throwable::getMessage).orElse("") + "\n# found by "
                     + BuildVersion.current() + "\n" + ScheduleFormat.write(schedule);
             Files.write(target, List.of(text.stripTrailing()), StandardCharsets.UTF_8);
             terminal.printMessage("saved to " + target);

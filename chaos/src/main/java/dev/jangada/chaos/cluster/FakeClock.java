@@ -1,6 +1,7 @@
 package dev.jangada.chaos.cluster;
 
 import dev.jangada.cli.cluster.NodeOptions;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,8 +18,8 @@ import java.util.stream.Stream;
  * clock is unaffected, as when an operator sets the time. Used by one thread.
  */
 public final class FakeClock {
-    private static final Path LIBRARIES = Path.of("/usr/lib");
-    private static final String NAME = "libfaketimeMT.so.1";
+    private static final File LIBRARIES = new File("/usr/lib");
+    private static final String LIBRARY = "faketime/libfaketimeMT.so.1";
 
     private final Path library;
     private final Path file;
@@ -29,11 +31,12 @@ public final class FakeClock {
     }
 
     private static Optional<Path> library() {
-        try (Stream<Path> files = Files.find(LIBRARIES, 3, (file, attributes) -> file.endsWith(NAME))) {
-            return files.findFirst();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        // Debian has a directory for each architecture. A recursive search would fail where only root may read.
+        File[] architectures = Objects.requireNonNullElse(LIBRARIES.listFiles(), new File[0]);
+        return Stream.concat(Stream.of(LIBRARIES), Stream.of(architectures))
+                .map(directory -> directory.toPath().resolve(LIBRARY))
+                .filter(Files::isReadable)
+                .findFirst();
     }
 
     /** Returns a clock with offset zero that is stored in {@code file}, or empty if libfaketime is not installed. */

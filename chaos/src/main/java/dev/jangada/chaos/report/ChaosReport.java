@@ -20,10 +20,10 @@ import java.util.TreeSet;
 /**
  * Formats the result of a chaos run as Markdown and HTML.
  *
- * @param commit the tested commit or version
+ * @param build the tested version
  * @param replay the command that repeats the same faults
  */
-public record ChaosReport(RunResult result, String commit, String replay) {
+public record ChaosReport(RunResult result, String build, String replay) {
 
     /** Writes {@code report.md} and {@code report.html}. */
     public void write(Path directory) throws IOException {
@@ -33,8 +33,8 @@ public record ChaosReport(RunResult result, String commit, String replay) {
     }
 
     private String title() {
-        String failure = result.findings().violations().isEmpty() ? "NOT TESTED" : "FAILED";
-        return "Chaos run, seed " + result.plan().seed() + ": " + (result.passed() ? "all checks passed" : failure);
+        return "Chaos run, seed " + result.plan().seed() + ": "
+                + result.outcome().name().replace('_', ' ');
     }
 
     /** Returns the report as Markdown. */
@@ -65,7 +65,7 @@ public record ChaosReport(RunResult result, String commit, String replay) {
     record Section(String title, List<String> columns, List<List<String>> rows) {}
 
     private List<Section> sections() {
-        return List.of(costs(), checks(), violations(), overload(), faults(), times(), jobs(), run()).stream()
+        return List.of(violations(), overload(), costs(), checks(), faults(), times(), jobs(), run()).stream()
                 .filter(section -> !section.rows().isEmpty())
                 .toList();
     }
@@ -77,7 +77,7 @@ public record ChaosReport(RunResult result, String commit, String replay) {
                 List.of(
                         List.of("cluster", result.target()),
                         List.of("seed", String.valueOf(result.plan().seed())),
-                        List.of("commit", commit),
+                        List.of("build", build),
                         List.of("duration", result.plan().duration().toSeconds() + " s"),
                         List.of("replay", replay)));
     }
@@ -88,11 +88,15 @@ public record ChaosReport(RunResult result, String commit, String replay) {
             long broken = result.findings().violations().stream()
                     .filter(violation -> violation.check() == check)
                     .count();
+            boolean isUndecided = check == Check.COST_IS_EXPLAINED
+                    && !result.overload().fences().isEmpty();
+            int count = result.findings().timesPerformed(check);
+            String unbroken = count == 0 ? "not performed" : isUndecided ? "inconclusive" : "passed";
             rows.add(List.of(
                     String.valueOf(check.letter()),
                     check.description(),
-                    String.valueOf(result.findings().timesPerformed(check)),
-                    broken == 0 ? "passed" : broken + " failed"));
+                    String.valueOf(count),
+                    broken == 0 ? unbroken : broken + " failed"));
         }
         return new Section("Checks", List.of("", "property", "count", "result"), rows);
     }
@@ -102,14 +106,14 @@ public record ChaosReport(RunResult result, String commit, String replay) {
         for (Violation violation : result.findings().violations()) {
             rows.add(List.of(String.valueOf(violation.check().letter()), violation.message()));
         }
-        return new Section("Violations", List.of("", ""), rows);
+        return new Section("Violations", List.of("check", "what was wrong"), rows);
     }
 
     private Section overload() {
         return new Section(
-                "Losses while the machine was overloaded",
+                "Workers lost while the machine was overloaded",
                 List.of("not blamed on a fault"),
-                result.overload().losses().stream()
+                result.overload().fences().stream()
                         .map(loss -> List.of(loss.text()))
                         .toList());
     }

@@ -67,22 +67,26 @@ public final class Summary {
                     .collect(Collectors.joining(", ", "Not possible here: ", ". The report says why.")));
         }
         if (!result.overload().time().isZero()) {
-            int losses = result.overload().losses().size();
             lines.add("The machine was overloaded for "
-                    + Format.duration(result.overload().time()) + "."
-                    + (losses == 0 ? "" : " That may have cost work, which is not blamed on a fault: see the report."));
+                    + Format.duration(result.overload().time()) + ".");
         }
         int outputs = result.findings().timesPerformed(Check.OUTPUT_CORRECT);
         List<Violation> violations = result.findings().violations();
-        if (result.passed()) {
-            lines.add("PASSED: " + Format.count(result.jobs(), "job") + " ran through " + Format.count(hits, "fault")
-                    + ", and no job was lost.");
-        } else if (violations.isEmpty()) {
-            lines.add("NOT TESTED: no fault hit any work, or no job had an output. Raise --minutes.");
-        } else {
-            lines.add("FAILED: the checks found " + Format.count(violations.size(), "problem") + ".");
-            violations.stream().limit(MAX_VIOLATIONS).forEach(violation -> lines.add("  Check " + violation));
+        String ran = Format.count(result.jobs(), "job") + " ran through " + Format.count(hits, "fault")
+                + ", and no job was lost.";
+        lines.add(
+                switch (result.outcome()) {
+                    case PASSED -> "PASSED: " + ran;
+                    case FAILED -> "FAILED: the checks found " + Format.count(violations.size(), "problem") + ".";
+                    case INCONCLUSIVE ->
+                        "INCONCLUSIVE: a worker was lost during the overload, and no fault explains that."
+                                + " Repeat the run on an idle machine.";
+                    case NOT_TESTED -> "NOT TESTED: no fault hit any work, or no job had an output. Raise --minutes.";
+                });
+        if (result.outcome() == RunResult.Outcome.INCONCLUSIVE) {
+            lines.add(ran);
         }
+        violations.stream().limit(MAX_VIOLATIONS).forEach(violation -> lines.add("  Check " + violation));
         if (outputs > 0 && violations.stream().noneMatch(violation -> violation.check() == Check.OUTPUT_CORRECT)) {
             lines.add("The outputs equal those of a run without faults, record for record (" + outputs + " compared).");
         }

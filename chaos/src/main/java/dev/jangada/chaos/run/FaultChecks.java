@@ -211,7 +211,7 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
     }
 
     RunResult.Overload overload() {
-        return new RunResult.Overload(limit.load().overloadedSince(Duration.ZERO), costs.lossesInOverload());
+        return new RunResult.Overload(limit.load().overloadedSince(Duration.ZERO), costs.fencesInOverload());
     }
 
     @Override

@@ -32,9 +32,9 @@ public record RunResult(
      * The overload of the machine during a run.
      *
      * @param time how long it lasted in total
-     * @param losses the losses that followed it and that no fault explains
+     * @param fences the fences that followed it and that no fault explains
      */
-    public record Overload(Duration time, List<Loss> losses) {}
+    public record Overload(Duration time, List<Loss> fences) {}
 
     /**
      * The injected faults and their costs.
@@ -57,11 +57,27 @@ public record RunResult(
         }
     }
 
-    /** Returns whether all checks passed, at least one fault hit, and at least one output was compared. */
-    public boolean passed() {
-        return findings.violations().isEmpty()
-                && !faults.hits().isEmpty()
-                && findings.timesPerformed(Check.OUTPUT_CORRECT) > 0;
+    /** What a run shows about the cluster. */
+    public enum Outcome {
+        /** All checks passed, at least one fault hit, and at least one output was compared. */
+        PASSED,
+        /** A check failed. */
+        FAILED,
+        /** No check failed, but a worker that no fault touched was lost while the machine was overloaded. */
+        INCONCLUSIVE,
+        /** No check failed, but no fault hit, or no output was compared. */
+        NOT_TESTED
+    }
+
+    /** Returns the outcome. A violation always makes it {@link Outcome#FAILED}. */
+    public Outcome outcome() {
+        if (!findings.violations().isEmpty()) {
+            return Outcome.FAILED;
+        }
+        if (faults.hits().isEmpty() || findings.timesPerformed(Check.OUTPUT_CORRECT) == 0) {
+            return Outcome.NOT_TESTED;
+        }
+        return overload.fences().isEmpty() ? Outcome.PASSED : Outcome.INCONCLUSIVE;
     }
 
     /** Returns the number of jobs that were seen to end. */

@@ -45,8 +45,10 @@ class CostLedgerTest {
         ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of(), "a reduce task runs again"), Duration.ZERO);
         assertThat(findings.violations())
                 .hasSize(2)
-                .allSatisfy(violation -> assertThat(violation.toString()).startsWith("I: after fault #1 pause of m1"));
-        assertThat(counts(Loss.Kind.FENCE)).containsExactly(1);
+                .allSatisfy(violation -> assertThat(violation.toString())
+                        .startsWith("I: no fault explains")
+                        .endsWith("(noticed after fault #1 pause of m1)"));
+        assertThat(counts(Loss.Kind.FENCE)).containsExactly(0);
     }
 
     @Test
@@ -96,7 +98,7 @@ class CostLedgerTest {
 
         ledger.charge(fence("w1"), CostLedger.GRACE_PERIOD.plusSeconds(11));
         assertThat(findings.violations()).hasSize(1);
-        assertThat(counts(Loss.Kind.FENCE)).containsExactly(1, 1);
+        assertThat(counts(Loss.Kind.FENCE)).containsExactly(1, 0);
     }
 
     @Test

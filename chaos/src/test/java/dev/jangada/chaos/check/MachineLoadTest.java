@@ -48,7 +48,21 @@ class MachineLoadTest {
         ledger.charge(FENCE, Duration.ZERO);
         assertThat(findings.violations()).isEmpty();
         assertThat(ledger.costs().get(0).losses()).isEmpty();
-        assertThat(ledger.lossesInOverload()).containsExactly(FENCE);
+        assertThat(ledger.fencesInOverload()).containsExactly(FENCE);
+    }
+
+    @Test
+    void overloadExcusesNoLostFinishedWork() {
+        ledger.began("#1 kill of m1", Set.of(), Impact.Damage.ANY);
+        pause(10);
+        ledger.charge(new Loss(Loss.Kind.ATTEMPT, 1, Set.of("w1"), "an attempt was lost"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), "an output was lost"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.ROLLBACK, 1, Set.of("w1"), "rolled back"), Duration.ZERO);
+        assertThat(findings.violations())
+                .hasSize(2)
+                .allSatisfy(violation -> assertThat(violation.message()).contains("the machine was overloaded"));
+        assertThat(ledger.fencesInOverload()).isEmpty();
+        assertThat(ledger.costs().get(0).losses()).isEmpty();
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,26 +108,32 @@ class ChaosReportTest {
     void runWhoseFaultsHitNothingHasNotPassed() {
         findings.performed(Check.OUTPUT_CORRECT);
         faults = List.of(fault("worker w2 is killed", false));
-        assertThat(result().passed()).isFalse();
+        assertThat(result().outcome()).isEqualTo(RunResult.Outcome.NOT_TESTED);
         assertThat(summary()).contains("NOT TESTED").doesNotContain("PASSED", "w2");
     }
 
     @Test
-    void overloadIsNamedAndExcusesNoWrongOutput() {
+    void fenceDuringOverloadIsInconclusiveAndExcusesNoWrongOutput() {
         findings.performed(Check.OUTPUT_CORRECT);
+        overload = new RunResult.Overload(Duration.ofSeconds(12), List.of());
+        assertThat(summary()).contains("The machine was overloaded for 12 s.", "PASSED");
+
         overload = new RunResult.Overload(Duration.ofSeconds(12), List.of(loss(Loss.Kind.FENCE, 1)));
-        assertThat(summary()).contains("The machine was overloaded for 12 s.", "not blamed on a fault", "PASSED");
-        assertThat(report().markdown()).contains("| w1 was lost |");
+        assertThat(result().outcome()).isEqualTo(RunResult.Outcome.INCONCLUSIVE);
+        assertThat(summary()).contains("INCONCLUSIVE", "no job was lost").doesNotContain("PASSED", "FAILED");
+        assertThat(report().markdown()).contains("seed 42: INCONCLUSIVE", "| w1 was lost |");
 
         findings.violated(Check.OUTPUT_CORRECT, "job-1: a record is missing");
-        assertThat(summary()).contains("FAILED", "a record is missing").doesNotContain("PASSED", "outputs equal");
+        assertThat(summary())
+                .contains("FAILED", "a record is missing")
+                .doesNotContain("PASSED", "INCONCLUSIVE", "outputs equal");
     }
 
     @Test
     void passedRunIsReportedWithItsFigures() {
         findings.performed(Check.OUTPUT_CORRECT);
         assertThat(report().markdown())
-                .contains("seed 42: all checks passed", "abc123", "jangada chaos run --seed 42")
+                .contains("seed 42: PASSED", "abc123", "jangada chaos run --seed 42")
                 .contains("| kill | processes are killed | 2 |")
                 .contains("SKIPPED: libfaketime is not installed")
                 .contains("| pause | processes are paused and resumed | not requested |")
@@ -152,5 +159,37 @@ class ChaosReportTest {
                 .contains("<svg", "<rect", "SIGKILL of &lt;m1&gt;", "</html>")
                 .doesNotContain("<m1>");
         assertThat(directory.resolve("report.md")).isNotEmptyFile();
+    }
+
+    @Test
+    void consoleStylesheetDefinesEveryClassAndColorOfThePage() throws IOException {
+        Stream.of(Kind.values()).forEach(kind -> timeline.add(kind, "an event"));
+        assertStyled();
+        findings.performed(Check.OUTPUT_CORRECT);
+        assertStyled();
+        findings.violated(Check.OUTPUT_CORRECT, "job-1: a record is missing");
+        assertStyled();
+    }
+
+    private void assertStyled() throws IOException {
+        report().write(directory);
+        String page = Files.readString(directory.resolve("report.html"));
+        String style = page.substring(0, page.indexOf("</style>"));
+        String body = page.substring(style.length());
+        assertThat(found("class=\"([^\"]+)", body))
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(style).containsPattern("\\." + name + "\\b"));
+        assertThat(found("var\\((--[a-z]+)", body))
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(style).contains(name + ":"));
+    }
+
+    private static List<String> found(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .flatMap(match -> Stream.of(match.group(1).split(" ")))
+                .distinct()
+                .toList();
     }
 }

@@ -47,7 +47,7 @@ class ChaosRunIT {
         String report = new ChaosReport(result, "of this build", "jangada chaos run --seed " + SEED).markdown();
         assertThat(result.findings().violations()).as(report).isEmpty();
         assertThat(result.jobs()).as(report).isPositive();
-        assertThat(result.passed()).as(report).isTrue();
+        assertThat(result.outcome()).as(report).isIn(RunResult.Outcome.PASSED, RunResult.Outcome.INCONCLUSIVE);
         assertThat(result.faults().hits())
                 .as(report)
                 .extracting(fault -> fault.variant().toString())

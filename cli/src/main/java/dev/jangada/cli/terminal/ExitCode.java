@@ -18,6 +18,8 @@ public final class ExitCode {
     public static final int NOT_CONVERGED = 6;
     /** The command lost the cluster. Its request may have taken effect, or its job may still be running. */
     public static final int OUTCOME_UNKNOWN = 7;
+    /** A chaos run found no violation, but it lost a worker while the machine was overloaded. */
+    public static final int INCONCLUSIVE = 8;
     /** The command was interrupted. Shells use this code for SIGINT. */
     public static final int INTERRUPTED = 130;
 
