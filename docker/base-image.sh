@@ -1,16 +1,18 @@
 #!/usr/bin/env bash
+# Usage: base-image.sh [NAME [PACKAGE,...]]
 # Builds the two base images of docker/Dockerfile from Debian packages, using debootstrap and docker import.
 # Requires root, debootstrap and a Docker engine, but no image registry.
 #
 #   jangada-base    the runtime base: Debian with bash, coreutils, curl and jq, without Java or a package manager
 #   jangada-build   the build environment: a JDK (for jlink) and tini
 #
-# JANGADA_BASE_PACKAGES adds Debian packages to the runtime base, separated by commas.
+# The arguments give the runtime base another name and further Debian packages.
 # Existing images are kept. To rebuild them, first run "docker rmi jangada-base jangada-build".
 set -euo pipefail
 
-base=${JANGADA_BASE_IMAGE:-jangada-base}
-build=${JANGADA_BUILD_IMAGE:-jangada-build}
+base=${1:-jangada-base}
+packages=${2:-}
+build=jangada-build
 suite=${JANGADA_BASE_SUITE:-bookworm}
 java_package=${JANGADA_BASE_JAVA:-openjdk-17-jdk-headless}
 
@@ -48,7 +50,7 @@ import() { tar -C "$work/$1" -c . | docker import --change 'CMD ["/bin/bash"]' -
 if ! exists "$base"; then
   echo "base-image: bootstrapping $suite for $base (half a minute)"
   # The upgrade Job of the Helm chart uses curl and jq.
-  bootstrap base "bubblewrap,curl,jq${JANGADA_BASE_PACKAGES:+,$JANGADA_BASE_PACKAGES}"
+  bootstrap base "bubblewrap,curl,jq${packages:+,$packages}"
   cp "$work/base/usr/bin/setsid" "$work/setsid" # It gives the commands of jobs their own process groups.
   # shellcheck disable=SC2086 # a list of words
   chroot "$work/base" dpkg --purge --force-all $unneeded >"$work/log" 2>&1 || true # the next line checks the result

@@ -1,20 +1,62 @@
 #!/usr/bin/env bash
-# Builds the base images, the jars and the image "jangada". Requires a Docker engine, and root for the base images.
-# With --scripts, it builds the variant "jangada:scripts", which also contains Python and Node.
+# Usage: build.sh [--scripts] [OPTION...]
+# Builds the image from this installation or clone, and tags it jangada:VERSION and jangada:latest. With --scripts, the
+# image also contains Python and Node, and its tags are jangada:VERSION-scripts and jangada:scripts.
+# The other options go to "docker build". Requires a Docker engine.
 #
-#   JANGADA_IMAGE         the name of the image (default: jangada, or jangada:scripts)
-#   JANGADA_BASE_IMAGE, JANGADA_BUILD_IMAGE   existing base images to use instead; see docker/Dockerfile
+#   JANGADA_IMAGE           the only tag of the image, instead of those above
+#   JANGADA_BASE_IMAGE      the base image. The default is debian:bookworm-slim. If root runs this script and debootstrap
+#                           is installed, base-image.sh creates a base instead, and no registry is needed
+#   JANGADA_BUILD_IMAGE     the image that supplies the JDK (default: the base image, with Debian's JDK)
+#   JANGADA_BASE_PACKAGES   further Debian packages, separated by commas
 set -euo pipefail
-home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-case ${1:-} in
-  '') ;;
-  --scripts)
-    export JANGADA_IMAGE=${JANGADA_IMAGE:-jangada:scripts} JANGADA_BASE_IMAGE=${JANGADA_BASE_IMAGE:-jangada-base-scripts}
-    export JANGADA_BASE_PACKAGES=${JANGADA_BASE_PACKAGES:-python3,python3-cloudpickle,nodejs,ca-certificates}
-    ;;
-  *) echo "usage: build.sh [--scripts]" >&2; exit 2 ;;
-esac
-"$home/docker/base-image.sh"
-"$home/bin/jangada" --version >/dev/null # builds the jars on the first use in a clone
-docker build -t "${JANGADA_IMAGE:-jangada}" --build-arg "BASE=${JANGADA_BASE_IMAGE:-jangada-base}" \
-  --build-arg "BUILD_BASE=${JANGADA_BUILD_IMAGE:-jangada-build}" -f "$home/docker/Dockerfile" "$home"
+home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+
+fail() { echo "build: $1" >&2; exit 1; }
+
+suffix='' newest=latest packages=${JANGADA_BASE_PACKAGES:-}
+if [ "${1:-}" = --scripts ]; then
+  suffix=-scripts newest=scripts packages=${packages:-python3,python3-cloudpickle,nodejs,ca-certificates}
+  shift
+fi
+command -v docker >/dev/null || fail "docker is not installed"
+docker info >/dev/null 2>&1 || fail "cannot connect to a Docker engine: start one, or set DOCKER_HOST"
+
+version=$("$home/bin/jangada" --version | cut -d ' ' -f 2)
+tags=(-t "jangada:$version$suffix" -t "jangada:$newest")
+[ -z "${JANGADA_IMAGE:-}" ] || tags=(-t "$JANGADA_IMAGE")
+
+base=${JANGADA_BASE_IMAGE:-debian:bookworm-slim}
+build=$base
+if [ -z "${JANGADA_BASE_IMAGE:-}" ] && [ "$(id -u)" = 0 ] && command -v debootstrap >/dev/null; then
+  base=jangada-base$suffix build=jangada-build
+  "$home/docker/base-image.sh" "$base" "$packages"
+fi
+
+context=$(mktemp -d)
+trap 'rm -rf "$context"' EXIT
+
+# copy DIRECTORY NAME...: copies those of the named files and directories that exist to the image, without private keys.
+copy() {
+  local from=$1 name
+  shift
+  for name; do
+    [ ! -e "$from/$name" ] || tar -C "$from" --exclude '*.key' --exclude __pycache__ --exclude target \
+      --exclude examples/src --exclude python/tests --exclude node/test -cf - "$name" | tar -C "$context/jangada" -xf -
+  done
+}
+mkdir "$context/jangada"
+copy "$home" bin examples docker/{certificates,entrypoint,health}.sh LICENSE NOTICE licenses
+if [ -f "$home/pom.xml" ]; then
+  "$home/bin/jangada" chaos --help >/dev/null # builds the jars of "jangada chaos" on the first use in a clone
+  copy "$home/chaos/target/dist" lib
+  copy "$home/cli/target/dist" lib # second, because these are the jars that bin/jangada runs
+  copy "$home/plugins/scripts" python node
+else
+  copy "$home" lib python node
+fi
+cp "$home/docker/Dockerfile" "$home/docker/runtime.sh" "$context"
+chmod -R u+w,a+rX,go-w "$context"/*
+
+docker build "${tags[@]}" --build-arg "VERSION=$version" --build-arg "PACKAGES=${packages//,/ }" \
+  --build-arg "BASE=$base" --build-arg "BUILD_BASE=${JANGADA_BUILD_IMAGE:-$build}" "$@" "$context"

@@ -53,7 +53,7 @@ services:
     <<: *jangada
     depends_on: []
     network_mode: none
-    entrypoint: [/opt/jangada/bin/certificates.sh, /keys]
+    entrypoint: [/opt/jangada/docker/certificates.sh, /keys]
     healthcheck: {disable: true}
     volumes:
       - ca-keys:/keys/ca

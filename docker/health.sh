@@ -6,7 +6,7 @@
 #   worker    healthy if /livez returns 200. Without a probe port (supported only without certificates), healthy if its
 #             shuffle port accepts connections and the leader reports it as attached. While there is no leader, the
 #             port alone decides, because restarting workers during a master outage would discard their work
-#   console   healthy if it returns any HTTP response
+#   console   healthy if it returns any HTTP response. This includes the console of a local cluster
 #   others    always healthy
 set -u
 
@@ -94,6 +94,7 @@ worker() {
 console() {
   local address
   address=$(setting http-address)
+  address=${address:-7100}
   get "127.0.0.1:${address##*:}" / || say "no response" 1
   say "responding with status $STATUS" 0
 }
@@ -103,6 +104,6 @@ mapfile -d '' words </proc/1/cmdline
 case " ${words[*]} " in
   *" jangada master "*) master ;;
   *" jangada worker "*) worker ;;
-  *" jangada console "*) console ;;
+  *" jangada console "* | *" jangada local-cluster "*) console ;;
   *) say "running" 0 ;;
 esac
