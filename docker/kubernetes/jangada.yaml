@@ -228,6 +228,7 @@ spec:
           resources: {}
           args:
             - console
+            - "--http-address=127.0.0.1:7100"
           env:
             - {"name":"JANGADA_MASTERS","value":"/etc/jangada@jangada-m1:7102,jangada-m2:7102,jangada-m3:7102"}
           volumeMounts:

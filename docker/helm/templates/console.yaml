@@ -2,7 +2,7 @@
 {{- $app := printf "%s-console" $name }}
 {{- $console := .Values.console }}
 {{- $isExposed := or $console.service.enabled $console.ingress.enabled }}
-{{- $settings := dict }}
+{{- $settings := dict "http-address" "127.0.0.1:7100" }}
 {{- if $isExposed }}
 {{- $service := printf "%s.%s" $app .Release.Namespace }}
 {{- $hosts := concat (list $app $service (printf "%s.svc" $service) (printf "%s.svc.cluster.local" $service) $console.ingress.host) $console.service.hosts }}

@@ -14,10 +14,11 @@ import { Masters } from './pages/masters.js';
 import { Usage } from './pages/usage.js';
 import { Workers } from './pages/workers.js';
 
+const LOGO = document.querySelector('link[rel=icon]').href;
 const PAGES = new Map([['', Cluster], ['jobs', Jobs], ['data', Data], ['events', Events], ['workers', Workers], ['masters', Masters], ['usage', Usage]]);
 
 function Page({ path, filters }) {
-  const [, job, view = ''] = /^jobs\/([\w-]+)(?:\/(logs|profile|threads|output|steps\/\d+))?$/.exec(path) ?? [];
+  const [, job, view = ''] = /^jobs\/([\w-]+)(?:\/(tasks|details|logs|profile|threads|output|steps\/\d+))?$/.exec(path) ?? [];
   const page = job ? (view === 'logs' ? Logs : Job) : !report && PAGES.get(path);
   return page
     ? html`<${page} key=${job ?? path} job=${job} view=${view} filters=${filters} />`
@@ -86,7 +87,7 @@ function App() {
   }, [path, filters.id, filters.before]);
   return html`
     <header>
-      <strong>Jangada</strong>
+      <strong><img src=${LOGO} alt="" width="28" height="28" />Jangada</strong>
       ${report ? html`<a class="pulse" href=${to(`jobs/${report.job}`)}>Report of ${report.job}</a>` : html`
         <nav aria-label="pages">
           ${[...PAGES].filter(([, page]) => page !== Data || may('ListDataSets')).map(([at, page]) => html`<a href=${to(at)} aria-current=${at === path.split('/')[0] ? 'page' : null}>${page.name}</a>`)}
@@ -97,7 +98,7 @@ function App() {
     </header>
     <main tabindex="-1">
       <${Freshness} />
-      <div class="stack warnings">${!status?.header.clusterId?.startsWith('embedded-') && status?.warnings.map((warning) => html`<p class="tone DOWN">${warning}</p>`)}</div>
+      <div class="stack warnings">${!status?.header.clusterId?.startsWith('embedded-') && status?.warnings.map((warning) => html`<p class="tone DEGRADED">${warning}</p>`)}</div>
       ${status ? html`<${Page} path=${path} filters=${filters} />` : html`<${Pending} error=${refusal} />`}
     </main>
     <footer>

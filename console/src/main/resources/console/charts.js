@@ -4,14 +4,16 @@ import uPlot from './uplot.js';
 import { withFilters } from './address.js';
 import { get, now, useLoaded } from './api.js';
 import { bytes, clock, compact, count, day, duration, time } from './format.js';
-import { Card, hueColor, useTheme, useWidth } from './parts.js';
+import { Card, SERIES_HUES, hueColor, useTheme, useWidth } from './parts.js';
 
 const HEIGHT = 140;
 const MINUTE = 60000;
 const SPANS = { '15m': ['15 minutes', 15], '1h': ['1 hour', 60], '6h': ['6 hours', 360], '24h': ['24 hours', 1440], '7d': ['7 days', 10080] };
 const MARKERS_LISTED = 6;
-/** Neighbors in this order are easy to tell apart. Red comes last, because it marks lost workers. */
-const HUES = [0, 3, 2, 1, 6, 5, 7, 4];
+export const MAX_SERIES = 8;
+
+const hueOf = (index) => SERIES_HUES[index % SERIES_HUES.length];
+const isDashed = (index) => index >= SERIES_HUES.length;
 
 function drawMarkers(plot, markers, colors) {
   const { ctx, bbox } = plot;
@@ -39,8 +41,8 @@ const isolated = (plot, index) => plot.data[index].flatMap((value, at, all) => (
 
 function options(element, width, latest, point) {
   const { series, format, isTime, minRange = 1, isWhole } = latest.current;
-  const quiet = hueColor(element, 5);
-  const colors = { text: getComputedStyle(element).color, bad: hueColor(element, 4) };
+  const quiet = hueColor(element, 'quiet');
+  const colors = { text: getComputedStyle(element).color, bad: hueColor(element, 'bad') };
   const axis = { stroke: quiet, font: '11px system-ui, sans-serif', ticks: { show: false }, gap: 4 };
   const wholeSteps = Array.from({ length: 16 }, (unused, power) => [1, 2, 5].map((step) => step * 10 ** power)).flat();
   return {
@@ -52,8 +54,8 @@ function options(element, width, latest, point) {
       { ...axis, size: 68, space: 30, grid: { stroke: hueColor(element, 'line'), width: 1 }, values: (plot, ticks) => ticks.map((tick) => (tick ? format(tick) : '0')), ...(isWhole && { incrs: wholeSteps }) },
     ],
     series: [{}, ...series.map((each, index) => {
-      const stroke = hueColor(element, HUES[index]);
-      return { stroke, width: 1.75, points: { size: 4, fill: stroke, filter: (plot, at, isShown) => (isShown ? null : isolated(plot, at)) } };
+      const stroke = hueColor(element, hueOf(index));
+      return { stroke, width: 1.75, dash: isDashed(index) ? [3, 3] : [], points: { size: 4, fill: stroke, filter: (plot, at, isShown) => (isShown ? null : isolated(plot, at)) } };
     })],
     hooks: { draw: [(plot) => drawMarkers(plot, latest.current.markers ?? [], colors)], setCursor: [(plot) => point(plot.cursor.idx)] },
   };
@@ -83,7 +85,7 @@ export function Chart(props) {
     <figure class="chart">
       <figcaption><strong>${title}</strong><span class="quiet">${x[pointed] === undefined ? 'peak' : isTime ? time(x[pointed] * 1000) : `iteration ${x[pointed]}`}</span></figcaption>
       <div ref=${element} class="plot" role="img" aria-label="${title}; the peak values follow" />
-      <div class="legend">${series.map((each, index) => html`<span><span class="swatch hue-${HUES[index]}" />${each.name} <b>${shown(each)}</b></span>`)}</div>
+      <div class="legend">${series.map((each, index) => html`<span><span class="swatch hue-${hueOf(index)} ${isDashed(index) ? 'dotted' : ''}" />${each.name} <b>${shown(each)}</b></span>`)}</div>
     </figure>`;
 }
 
@@ -124,7 +126,7 @@ const Markers = ({ of }) => of.length > 0 && html`
   <div class="legend markers">
     ${of.length > MARKERS_LISTED && html`<span class="quiet">${count(of.length - MARKERS_LISTED, 'earlier event')}, then:</span>`}
     ${of.slice(-MARKERS_LISTED).map((marker) => html`
-      <span title=${marker.text}><span class="dash ${marker.kind === 'ELECTION' ? '' : 'hue-4'}" />${time(marker.atMillis)}${' '}
+      <span title=${marker.text}><span class="dash ${marker.kind === 'ELECTION' ? '' : 'hue-bad'}" />${time(marker.atMillis)}${' '}
         ${marker.subject.split('/')[1]} ${marker.kind === 'ELECTION' ? 'became the leader' : 'was lost'}</span>`)}
   </div>`;
 
@@ -139,7 +141,7 @@ export function MetricCharts({ history, kind }) {
     <div class="charts">
       ${CHARTS_OF[kind].map((key) => {
         const { metrics, ...chart } = CHARTS[key];
-        const series = history.series.filter((each) => each.metric in metrics).slice(0, HUES.length).map((each) => ({
+        const series = history.series.filter((each) => each.metric in metrics).slice(0, MAX_SERIES).map((each) => ({
           name: isEach ? each.subject.split('/')[1] : metrics[each.metric],
           values: each.values.slice(first).map((value) => (value < 0 ? null : value)),
         }));

@@ -6,14 +6,17 @@ import { bytes, clock, day, measure, time, words } from './format.js';
 
 const TONES = {
   HEALTHY: ['SUCCEEDED', 'COMMITTED', 'FINISHED', 'ACTIVE', 'LEADER'],
-  NOTICE: ['PLANNING', 'RUNNING', 'RESUMING', 'PUBLISHING'],
+  WORKING: ['PLANNING', 'RUNNING', 'RESUMING', 'PUBLISHING'],
   DEGRADED: ['PAUSED', 'CANCELLING', 'CANCELLED', 'DRAINING', 'DRAINED', 'CANDIDATE', 'OUTPUT_LOST', 'VOIDED', 'UNDONE'],
   DOWN: ['FAILING', 'FAILED', 'HELD', 'LOST', 'SUSPECTED', 'FENCED', 'UNREACHABLE'],
 };
 const SPANS = { '1h': 'last hour', '12h': '12 hours', '24h': '24 hours', '7d': '7 days', '30d': '30 days' };
 export const HOUR = 3600000;
 
-const toneOf = (problem) => ({ JOB_FAILED: 'DOWN', JOB_WAITING: 'DEGRADED', JOB_SKEWED: 'DEGRADED' })[problem.severity === 'NOTICE' && problem.kind] ?? problem.severity;
+/** The colors of the series of a chart. None of them stands for a state. */
+export const SERIES_HUES = ['work', 'teal', 'pink', 'quiet', 'other', 'text', 'faint'];
+
+export const toneOf = (problem) => ({ JOB_FAILED: 'DOWN', JOB_WAITING: 'DEGRADED', JOB_SKEWED: 'DEGRADED' })[problem.severity === 'NOTICE' && problem.kind] ?? problem.severity;
 export const State = ({ of }) => html`<span class="tone ${Object.keys(TONES).find((tone) => TONES[tone].includes(of)) ?? ''}">${words(of)}</span>`;
 export const Card = ({ title, aside, children }) => html`<section>${aside ? html`<div class="heading"><h2>${title}</h2>${aside}</div>` : html`<h2>${title}</h2>`}${children}</section>`;
 export const Gaps = ({ of }) => of.map((gap) => html`<p class="quiet">${gap}</p>`);
@@ -38,7 +41,7 @@ export function useWidth() {
 /** Returns a value that changes with the theme. A canvas must then be drawn again. */
 export const useTheme = () => `${document.documentElement.dataset.theme} ${matchMedia('(prefers-color-scheme: dark)').matches}`;
 
-/** Returns the color of the class hue-N in the current theme, for a canvas. */
+/** Returns the color of the class hue-NAME in the current theme, for a canvas. */
 export function hueColor(near, hue) {
   const probe = near.parentNode.appendChild(Object.assign(document.createElement('span'), { className: `hue-${hue}` }));
   const { color } = getComputedStyle(probe);
@@ -62,7 +65,7 @@ export function Command({ text }) {
   return html`<div class="command"><code>${text}</code><button onClick=${copy}>${copied === text ? 'Copied' : 'Copy'}</button></div>`;
 }
 
-function Fix({ of }) {
+export function Fix({ of }) {
   const id = /^(worker|master)\/(.*)/.exec(of.subject)?.[2];
   return html`
     ${of.remedy && html`<p>${report ? of.remedy.replace(/[^.]*:$/, '') : of.remedy}</p>`}
@@ -71,7 +74,7 @@ function Fix({ of }) {
 }
 
 /** Emphasizes only the first clause of a long sentence. */
-function Headline({ text }) {
+export function Headline({ text }) {
   const end = text.length > 110 ? text.search(/[:.] |$/) + 1 : text.length;
   return html`<${Linked} text=${text.slice(0, end)} /><span class="rest"><${Linked} text=${text.slice(end)} /></span>`;
 }

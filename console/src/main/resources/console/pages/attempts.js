@@ -1,10 +1,9 @@
 // The attempts of a job. To handle 100,000 of them, it loads in pages, then fetches only changes, and renders only visible rows.
 import { html, useMemo, useState } from '../preact.js';
 import { filter, to, toLog } from '../address.js';
-import { get, may, now, report, useGet, useLoaded } from '../api.js';
+import { get, may, now, report, useLoaded } from '../api.js';
 import { duration, number, time } from '../format.js';
 import { Card, Choice, Field, State } from '../parts.js';
-import { Timeline } from './timeline.js';
 
 const ROW_PIXELS = 32;
 const ROWS_IN_PAGE = 30;
@@ -78,16 +77,19 @@ function List({ rows, job }) {
     </div>`;
 }
 
-export function Attempts({ explained, filters, children }) {
-  const { job, header } = explained;
-  const { data } = useLoaded(job.id, (before) => load(job.id, before), { version: job.finishedAtMillis || header.index });
-  const workers = useGet('workers', {}, { version: job.finishedAtMillis || job.attemptsStarted }).data?.workers ?? NONE;
-  const rows = data?.rows ?? NONE;
+/** Returns the attempts of a job as rows, or undefined while they are loading. */
+export const useAttempts = ({ job, header }) => useLoaded(job.id, (before) => load(job.id, before), { version: job.finishedAtMillis || header.index }).data?.rows;
+
+/** Returns whether some attempts of the job are not among `rows`. */
+const isIncomplete = (job, rows) => Boolean(job.steps || job.finishedAtMillis || rows.length >= MAX_ROWS) && total(rows) < job.attemptsStarted;
+
+export function Attempts({ explained, filters }) {
+  const { job } = explained;
+  const data = useAttempts(explained);
+  const rows = data ?? NONE;
   const chosen = useMemo(() => choose(rows, filters), [rows, filters.show, filters.order, filters.search]);
-  const isCut = data && (job.steps || job.finishedAtMillis || rows.length >= MAX_ROWS) && total(rows) < job.attemptsStarted;
+  const isCut = data && isIncomplete(job, rows);
   return html`
-    <${Card} title="Timeline"><${Timeline} rows=${rows} workers=${workers} explained=${explained} zoom=${filters.zoom} /><//>
-    ${children}
     <${Card} title="Attempts: ${number(total(chosen))}">
       <div class="row" aria-busy=${!data}>
         <${Field} label="Task or worker" type="search" value=${filters.search} change=${(search) => filter({ search })} />

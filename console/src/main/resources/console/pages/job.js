@@ -3,35 +3,45 @@ import { html, useRef } from '../preact.js';
 import { to } from '../address.js';
 import { download, may, post, report, useGet } from '../api.js';
 import { MetricCharts } from '../charts.js';
-import { bytes, count, duration, number, share, time, words, zone } from '../format.js';
-import { Action, Card, Counters, Facts, Linked, Pending, State, Table, Summary, inputText, isRuntimeJob, outputText, programText, whileLive } from '../parts.js';
-import { Attempts } from './attempts.js';
+import { bytes, count, duration, number, time, words, zone } from '../format.js';
+import { Action, Card, Counters, Facts, Fix, Headline, Linked, Pending, Table, Waiting, inputText, isRuntimeJob, outputText, programText, toneOf, whileLive } from '../parts.js';
+import { Attempts, useAttempts } from './attempts.js';
 import { Output } from './data.js';
-import { Labels, Progress, position, remaining, took } from './jobs.js';
-import { Profile, Threads, withoutPackage } from './profile.js';
+import { Failure, failureOf } from './failure.js';
+import { JobProgress, Labels, Progress } from './jobs.js';
+import { Profile, Threads } from './profile.js';
 import { Graph, Iterations, Step, StepTable, WorkerShares } from './steps.js';
+import { Timeline } from './timeline.js';
+import { Totals } from './totals.js';
 
 const INPUTS_SHOWN = 20;
-const MIN_SLOW_MILLIS = 2000;
-const MIN_SLOW_SHARE = 0.2;
+const SCRIPT_JOB = 'dev.jangada.scripts.ScriptJob';
+const NONE = [];
 const lines = (texts) => texts.length > 0 && texts.map((text) => html`<div>${text}</div>`);
+
+/** The number of reduce tasks can change until one of them may run. */
+const isSized = (stage) => stage.stage !== 'REDUCE' || stage.blocked < stage.tasks;
 
 const Stages = ({ job }) => html`
   <${Card} title=${job.steps ? `Stages of step ${job.steps.number}` : 'Stages'}>
     <${Table} rows=${job.stages} id=${(stage) => stage.stage} columns=${[
       ['stage', (stage) => words(stage.stage), 'plain'],
       ['progress', (stage) => html`<${Progress} of=${stage.progress} />`, 'plain'],
-      ['done', (stage) => `${number(stage.committed)} of ${number(stage.tasks)}`, 'number'],
+      ['done', (stage) => (isSized(stage) ? `${number(stage.committed)} of ${number(stage.tasks)}` : 'not begun'), 'number'],
       ['running', (stage) => stage.running || null, 'number'],
-      ['waiting', (stage) => stage.ready + stage.blocked || null, 'number'],
+      ['waiting', (stage) => (isSized(stage) && stage.ready + stage.blocked) || null, 'number'],
     ]} />
   <//>`;
+
+/** The arguments of a script's job carry its plan, which the graph shows. Only its environment variables are the user's own. */
+const programFacts = ({ program, name, arguments: all }) => (program.className === SCRIPT_JOB
+  ? [['program', `${name} (script)`], ['environment', lines(all.filter(({ key }) => key.startsWith('script.env.')).map(({ value }) => value))]]
+  : [['program', programText(program)], ['arguments', lines(all.map(({ key, value }) => `${key} = ${value}`))]]);
 
 const Definition = ({ job }) => html`
   <${Card} title="Definition">
     <${Facts} of=${[
-      ['program', programText(job.program)],
-      ['arguments', lines(job.arguments.map(({ key, value }) => `${key} = ${value}`))],
+      ...programFacts(job),
       ['input', lines(job.inputs.slice(0, INPUTS_SHOWN).map(inputText))],
       ['more inputs', Math.max(0, job.inputs.length - INPUTS_SHOWN)],
       ['read', job.inputFiles && `${bytes(job.inputBytes)} in ${count(job.inputFiles, 'file')}`],
@@ -86,10 +96,12 @@ function Actions({ job }) {
 function Views({ job, view }) {
   const views = [
     ['', 'Overview', true],
+    ['tasks', 'Tasks', true],
     ['profile', 'Flame graph', !isRuntimeJob(job) && (report || may('GetProfile', job))],
     ['threads', 'Threads', job.attemptsLive + (view === 'threads') + (job.state === 'RUNNING') > 0 && !isRuntimeJob(job) && may('GetThreadDump', job)],
     ['output', 'Output', job.state === 'SUCCEEDED' && job.output && !job.output.result && (report || may('PreviewOutput', job))],
     ['logs', 'All logs', report || may('GetJobLogs', job)],
+    ['details', 'Details', true],
   ];
   return html`
     <nav class="tabs" aria-label="views of the job">
@@ -97,54 +109,59 @@ function Views({ job, view }) {
     </nav>`;
 }
 
-/** Names the slowest line of the job's code, if it has a large share of the task time. */
-function SlowestLine({ job }) {
-  const { data } = useGet(`jobs/${job.id}/profile`, {}, whileLive(job, 10));
-  const total = data?.profile.frames.reduce((sum, frame) => sum + (frame.depth ? 0 : frame.millis), 0);
-  const slowest = data?.functions[0];
-  return slowest?.millis >= Math.max(MIN_SLOW_MILLIS, MIN_SLOW_SHARE * total) && html`
-    <li>Tasks spent ${share(slowest.millis, total)} of their time in <a href=${to(`jobs/${job.id}/profile`)}><code>${withoutPackage(slowest.name)}</code></a>.</li>`;
-}
+const findingItems = (texts) => texts.map((text) => html`<li><${Linked} text=${text} /></li>`);
 
-/** Shows the frames of the job's own code in the exception that failed it. */
-function FailedAt({ job }) {
-  const frames = [...new Set([...(job.failureLogTail ?? '').matchAll(/\bat job\/\/(\S+)/g)].map((found) => found[1]))].slice(0, 3);
-  return frames.length > 0 && html`<pre>${frames.map((frame) => `at ${frame}`).join('\n')}</pre>`;
-}
-
-const Findings = ({ of: { job, insights, findings, history } }) => html`
+const Findings = ({ of: { findings, minorFindings = NONE } }) => findings.length > 0 && html`
   <${Card} title="Findings">
-    <ul>
-      ${(job.failureLogTail ? [...findings, ...insights] : [...insights, ...findings]).map((text) => html`<li><${Linked} text=${text} /></li>`)}
-      ${(report || may('GetProfile', job)) && html`<${SlowestLine} job=${job} />`}
-    </ul>
-    ${insights.length + findings.length === 0 && html`<p class="quiet nothing">Nothing unusual happened.</p>`}
-    <details>
-      <summary>Full history</summary>
-      <${Table} rows=${history} id=${(entry) => entry.index + entry.text} columns=${[
-        ['time', (entry) => time(entry.atMillis), 'plain quiet'],
-        ['event', (entry) => html`<${Linked} text=${entry.text} />`, 'plain long'],
-      ]} />
-    </details>
+    <ol class="findings">${findingItems(findings)}</ol>
+    ${minorFindings.length > 0 && html`
+      <details><summary class="quiet">${count(minorFindings.length, 'minor finding')}</summary><ul class="findings">${findingItems(minorFindings)}</ul></details>`}
   <//>`;
 
-function Overview({ explained, filters }) {
-  const { job } = explained;
+/** The first screen has the failure, the totals, the timeline and the findings. The job's program follows. */
+function Overview({ job, explained, filters }) {
   const graph = useGet(`jobs/${job.id}/graph`, {}, whileLive(job, 1)).data;
   const summaries = useGet(`jobs/${job.id}/steps`, {}, whileLive(job, 2)).data;
   const history = useGet('history', { fromMillis: job.submittedAtMillis, toMillis: job.finishedAtMillis }, whileLive(job, 2)).data;
+  const workers = useGet('workers', {}, { version: job.finishedAtMillis || job.attemptsStarted }).data?.workers ?? NONE;
+  const rows = useAttempts(explained);
   return html`
+    <${Failure} job=${job} summary=${explained.summary} />
+    <section aria-label="totals and timeline" aria-busy=${!rows || !graph}>
+      <${Totals} explained=${explained} rows=${rows} graph=${graph} />
+      <${Timeline} rows=${rows ?? NONE} workers=${workers} explained=${explained} zoom=${filters.zoom} />
+    </section>
+    <${Findings} of=${{ ...explained, findings: [...(explained.insights ?? []), ...explained.findings] }} />
     <${Graph} job=${job} graph=${graph}>
-      <div class="stack"><${Findings} of=${explained} />${job.state !== 'SUCCEEDED' && job.stages.length > 0 && html`<${Stages} job=${job} />`}</div>
-    <//>
-    ${graph && summaries ? html`
-      <${StepTable} job=${job} graph=${graph} summaries=${summaries} />
-      ${graph.loops.map((loop) => html`<${Iterations} key=${loop.loop.id} of=${loop} graph=${graph} summaries=${summaries} />`)}
-      <${WorkerShares} of=${summaries.workers} />` : null}
-    <${Attempts} explained=${explained} filters=${filters}>
-      ${history?.series.length > 0 && history.times.length > 2 && html`<${Card} title="The cluster during this job"><${MetricCharts} history=${history} kind="job" /><//>`}
-    <//>
-    <div class="columns"><${Definition} job=${job} /><${Counters} of=${job.counters} /></div>`;
+      <div class="stack">
+        ${!job.finishedAtMillis && job.stages.length > 0 && html`<${Stages} job=${job} />`}
+        ${graph && summaries ? html`
+          <${StepTable} job=${job} graph=${graph} summaries=${summaries} />
+          ${graph.loops.map((loop) => html`<${Iterations} key=${loop.loop.id} of=${loop} graph=${graph} summaries=${summaries} />`)}` : null}
+        ${history?.series.length > 0 && history.times.length > 2 && html`<${Card} title="The cluster during this job"><${MetricCharts} history=${history} kind="job" /><//>`}
+      </div>
+    <//>`;
+}
+
+function Tasks({ job, explained, filters }) {
+  const { data, error } = useGet(`jobs/${job.id}/steps`, {}, whileLive(job, 2));
+  return html`
+    <${Attempts} explained=${explained} filters=${filters} />
+    ${data ? html`<${WorkerShares} of=${data.workers} />` : html`<${Waiting} error=${error} />`}`;
+}
+
+const Details = ({ job, explained }) => html`
+  <div class="columns"><${Definition} job=${job} /><${Counters} of=${job.counters} /></div>
+  <${Card} title="History">
+    <${Table} rows=${explained.history} id=${(entry) => entry.index + entry.text} columns=${[
+      ['time', (entry) => time(entry.atMillis), 'plain quiet'],
+      ['event', (entry) => html`<${Linked} text=${entry.text} />`, 'plain long'],
+    ]} />
+  <//>`;
+
+function tone(job, summary) {
+  if (summary.severity !== 'HEALTHY') return toneOf(summary);
+  return ['CANCELLING', 'CANCELLED', 'PAUSED'].includes(job.state) ? 'DEGRADED' : job.state === 'SUCCEEDED' ? 'HEALTHY' : 'WORKING';
 }
 
 export function Job({ job: id, view, filters }) {
@@ -153,19 +170,19 @@ export function Job({ job: id, view, filters }) {
   if (!data) return html`<${Pending} error=${error}><p><a href=${to('events', { subject: id, last: '30d' })}>Events of this job</a></p><//>`;
   const { job, summary } = data;
   hasEnded.current = job.finishedAtMillis > 0;
-  const isInterrupted = summary.severity === 'HEALTHY' && ['CANCELLING', 'CANCELLED', 'PAUSED'].includes(job.state);
   const [name, entry] = view.split('/');
-  const page = { profile: Profile, threads: Threads, output: Output, steps: Step }[name] ?? Overview;
+  const page = { tasks: Tasks, details: Details, profile: Profile, threads: Threads, output: Output, steps: Step }[name] ?? Overview;
+  const isExplainedBelow = Boolean(failureOf(job));
   return html`
-    <${Summary} of=${isInterrupted ? { ...summary, severity: 'DEGRADED' } : summary}>
-      <${FailedAt} job=${job} />
-      <div class="row status">
-        <${State} of=${job.state} /><span>${took(job)}</span>
-        ${!job.finishedAtMillis && html`<span id="progress" class="whole"><${Progress} of=${job.progress} />${[position(job), remaining(job)].filter(Boolean).map((text) => ` · ${text}`)}</span>`}
+    <section class="summary job ${tone(job, summary)}">
+      <div class="heading">
+        <h1><${Headline} text=${isExplainedBelow ? summary.message.replace(/( failed(?: and is held)?): .*/s, '$1.') : summary.message} /></h1>
         <${Actions} job=${job} />
       </div>
+      ${!isExplainedBelow && html`<${Fix} of=${summary} />`}
+      ${!job.finishedAtMillis && html`<p id="progress" class="whole"><${JobProgress} of=${job} /></p>`}
       ${job.lastResume?.refused && SUSPENDED.includes(job.state) && html`<p class="tone DOWN">It was not resumed: ${job.lastResume.message}</p>`}
-    <//>
+    </section>
     <${Views} job=${job} view=${view} />
     <${page} key=${view} job=${job} explained=${data} entry=${entry} filters=${filters} />`;
 }

@@ -6,16 +6,24 @@ import { count, duration, time } from '../format.js';
 import { Card, Choice, Field, Linked, Pending, State, Table, Summary } from '../parts.js';
 
 export const Progress = ({ of }) => html`<progress value=${of} aria-label="progress" />${Math.floor(of * 100)} %`;
-export const took = (job) => duration(job.finishedAtMillis ? job.durationMillis : now() - job.submittedAtMillis);
+const took = (job) => duration(job.finishedAtMillis ? job.durationMillis : now() - job.submittedAtMillis);
 
 /** Returns where a job with several steps is, such as "iteration 12 of at most 50". */
-export function position({ steps, mayEndEarly }) {
+function position({ steps, mayEndEarly }) {
   if (!steps || steps.all === 1) return '';
   return steps.iteration ? `iteration ${steps.iteration} of ${mayEndEarly ? 'at most ' : ''}${steps.maxIterations}` : `step ${steps.number}${steps.all ? ` of ${steps.all}` : ''}`;
 }
 
-export const remaining = ({ remainingMillis, mayEndEarly }) =>
-  (remainingMillis === undefined ? '' : `${mayEndEarly ? 'up to' : 'about'} ${duration(1000 * Math.floor(remainingMillis / 1000 + 1)).replace('.0 s', ' s')} left`);
+const remaining = ({ remainingMillis, remainingIn }) =>
+  (remainingMillis === undefined ? '' : `about ${duration(1000 * Math.floor(remainingMillis / 1000 + 1)).replace('.0 s', ' s')} left in the ${remainingIn ?? 'job'}`);
+
+/** A job has no percentage while a stop condition can end one of its loops. */
+export const JobProgress = ({ of: job }) => html`
+  <span class="advance">
+    ${!job.mayEndEarly && html`<span><${Progress} of=${job.progress} /></span>`}
+    ${[position(job), remaining(job)].filter(Boolean).map((text) => html`<span class="quiet">${text}</span>`)}
+  </span>`;
+
 export const Labels = ({ of }) => Object.entries(of).map(([key, value]) => html`<a class="slot" href=${to('jobs', { search: `${key}=${value}` })}>${key}=${value}</a>`);
 
 export const JobTable = ({ jobs, none }) => html`
@@ -23,7 +31,7 @@ export const JobTable = ({ jobs, none }) => html`
     ['job', (job) => html`<a href=${to(`jobs/${job.id}`)}>${job.id}</a>`, 'plain'],
     ['name', (job) => html`${job.name} <${Labels} of=${job.labels} />`, 'plain long'],
     ['state', (job) => html`<${State} of=${job.state} />`, 'plain'],
-    ['progress', (job) => !job.finishedAtMillis && html`<${Progress} of=${job.progress} />${[position(job), remaining(job)].filter(Boolean).map((text) => html`<div class="quiet">${text}</div>`)}`, 'plain'],
+    ['progress', (job) => !job.finishedAtMillis && html`<${JobProgress} of=${job} />`, 'plain'],
     ['priority', (job) => job.priority.toLowerCase()],
     ['submitter', (job) => job.submitter || null, 'long'],
     ['submitted', (job) => time(job.submittedAtMillis)],

@@ -1,13 +1,13 @@
 // The steps of a job: its graph, its loops by iteration, its workers, and the page of one step.
-import { h, html, useMemo } from '../preact.js';
+import { h, html, useMemo, useRef } from '../preact.js';
 import { to, toLog } from '../address.js';
 import { getGraph, useGet, useLoaded } from '../api.js';
-import { Chart } from '../charts.js';
+import { Chart, MAX_SERIES } from '../charts.js';
 import { bytes, compact, count, duration, measure, number, share, time, words } from '../format.js';
 import { Card, Choice, Counters, Facts, Gaps, Linked, State, Table, Waiting, isRuntimeJob, useWidth, whileLive } from '../parts.js';
 import { FlameGraph } from './profile.js';
 
-const CARD_PADDING = 30;
+const CARD_PADDING = 34;
 const MIN_SCALE = 0.6;
 const COUNTER_CHARTS = 7;
 const BUILT_IN_COUNTER = /^(map|combine|spilled|shuffle|reduce|output|jangada)\./;
@@ -32,7 +32,9 @@ export function Graph({ job, graph, children }) {
   const width = Math.floor((available - CARD_PADDING) / 20) * 20;
   const load = async () => ({ svg: available ? await getGraph(job.id, width) : '' });
   const { data, error } = useLoaded(`${job.id} ${width}`, load, whileLive(job, 1));
-  const picture = useMemo(() => data?.svg && new DOMParser().parseFromString(data.svg, 'image/svg+xml').documentElement, [data?.svg]);
+  const shown = useRef(''); // After a resize, the old picture stays until the new one has arrived.
+  shown.current = data?.svg || shown.current;
+  const picture = useMemo(() => shown.current && new DOMParser().parseFromString(shown.current, 'image/svg+xml').documentElement, [shown.current]);
   const size = Number(picture?.getAttribute?.('width'));
   return html`
     <div ref=${element} class="beside">
@@ -44,8 +46,9 @@ export function Graph({ job, graph, children }) {
         <div class="caption stack">
           ${graph?.nodes.some((node) => node.critical) && html`
             <div class="legend">
-              <span title="The chain of dependent steps that took longest"><span class="swatch outline hue-3" />critical path</span>
-              <span><span class="swatch outline filled hue-3" />slowest step</span>
+              ${graph.edges.some((edge) => ['BROADCAST', 'VARIABLE'].includes(edge.kind)) && html`<span><span class="swatch dotted hue-quiet" />sent to every task</span>`}
+              <span title="The chain of dependent steps that took longest"><span class="swatch outline hue-slow" />critical path</span>
+              <span><span class="swatch outline filled hue-slow" />slowest step</span>
               ${graph.loops.length > 0 && html`<span class="quiet">A loop shows the time of all iterations, and the data of the latest.</span>`}
             </div>`}
           <${Gaps} of=${graph?.notes ?? []} />
@@ -60,15 +63,15 @@ export function StepTable({ job, graph, summaries }) {
   const total = nodes.reduce((sum, node) => sum + node.activeMillis, 0);
   const undone = summaries.steps.filter((step) => step.outcome === 'UNDONE').reduce((sum, step) => sum + step.iterations, 0);
   const sum = (node, value) => summaries.steps.filter((step) => step.entry === node.step.entry && step.outcome !== 'UNDONE').reduce((all, step) => all + (value(step) ?? 0), 0);
+  const shuffled = (node) => sum(node, (step) => step.counters['shuffle.bytes']);
   return nodes.length > 0 && html`
     <${Card} title="Steps">
       <${Table} rows=${nodes} columns=${[
-        ['step', (node) => html`<a href=${toStep(job, node)}>${node.position}. ${node.title}</a> <span class="quiet">${node.subtitle}</span>`, 'plain long'],
-        ['state', (node) => html`<${State} of=${node.state} />`, 'plain'],
+        ['step', (node) => html`<a href=${toStep(job, node)}>${node.position}. ${node.title}</a> <span class="quiet line">${node.subtitle}</span>`, 'plain long'],
+        ...(nodes.some((node) => node.state !== 'FINISHED') ? [['state', (node) => html`<${State} of=${node.state} />`, 'plain']] : []),
         ...(graph.loops.length ? [['iterations', (node) => (node.step.loop ? number(node.iterations) : null), 'number']] : []),
-        ['attempts', (node) => number(sum(node, (step) => step.attempts)), 'number'],
         ['records read', (node) => number(sum(node, (step) => step.counters['map.input.records'] ?? step.counters['reduce.input.records'])), 'number'],
-        ['shuffle', (node) => bytes(sum(node, (step) => step.counters['shuffle.bytes'])), 'number'],
+        ['shuffle', (node) => (shuffled(node) ? bytes(shuffled(node)) : null), 'number'],
         ['time', (node) => duration(node.activeMillis), 'number'],
         ['share', (node) => html`<progress class=${node.slowest ? 'hot' : ''} value=${node.activeMillis / Math.max(1, total)} aria-label="share of the time" />${share(node.activeMillis, total)}`, 'plain bar'],
       ]} />
@@ -87,7 +90,7 @@ export function Iterations({ of: { loop }, graph, summaries }) {
       const step = steps.find((each) => each.iteration <= iteration && iteration < each.iteration + each.iterations);
       return step ? value(step) : null;
     });
-    const byStep = (value) => nodes.slice(0, 8).map((node, at) => ({ name: `${node.position}. ${node.title}`, values: values(finished[at], value) })).filter((each, at) => finished[at].length > 1);
+    const byStep = (value) => nodes.slice(0, MAX_SERIES).map((node, at) => ({ name: `${node.position}. ${node.title}`, values: values(finished[at], value) })).filter((each, at) => finished[at].length > 1);
     const total = (name) => finished.map((steps) => values(steps, (step) => (step.counters[name] ?? 0) / step.iterations)).reduce((sums, more) => sums.map((sum, at) => sum + more[at]));
     const names = [...new Set(finished.flat().flatMap((step) => Object.keys(step.counters)))].filter((name) => !BUILT_IN_COUNTER.test(name)).sort();
     return x.length < 2 ? [] : [
@@ -174,6 +177,7 @@ export function Step({ job, entry, filters }) {
         ['runs', node.step.operators.join(' → ')],
         ['joins', node.step.joins.length && node.step.joins.map((join) => html`<div>${join.reason}</div>`)],
         ['all iterations', node.iterations > 1 && `${duration(node.activeMillis)} in ${count(node.iterations, 'iteration')}`],
+        ['for --from-step', step.position !== node.position && step.position],
         ['shown', runs.length > 1 && name(step)],
         ['state', html`<${State} of=${step.outcome} />`],
         ['time', `${duration(step.activeMillis)}, from ${time(step.startedAtMillis)}`],

@@ -5,13 +5,16 @@ import { now } from '../api.js';
 import { count, duration, words } from '../format.js';
 import { hueColor, useTheme, useWidth } from '../parts.js';
 
-const LEFT = 72;
+const LEFT = 64;
 const AXIS = 22;
-const LEGEND = { 0: 'map', 1: 'reduce', 2: 'plan, publish', 5: 'stopped', 3: 'result lost', 4: 'failed, lost' };
+const LEGEND = { work: 'map', other: 'reduce', faint: 'plan, publish', warn: 'stopped, or result lost', bad: 'failed or lost' };
+const MAX_LANE_PIXELS = 26;
+/** The height that the lanes share, so that the timeline fits on the first screen. */
+const LANES_PIXELS = 240;
 const TICKS = [1, 10, 20, 50, 100, 200, 500, ...[1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21600, 43200].map((seconds) => seconds * 1000)];
 const tickText = (millis, spacing) => (!millis ? '0' : spacing < 1000 ? `${millis / 1000} s` : duration(millis).replace(/\.0 s$/, ' s').replace(/ 0 (s|min)$/, ''));
-const HUES = { FAILED: 4, LOST: 4, OUTPUT_LOST: 3, VOIDED: 3, STOPPED: 5 };
-const hue = (attempt) => HUES[attempt.state] ?? (attempt.id.includes('/map/') ? 0 : attempt.id.includes('/reduce/') ? 1 : 2);
+const HUES = { FAILED: 'bad', LOST: 'bad', OUTPUT_LOST: 'warn', VOIDED: 'warn', STOPPED: 'warn' };
+const hue = (attempt) => HUES[attempt.state] ?? (attempt.id.includes('/map/') ? 'work' : attempt.id.includes('/reduce/') ? 'other' : 'faint');
 const start = (attempt) => attempt.startedAtMillis || attempt.endedAtMillis;
 
 /** Assigns attempts to lanes. Slots have no numbers, so an attempt gets the first free lane, or the one that is free soonest. */
@@ -56,6 +59,10 @@ function drawLane(pen, lane, top, { x, to, width, laneHeight, colours }) {
   unsuccessful.forEach(bar);
 }
 
+/** Too many marks would hide the attempts. */
+const hasStepMarks = (steps, { from, to, width }) =>
+  steps.length > 0 && steps.filter((step) => step.startedAtMillis > from && step.startedAtMillis < to).length * 40 < width;
+
 function draw(canvas, lanes, view, { job, history, steps }) {
   const { x, from, to, width, height, laneHeight, colours } = view;
   Object.assign(canvas, { width: width * devicePixelRatio, height: height * devicePixelRatio });
@@ -64,7 +71,7 @@ function draw(canvas, lanes, view, { job, history, steps }) {
   pen.font = '12px system-ui, sans-serif';
   pen.textBaseline = 'top';
   let labelled = -Infinity;
-  pen.fillStyle = colours[5];
+  pen.fillStyle = colours.quiet;
   pen.globalAlpha = 0.2;
   for (const step of view.dropped.filter((each) => each.endedAtMillis > from)) {
     const left = Math.max(LEFT, x(step.startedAtMillis));
@@ -75,12 +82,12 @@ function draw(canvas, lanes, view, { job, history, steps }) {
     const top = index * laneHeight;
     drawLane(pen, lane, top, view);
     if (lane.worker === lanes[index - 1]?.worker || top < labelled + 13) return;
-    pen.fillStyle = colours[5];
+    pen.fillStyle = colours.quiet;
     pen.fillText(lane.worker.length > 9 ? `…${lane.worker.slice(-8)}` : lane.worker || 'several', 0, (labelled = top) + 1, LEFT - 4);
   });
   const mark = (millis, thickness) => millis > from && pen.fillRect(x(millis), 0, thickness, height - AXIS + 4);
-  pen.fillStyle = colours[5];
-  if (steps.filter((step) => step.startedAtMillis > from && step.startedAtMillis < to).length * 8 < width) steps.forEach((step) => mark(step.startedAtMillis, 0.5));
+  pen.fillStyle = colours.quiet;
+  if (hasStepMarks(steps, view)) steps.forEach((step) => mark(step.startedAtMillis, 0.5));
   const spacing = TICKS.find((millis) => (millis / (to - from)) * (width - LEFT) >= 80) ?? TICKS.at(-1) * Math.ceil((to - from) / TICKS.at(-1) / 4);
   for (let tick = Math.ceil((from - job.submittedAtMillis) / spacing) * spacing; job.submittedAtMillis + tick <= to; tick += spacing) {
     const at = x(job.submittedAtMillis + tick);
@@ -88,8 +95,13 @@ function draw(canvas, lanes, view, { job, history, steps }) {
     pen.fillRect(at, height - AXIS, 1, 4);
     pen.fillText(tickText(tick, spacing), at, height - AXIS + 8);
   }
-  pen.fillStyle = getComputedStyle(canvas).color;
-  history.filter((entry) => entry.kind === 'FAILOVER').forEach((entry) => mark(entry.atMillis, 2));
+  Object.assign(pen, { strokeStyle: colours.text, lineWidth: 2 });
+  pen.setLineDash([5, 3]);
+  for (const failover of history.filter((entry) => entry.kind === 'FAILOVER' && entry.atMillis > from)) {
+    pen.moveTo(x(failover.atMillis), 0);
+    pen.lineTo(x(failover.atMillis), height - AXIS + 4);
+  }
+  pen.stroke();
 }
 
 /** `zoom` is FROM-TO, in ms after submission. */
@@ -105,12 +117,13 @@ export function Timeline({ rows, workers, explained, zoom }) {
   const from = job.submittedAtMillis + Number(first);
   const end = useMemo(now, [explained]);
   const to = Math.max(from + 1, last ? job.submittedAtMillis + Number(last) : job.finishedAtMillis || end);
-  const laneHeight = Math.min(18, Math.max(Math.floor(600 / lanes.length), Math.min(2, 4000 / lanes.length)));
+  const laneHeight = Math.min(MAX_LANE_PIXELS, Math.max(Math.floor(LANES_PIXELS / lanes.length), Math.min(2, 4000 / lanes.length)));
   const height = lanes.length * laneHeight + AXIS;
   const x = (millis) => LEFT + ((millis - from) / (to - from)) * (width - LEFT);
   const theme = useTheme();
+  const used = useMemo(() => new Set(rows.filter(start).map(hue)), [rows]);
   useEffect(() => {
-    const colours = Object.keys(LEGEND).map((index) => hueColor(canvas.current, index));
+    const colours = Object.fromEntries([...Object.keys(LEGEND), 'quiet', 'text'].map((name) => [name, hueColor(canvas.current, name)]));
     if (width) draw(canvas.current, lanes, { x, from, to, width, height, laneHeight, colours, dropped }, explained);
   }, [lanes, from, to, width, theme]);
 
@@ -123,18 +136,21 @@ export function Timeline({ rows, workers, explained, zoom }) {
     else if (at(event)) location.assign(toLog(at(event).id));
   };
   return html`
-    <canvas ref=${canvas} style=${{ height }} role="img" aria-label="${count(rows.length, 'attempt')} on ${count(lanes.length, 'slot')}; the list below has them all"
+    <canvas ref=${canvas} style=${{ height }} role="img" aria-label="${count(rows.length, 'attempt')} on ${count(lanes.length, 'slot')}; the view Tasks lists them"
       onPointerDown=${(event) => (pressed.current = event.offsetX)} onPointerUp=${release}
       onPointerMove=${(event) => point(at(event))} onPointerLeave=${() => point(null)} />
-    <div class="row">
-      ${Object.entries(LEGEND).map(([index, text]) => html`<span><span class="swatch hue-${index}" />${text}</span>`)}
-      ${explained.steps.length > 0 && html`<span>a thin line marks the start of a step${dropped.length > 0 && '; the attempts of shaded steps are no longer kept'}</span>`}
-      ${job.failovers > 0 && html`<span><strong>|</strong> new leader</span>`}
-      ${last && html`<a href=${withFilters({ zoom: '' })}>Whole job</a>`}
-    </div>
-    <p class="hint quiet">
-      ${pointed
-        ? `${pointed.id}${pointed.count > 1 ? ` and ${pointed.count - 1} more` : ''} on ${pointed.worker || 'several workers'}: ${words(pointed.state)}, ${duration((pointed.endedAtMillis || end) - start(pointed))}`
-        : 'Each row is a slot. Drag to zoom in; click an attempt to open its log.'}
-    </p>`;
+    <div class="heading">
+      <div class="legend">
+        ${Object.entries(LEGEND).filter(([name]) => used.has(name)).map(([name, text]) => html`<span><span class="swatch hue-${name}" />${text}</span>`)}
+        ${dropped.length > 0 && html`<span><span class="swatch hue-line" />attempts no longer kept</span>`}
+        ${hasStepMarks(explained.steps, { from, to, width }) && html`<span><span class="rule" />start of a step</span>`}
+        ${job.failovers > 0 && html`<span><span class="dash" />new leader</span>`}
+        ${last && html`<a href=${withFilters({ zoom: '' })}>Whole job</a>`}
+      </div>
+      <p class="hint legend quiet">
+        ${pointed
+          ? `${pointed.id}${pointed.count > 1 ? ` and ${pointed.count - 1} more` : ''} on ${pointed.worker || 'several workers'}: ${words(pointed.state)}, ${duration((pointed.endedAtMillis || end) - start(pointed))}`
+          : 'Each row is a slot. Drag to zoom; click an attempt for its log.'}
+      </p>
+    </div>`;
 }

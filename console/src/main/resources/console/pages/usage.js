@@ -3,9 +3,8 @@ import { html } from '../preact.js';
 import { to } from '../address.js';
 import { get, live, now, query, useLoaded } from '../api.js';
 import { duration, time } from '../format.js';
-import { Card, Choice, HOUR, Pending, Period, Table, Summary, period } from '../parts.js';
+import { Card, Choice, HOUR, Pending, Period, SERIES_HUES, Table, Summary, period } from '../parts.js';
 
-const COLOURED = 6;
 const BARS = 60;
 
 function Bars({ shares, times }) {
@@ -23,7 +22,7 @@ function Bars({ shares, times }) {
     <div class="bars" role="img" aria-label="slot time over time; the table below has the sums">
       ${bars.map((bar, at) => html`
         <div>${bar.map((millis, index) => millis > 0 && html`
-          <span class="hue-${index}" style=${{ height: `${(100 * millis) / highest}%` }}
+          <span class="hue-${SERIES_HUES[index]}" style=${{ height: `${(100 * millis) / highest}%` }}
             title="${shares[index].name}: ${duration(millis)} from ${time(first + at * hours * HOUR)}" />`)}</div>`)}
     </div>
     <div class="ends quiet"><span>${time(first)}</span><span>${time(first + bars.length * hours * HOUR)}</span></div>`;
@@ -33,9 +32,9 @@ export function Usage({ filters }) {
   const times = period(filters, '7d');
   const load = () => get('usage', { ...times, by: filters.by });
   const { data, error } = useLoaded(query(filters), load, { version: live.status.lastEvent, seconds: live.status.liveJobs ? 10 : 300 });
-  const coloured = data?.shares.slice(0, COLOURED);
+  const coloured = data?.shares.slice(0, SERIES_HUES.length);
   const named = (share) => html`
-    ${coloured.includes(share) && html`<span class="swatch hue-${coloured.indexOf(share)}" />`}
+    ${coloured.includes(share) && html`<span class="swatch hue-${SERIES_HUES[coloured.indexOf(share)]}" />`}
     ${share.name === '(none)' ? share.name : html`<a href=${to('jobs', { search: share.name })}>${share.name}</a>`}`;
   return html`
     <div>${data ? html`<${Summary} of=${{ severity: 'NOTICE', message: data.summary }} />` : html`<${Pending} error=${error} />`}</div>

@@ -1,6 +1,5 @@
 package dev.jangada.cli.admin;
 
-import dev.jangada.cli.cluster.ClusterLayout;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.cluster.LocalSecurity;
@@ -140,9 +139,7 @@ public record ClusterCommand(Terminal terminal) {
     }
 
     private void printAddresses(LocalCluster cluster) {
-        ClusterLayout layout = cluster.layout();
-        terminal.printMessage("cluster directory: " + cluster.directory() + "; console: "
-                + cluster.security().console(layout.masters().get(0).http()));
+        terminal.printMessage("cluster directory: " + cluster.directory() + "; to open the console: jangada console");
         cluster.warnings().forEach(warning -> terminal.printMessage("WARNING: " + warning));
         terminal.out().println(cluster.masters());
         terminal.out().flush();

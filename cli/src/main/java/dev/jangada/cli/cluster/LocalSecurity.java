@@ -6,7 +6,6 @@ import dev.jangada.security.CertificateAuthority;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.CredentialsException;
 import dev.jangada.security.Identity;
-import dev.jangada.security.LoginToken;
 import dev.jangada.security.PemFiles;
 import dev.jangada.storage.MountNamespace;
 import dev.jangada.worker.executor.process.Sandbox;
@@ -111,23 +110,6 @@ public record LocalSecurity(Path cluster) {
                     List.of("--hide", hidden.stream().map(Path::toString).collect(Collectors.joining(","))));
         }
         return arguments;
-    }
-
-    /**
-     * Returns the URL for opening the web console at {@code http}. With security, this is a local file that redirects
-     * to a login link, so that the token is never printed.
-     */
-    public String console(String http) {
-        return profile()
-                .map(own -> {
-                    Path page = authority().directory().resolve("console.html");
-                    PemFiles.write(
-                            page,
-                            "<!doctype html><title>Jangada</title><meta http-equiv=refresh content=\"0; url=http://"
-                                    + http + "/#login=" + LoginToken.of(Credentials.in(own)) + "\">\n");
-                    return page.toUri() + " (or: jangada console --link)";
-                })
-                .orElse("http://" + http + "/");
     }
 
     /**

@@ -16,7 +16,6 @@ import dev.jangada.protocol.v1.GetProfileRequest;
 import dev.jangada.protocol.v1.GetThreadDumpRequest;
 import dev.jangada.protocol.v1.ProfileFrame;
 import dev.jangada.protocol.v1.ProfileResponse;
-import dev.jangada.protocol.v1.StepSummary;
 import dev.jangada.protocol.v1.ThreadDumpResponse;
 import dev.jangada.security.FileErrors;
 import io.grpc.MethodDescriptor;
@@ -63,13 +62,13 @@ record JobInspection(Terminal terminal, MasterClient client, String job) {
     int entryOf(int step) {
         return client
                 .query(
-                        ClientGrpc.getListStepsMethod(),
+                        ClientGrpc.getGetJobGraphMethod(),
                         GetJobRequest.newBuilder().setJob(job).build())
-                .getStepsList()
+                .getNodesList()
                 .stream()
-                .filter(summary -> summary.getPosition() == step && summary.getEntry() > 0)
-                .map(StepSummary::getEntry)
-                .reduce((earlier, later) -> later)
+                .filter(node -> node.getPosition() == step && node.getIterations() > 0)
+                .map(node -> node.getStep().getEntry())
+                .findFirst()
                 .orElseThrow(() -> new CommandException(
                         ExitCode.FAILED,
                         job + " has no measured step " + step

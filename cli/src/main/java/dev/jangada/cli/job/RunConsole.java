@@ -7,38 +7,40 @@ import dev.jangada.console.http.ApiClient;
 import dev.jangada.console.http.ConsoleServer;
 import dev.jangada.console.http.HttpAuthenticator;
 import dev.jangada.console.http.MonitoringEndpoints;
-import dev.jangada.protocol.RefusalCounter;
-import dev.jangada.security.LoginToken;
 import dev.jangada.storage.ResultPaths;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** Serves the console on a loopback port, for {@code jangada run --console} or a session. */
+/**
+ * Serves the console on a loopback port, for {@code jangada console}, {@code jangada run --console} or a session. It admits
+ * only the bearer of a random token, which is worthless once the server has stopped.
+ */
 public final class RunConsole implements AutoCloseable {
     private final Terminal terminal;
     private final ConsoleServer server;
-    private final String token;
+    private final String token = ResultPaths.newSecret();
 
     /** Starts the server. */
     public RunConsole(Terminal terminal, MasterAddresses masters) throws Exception {
         this.terminal = terminal;
-        this.token = masters.security().credentials().map(LoginToken::of).orElseGet(ResultPaths::newSecret);
         this.server = ConsoleServer.start(
                 new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0),
                 new ApiClient(
                         masters.addresses().stream().map(HostPort::toString).toList(), masters.security()),
-                masters.security().credentials().isPresent()
-                        ? new HttpAuthenticator(masters.security(), (user, call) -> {}, new RefusalCounter())
-                        : HttpAuthenticator.ofToken(token),
+                HttpAuthenticator.ofToken(token),
                 List::of,
                 MonitoringEndpoints.NONE);
     }
 
+    public int port() {
+        return server.port();
+    }
+
     /** Returns a link that logs the user in. The path of a page may be appended. */
     public String url() {
-        return "http://127.0.0.1:" + server.port() + "/#login=" + token;
+        return "http://127.0.0.1:" + port() + "/#login=" + token;
     }
 
     /** Keeps the console open until the user presses Enter. Returns at once unless the command runs in a terminal. */

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.eclipse.elk.alg.layered.LayeredLayoutProvider;
 import org.eclipse.elk.alg.layered.options.LayeredMetaDataProvider;
 import org.eclipse.elk.alg.layered.options.LayeredOptions;
@@ -32,9 +31,18 @@ import org.eclipse.elk.graph.util.ElkGraphUtil;
 final class GraphLayout {
     static final int LINE = 17;
     static final int PADDING = 9;
-    private static final int STEP_WIDTH = 196;
-    private static final int DATA_WIDTH = 136;
-    private static final int LABEL_WIDTH = 88;
+
+    /** The mean width of a character in pixels, with a margin for wide fonts. */
+    static final double CHARACTER = 6.4;
+
+    static final double TITLE_CHARACTER = 8.1;
+
+    private static final int STEP_WIDTH = 190;
+    private static final int INPUT_WIDTH = 170;
+    private static final int OUTPUT_WIDTH = 120;
+    private static final int MAX_WIDTH = 270;
+    private static final int LOOP_TITLE_WIDTH = 200;
+    private static final int LOOP_PADDING = 14;
 
     static {
         LayoutMetaDataService.getInstance().registerLayoutMetaDataProviders(new LayeredMetaDataProvider());
@@ -54,29 +62,27 @@ final class GraphLayout {
         root.setProperty(LayeredOptions.PADDING, new ElkPadding(4));
         for (GraphLoop loop : graph.getLoopsList()) {
             ElkNode box = configure(ElkGraphUtil.createNode(root), isDownward);
-            box.setProperty(LayeredOptions.PADDING, new ElkPadding(2.0 * LINE + 22, 14, 14, 14));
+            // Edges enter a loop on one side and leave it on the opposite side. Its title is on a third side.
+            ElkPadding padding = new ElkPadding(LOOP_PADDING);
+            padding.left = isDownward ? LOOP_TITLE_WIDTH : LOOP_PADDING;
+            padding.top = isDownward ? LOOP_PADDING : 2.0 * LINE + 2.0 * PADDING;
+            box.setProperty(LayeredOptions.PADDING, padding);
             loops.put(loop.getLoop().getId(), box);
         }
         for (GraphNode node : graph.getNodesList()) {
             ElkNode box = ElkGraphUtil.createNode(
                     loops.getOrDefault(node.getStep().getLoop().getId(), root));
-            int lines = 2 + GraphText.joins(node).size() + (node.getState().isEmpty() ? 0 : 1);
-            box.setDimensions(node.hasStep() ? STEP_WIDTH : DATA_WIDTH, lines * LINE + 2.0 * PADDING);
+            int least = node.hasStep() ? STEP_WIDTH : node.getId().equals("output") ? OUTPUT_WIDTH : INPUT_WIDTH;
+            double text = Math.max(
+                    GraphText.title(node).length() * TITLE_CHARACTER,
+                    node.getSubtitle().length() * CHARACTER);
+            box.setDimensions(
+                    Math.max(least, Math.min(MAX_WIDTH, Math.ceil(text) + 2.0 * PADDING)),
+                    GraphText.lines(node, graph).size() * LINE + 2.0 * PADDING);
             nodes.put(node.getId(), box);
         }
-        boolean isMeasured =
-                graph.getNodesList().stream().anyMatch(node -> !node.getState().isEmpty());
         for (GraphEdge edge : graph.getEdgesList()) {
-            ElkEdge line = ElkGraphUtil.createSimpleEdge(nodes.get(edge.getFrom()), nodes.get(edge.getTo()));
-            int lines = GraphText.lines(
-                            isMeasured
-                                    ? edge.toBuilder().setRecords(0).setBytes(0).build()
-                                    : edge)
-                    .size();
-            if (lines > 0) {
-                ElkGraphUtil.createLabel("label", line).setDimensions(LABEL_WIDTH, lines * (LINE - 3.0));
-            }
-            edges.put(edge, line);
+            edges.put(edge, ElkGraphUtil.createSimpleEdge(nodes.get(edge.getFrom()), nodes.get(edge.getTo())));
         }
         synchronized (GraphLayout.class) { // The library does not document that layouts can run concurrently.
             new LayeredLayoutProvider().layout(root, new BasicProgressMonitor());
@@ -89,9 +95,8 @@ final class GraphLayout {
         parent.setProperty(LayeredOptions.EDGE_ROUTING, EdgeRouting.ORTHOGONAL);
         parent.setProperty(LayeredOptions.NODE_PLACEMENT_STRATEGY, NodePlacementStrategy.NETWORK_SIMPLEX);
         parent.setProperty(LayeredOptions.SPACING_NODE_NODE, 24.0);
-        parent.setProperty(LayeredOptions.SPACING_NODE_NODE_BETWEEN_LAYERS, 12.0);
+        parent.setProperty(LayeredOptions.SPACING_NODE_NODE_BETWEEN_LAYERS, 28.0);
         parent.setProperty(LayeredOptions.SPACING_EDGE_NODE_BETWEEN_LAYERS, 14.0);
-        parent.setProperty(LayeredOptions.SPACING_EDGE_LABEL, 5.0);
         return parent;
     }
 
@@ -126,12 +131,10 @@ final class GraphLayout {
         return points;
     }
 
-    Optional<Box> label(GraphEdge edge) {
-        ElkEdge line = Objects.requireNonNull(edges.get(edge));
-        Box origin = absolute(line.getContainingNode());
-        return line.getLabels().stream()
-                .findFirst()
-                .map(label -> new Box(
-                        origin.x() + label.getX(), origin.y() + label.getY(), label.getWidth(), label.getHeight()));
+    /** Returns the part of a loop's box that has its title. No edge crosses it. */
+    Box titleOf(GraphLoop loop) {
+        Box box = of(loop);
+        boolean isDownward = root.getProperty(LayeredOptions.DIRECTION) == Direction.DOWN;
+        return new Box(box.x(), box.y(), isDownward ? LOOP_TITLE_WIDTH : box.width(), 2.0 * LINE + PADDING);
     }
 }

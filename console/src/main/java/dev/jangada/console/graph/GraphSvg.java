@@ -24,9 +24,6 @@ public final class GraphSvg {
     /** A graph may be this much wider than asked for, because it is still legible when it is scaled down to fit. */
     private static final double MAX_EXCESS = 1.2;
 
-    /** The mean width of a character in pixels, with a margin for wide fonts. */
-    private static final double CHARACTER = 7.1;
-
     private final StringBuilder svg = new StringBuilder();
     private final GraphLayout layout;
     private final boolean isDownward;
@@ -66,20 +63,16 @@ public final class GraphSvg {
             rectangle("paper", whole, 0);
         }
         for (GraphLoop loop : graph.getLoopsList()) {
-            Box box = layout.of(loop);
-            rectangle("loop", box, 12);
+            rectangle("loop", layout.of(loop), 12);
+            text("line", layout.titleOf(loop), 0, GraphText.title(loop));
+            text("status", layout.titleOf(loop), 1, GraphText.iterations(loop));
         }
         graph.getEdgesList().forEach(this::edge);
-        for (GraphLoop loop : graph.getLoopsList()) { // After the edges, which can cross these texts.
-            Box box = layout.of(loop);
-            text("loop-title", box, 0, GraphText.title(loop));
-            text("loop-iterations", box, 1, GraphText.iterations(loop));
-        }
-        graph.getNodesList().forEach(node -> node(node, job));
+        graph.getNodesList().forEach(node -> node(node, GraphText.lines(node, graph), job));
         return svg.append("</svg>\n").toString();
     }
 
-    private void node(GraphNode node, String job) {
+    private void node(GraphNode node, List<GraphText.Line> lines, String job) {
         boolean isLink = node.getIterations() > 0 && !job.isEmpty();
         if (isLink) {
             add("<a href='#/jobs/%s/steps/%d'>", escaped(job), node.getStep().getEntry());
@@ -102,14 +95,8 @@ public final class GraphSvg {
                     new Box(box.x() + 6, box.y() + box.height() - 7, (box.width() - 12) * node.getProgress(), 3),
                     1);
         }
-        int line = 0;
-        text("title", box, line++, GraphText.title(node));
-        text("line", box, line++, node.getSubtitle());
-        for (String join : GraphText.joins(node)) {
-            text("join", box, line++, join);
-        }
-        if (!node.getState().isEmpty()) {
-            text("status", box, line, GraphText.status(node));
+        for (int i = 0; i < lines.size(); i++) {
+            text(lines.get(i).style(), box, i, lines.get(i).text());
         }
         svg.append(isLink ? "</g></a>\n" : "</g>\n");
     }
@@ -120,8 +107,10 @@ public final class GraphSvg {
             return;
         }
         add(
-                "<g class='edge %s%s'><path d='",
-                edge.getKind().name().toLowerCase(Locale.ROOT), edge.getCritical() ? " critical" : "");
+                "<g class='edge %s%s'><title>%s</title><path d='",
+                edge.getKind().name().toLowerCase(Locale.ROOT),
+                edge.getCritical() ? " critical" : "",
+                String.join(", ", GraphText.lines(edge)));
         for (int i = 0; i < points.size(); i++) {
             add(
                     "%s%.1f %.1f",
@@ -129,17 +118,6 @@ public final class GraphSvg {
         }
         Box end = points.get(points.size() - 1);
         add("'/><path class='arrow' d='M%.1f %.1f%sz'/>", end.x(), end.y(), isDownward ? "l-4.5 -8h9" : "l-8 -4.5v9");
-        layout.label(edge).ifPresent(box -> {
-            List<String> lines = GraphText.lines(edge);
-            for (int i = 0; i < lines.size(); i++) {
-                add(
-                        "<text x='%.1f' y='%.1f' text-anchor='%s'>%s</text>",
-                        box.x() + (isDownward ? 0 : box.width() / 2),
-                        box.y() + 11 + i * (GraphLayout.LINE - 3),
-                        isDownward ? "start" : "middle",
-                        escaped(lines.get(i)));
-            }
-        });
         svg.append("</g>\n");
     }
 
@@ -152,8 +130,8 @@ public final class GraphSvg {
     /** Shortens a text in its middle, because the end of a source line or a path says the most. */
     private void text(String style, Box box, int line, String text) {
         int[] characters = text.codePoints().toArray();
-        int fits = (int)
-                ((box.width() - 2 * GraphLayout.PADDING) / (style.equals("title") ? CHARACTER + 1 : CHARACTER - 0.7));
+        double character = style.equals("title") ? GraphLayout.TITLE_CHARACTER : GraphLayout.CHARACTER;
+        int fits = (int) ((box.width() - 2 * GraphLayout.PADDING) / character);
         String shown = characters.length <= fits
                 ? text
                 : new String(characters, 0, fits / 2) + "…"

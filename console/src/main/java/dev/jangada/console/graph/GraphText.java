@@ -5,7 +5,9 @@ import dev.jangada.protocol.v1.EdgeKind;
 import dev.jangada.protocol.v1.GraphEdge;
 import dev.jangada.protocol.v1.GraphLoop;
 import dev.jangada.protocol.v1.GraphNode;
+import dev.jangada.protocol.v1.JobGraphResponse;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,29 @@ import java.util.Map;
 /** The texts in the picture of a job. All formats share them. */
 final class GraphText {
     private GraphText() {}
+
+    /** A line of text in a box. {@code style} is its class in the style sheet. */
+    record Line(String style, String text) {}
+
+    /** Returns the lines of a node's box. A measurement that is still to come has an empty line. */
+    static List<Line> lines(GraphNode node, JobGraphResponse graph) {
+        List<Line> lines = new ArrayList<>(List.of(new Line("title", title(node))));
+        if (!node.getSubtitle().isEmpty()) {
+            lines.add(new Line("line", node.getSubtitle()));
+        }
+        joins(node).forEach(join -> lines.add(new Line("join", join)));
+        if (!node.getState().isEmpty()) {
+            lines.add(new Line("status", status(node)));
+        }
+        graph.getEdgesList().stream()
+                .filter(edge -> edge.getFrom().equals(node.getId()))
+                .max(Comparator.comparingLong(GraphEdge::getRecords).thenComparingLong(GraphEdge::getBytes))
+                .map(edge ->
+                        String.join(" · ", lines(edge.toBuilder().clearKind().build())))
+                .filter(data -> !data.isEmpty() || !node.getState().isEmpty())
+                .ifPresent(data -> lines.add(new Line("line", data)));
+        return lines;
+    }
 
     static String title(GraphNode node) {
         return (node.getPosition() > 0 ? node.getPosition() + ". " : "") + node.getTitle();
@@ -29,7 +54,7 @@ final class GraphText {
     }
 
     /** Returns the state and the measurements of a step. */
-    static String status(GraphNode node) {
+    private static String status(GraphNode node) {
         String time = Phrases.duration(node.getActiveMillis());
         return switch (node.getState()) {
             case "UPCOMING" -> "not begun";

@@ -53,7 +53,7 @@ public final class HttpAuthenticator {
         this.refusals = refusals;
     }
 
-    /** Returns an authenticator for the console of an embedded cluster, which admits only the bearer of {@code token}. */
+    /** Returns an authenticator for the console of a command, which admits only the bearer of {@code token}. */
     public static HttpAuthenticator ofToken(String token) {
         HttpAuthenticator authenticator =
                 new HttpAuthenticator(Security.NONE, (user, call) -> {}, new RefusalCounter());
@@ -88,7 +88,7 @@ public final class HttpAuthenticator {
         if (!requiredHeader.isEmpty()
                 && !MessageDigest.isEqual(
                         header.getBytes(StandardCharsets.UTF_8), requiredHeader.getBytes(StandardCharsets.UTF_8))) {
-            throw Errors.exception(ErrorCode.UNAUTHENTICATED, "open the link that jangada run --console printed");
+            throw Errors.exception(ErrorCode.UNAUTHENTICATED, "open the link that the command printed");
         }
         try {
             Optional<Identity> caller = security.credentials().map(own -> identify(request, own));

@@ -53,7 +53,7 @@ record HttpReply(int status, String type, ByteBuffer body) {
             case UNAUTHENTICATED ->
                 error.apply(
                         401,
-                        "With a valid profile, 'jangada console --link' prints a login link. "
+                        "With a valid profile, 'jangada console' opens the console and logs you in. "
                                 + "curl and Prometheus can use the profile's certificate.");
             case FORBIDDEN -> error.apply(403, "Ask an operator.");
             case INVALID -> error.apply(400, "Correct the request; see /v1/openapi.json.");

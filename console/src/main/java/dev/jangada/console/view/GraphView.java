@@ -58,9 +58,7 @@ public final class GraphView {
     public static JobGraphResponse ofPlan(List<StepNode> steps, List<InputPath> inputs) {
         GraphView view = new GraphView(StepGraph.ofPlan(steps), inputs);
         view.addSteps(0, "");
-        view.nodes
-                .values()
-                .forEach(node -> node.clearState().setPosition(node.getStep().getNumber()));
+        view.nodes.values().forEach(GraphNode.Builder::clearState);
         return view.build(false).build();
     }
 
@@ -143,11 +141,7 @@ public final class GraphView {
                 .setStep(step.step())
                 .setState(latest.map(summary -> summary.outcome().name()).orElse("UPCOMING"))
                 .setProgress(step.isCurrent() ? ofStep : 0)
-                .setPosition(step.ended().stream()
-                        .findFirst()
-                        .or(() -> latest)
-                        .map(StepSummary::position)
-                        .orElse(0))
+                .setPosition(graph.number(step.step().getEntry()))
                 .setActiveMillis(step.endedMillis()
                         + (step.isCurrent()
                                 ? current.map(StepSummary::activeMillis).orElse(0L)

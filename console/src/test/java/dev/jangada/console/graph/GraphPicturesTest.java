@@ -3,9 +3,12 @@ package dev.jangada.console.graph;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.protocol.v1.EdgeKind;
+import dev.jangada.protocol.v1.GraphEdge;
 import dev.jangada.protocol.v1.JobGraphResponse;
 import dev.jangada.protocol.v1.StepLoop;
+import java.awt.geom.Rectangle2D;
 import java.io.StringReader;
+import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +52,27 @@ class GraphPicturesTest {
         assertThat(svg.getElementsByTagName("b").getLength()).isZero();
         assertThat(svg.getElementsByTagName("path").getLength()).isEqualTo(4);
         assertThat(svg.getDocumentElement().getTextContent()).contains("<b>\"a&b'", "Loop.java:4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noEdgeCrossesTheTitleOfALoop(boolean isDownward) {
+        JobGraphResponse graph = graph();
+        GraphLayout layout = new GraphLayout(graph, isDownward);
+        GraphLayout.Box box = layout.titleOf(graph.getLoops(0));
+        Rectangle2D title = new Rectangle2D.Double(box.x(), box.y(), box.width(), box.height());
+        for (GraphEdge edge : graph.getEdgesList()) {
+            List<GraphLayout.Box> points = layout.points(edge);
+            for (int i = 1; i < points.size(); i++) {
+                GraphLayout.Box from = points.get(i - 1);
+                assertThat(title.intersectsLine(
+                                from.x(),
+                                from.y(),
+                                points.get(i).x(),
+                                points.get(i).y()))
+                        .isFalse();
+            }
+        }
     }
 
     @Test

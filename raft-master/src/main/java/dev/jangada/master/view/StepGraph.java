@@ -162,6 +162,11 @@ public final class StepGraph {
         return nodes.values();
     }
 
+    /** Returns the number that users see for the node with this entry, from 1. A step of a loop counts once. */
+    public int number(int entry) {
+        return nodes.headMap(entry).size() + 1;
+    }
+
     /** Returns the node whose result a source reads. */
     public Optional<Node> producer(StepSource source) {
         return Optional.ofNullable(source.getStep() == 0 ? null : byNumber.get(source.getStep()))

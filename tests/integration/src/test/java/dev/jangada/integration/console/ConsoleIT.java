@@ -76,9 +76,12 @@ class ConsoleIT {
         String leader = cluster.leader();
         browser.open(OPERATOR.link(leader));
         browser.click(job.id());
+        browser.click("Tasks");
         browser.sees("#attempts", "map/3/0");
+        browser.click("Overview");
+        browser.sees("td", "IncidentJobs");
         String selected = browser.script(
-                "getSelection().selectAllChildren(document.querySelector('dd')); return String(getSelection())");
+                "getSelection().selectAllChildren(document.querySelector('td .line')); return String(getSelection())");
         assertThat(selected).contains("IncidentJobs");
         assertThat(browser.errors()).isEmpty();
 
@@ -86,10 +89,11 @@ class ConsoleIT {
         browser.sees("main", "The page now uses", "Leader changed from " + leader, "no finished task ran again");
         IncidentJobs.release(cluster, "watched");
         browser.sees("h1", "succeeded in");
-        browser.sees("#attempts", "publish/0/0");
+        browser.sees(".totals", "40,000 records");
 
         assertThat(browser.script("return String(getSelection())")).isEqualTo(selected);
         browser.photograph("failover", 1280, "light");
+        browser.click("Tasks");
         browser.click("map/5/0");
         browser.sees("pre", "task 5 goes on");
         browser.click("Events");
@@ -124,6 +128,7 @@ class ConsoleIT {
         browser.script(
                 "window.longest = 0; new PerformanceObserver(tasks => tasks.getEntries().forEach(task => longest = Math.max(longest, task.duration))).observe({type: 'longtask'})");
         browser.go("jobs/" + job);
+        browser.click("Tasks");
         browser.sees("h2", "Attempts: 100,0");
         String loading = browser.later("setTimeout(() => { arguments[0](longest); longest = 0; }, 500)");
         String scrolling = browser.later("""

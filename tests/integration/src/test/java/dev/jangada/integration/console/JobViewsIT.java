@@ -7,6 +7,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
 import dev.jangada.integration.jobs.IncidentJobs;
 import dev.jangada.integration.jobs.SlowJobs;
 import dev.jangada.integration.support.Browser;
@@ -16,8 +17,11 @@ import dev.jangada.security.CertificateAuthority;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.LoginToken;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -34,6 +38,20 @@ import org.junit.jupiter.api.io.TempDir;
 class JobViewsIT {
 
     private static final int MAX_CLICKS = 3;
+
+    /** A script that narrows the page, and reports whether the graph stayed in it until it was laid out again. */
+    private static final String GRAPH_SURVIVES_RESIZE = """
+        const size = () => document.querySelector('.picture svg')?.getAttribute('width');
+        const before = size();
+        const observer = new MutationObserver(() => {
+          if (size() === before) return;
+          observer.disconnect();
+          document.body.style.width = '';
+          arguments[0](Boolean(size()));
+        });
+        observer.observe(document.body, {subtree: true, childList: true, attributes: true});
+        document.body.style.width = '400px';
+        """;
 
     @TempDir
     static Path warehouse;
@@ -105,6 +123,11 @@ class JobViewsIT {
         IncidentJobs.release(cluster, gated);
         browser.sees("main", "succeeded in", "Reduce tasks: 2 of 2 finished", "median");
         browser.inspect("step");
+        browser.click("Overview");
+        browser.sees(".totals", "Time", "Waiting", "Input", "Output", "7 records", "Repeated work");
+        assertThat(browser.script("return document.querySelector('canvas').getBoundingClientRect().bottom < 800"))
+                .isEqualTo("true");
+        assertThat(browser.later(GRAPH_SURVIVES_RESIZE)).isEqualTo("true");
         browser.click("Output");
         browser.sees("td", "region-6");
         browser.inspect("output");
@@ -122,6 +145,84 @@ class JobViewsIT {
                                 "return performance.getEntriesByType('resource').filter(each => each.name.startsWith('http')).length"))
                 .isEqualTo("0");
         assertThat(browser.errors()).isEmpty();
+    }
+
+    @Test
+    void consoleCommandOpensAFailedJobLoggedIn() throws Exception {
+        JobHandle job = cluster.client().submit(IncidentJobs.prices(cluster, "prices"));
+        Path arguments = cluster.data().resolve("browser.arguments");
+        Path launcher =
+                Files.writeString(cluster.data().resolve("browser"), "#!/bin/sh\necho \"$@\" >'" + arguments + "'\n");
+        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+        ProcessBuilder command = OPERATOR.command("console", job.id());
+        command.environment().put("BROWSER", launcher.toString());
+        Process console = command.start();
+        Path file;
+        try {
+            String link = console.inputReader(StandardCharsets.UTF_8).readLine();
+            OperatorSession.soon().until(() -> Files.exists(arguments) && Files.size(arguments) > 0);
+            String url = Files.readString(arguments).strip();
+            file = Path.of(URI.create(url));
+            assertThat(link).hasSizeLessThan(100);
+            assertThat(url).doesNotContain(link.replaceAll(".*login=|/jobs.*", ""));
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .isEqualTo("rw-------");
+            assertThat(OPERATOR.send("GET", link.replaceAll("#.*", "v1/jobs")).statusCode())
+                    .isEqualTo(401);
+
+            Browser browser = open(url);
+            browser.sees("#caller", "operate");
+            browser.sees("#exception", "java.lang.NumberFormatException", "n/a");
+            browser.sees("#source", "IncidentJobs.java:");
+            browser.sees("#record", "prices.csv, byte offset 5");
+            browser.sees("#trace", "at java.lang.Long.parseLong");
+            browser.sees(".totals", "ran in vain");
+        } finally {
+            console.destroy();
+            console.waitFor();
+        }
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    @Tag("nightly")
+    void failedPythonJobShowsItsLineAndRecordButNotItsPlan() throws IOException {
+        Path prices = Files.writeString(cluster.data().resolve("python.csv"), "1250\nn/a\n");
+        Path script = Files.writeString(cluster.data().resolve("totals.py"), """
+            from jangada import run
+
+            def cents(line):
+                return int(line)
+
+            run(lambda job: job.read_text().map(cents).write_text())
+            """);
+        ProcessBuilder command = OPERATOR.command();
+        command.command(
+                ExternalCommand.require("python3").toString(),
+                script.toString(),
+                prices.toString(),
+                "--output",
+                cluster.data().resolve("totals").toString());
+        command.environment()
+                .put(
+                        "PYTHONPATH",
+                        ExternalCommand.PROJECT
+                                .resolve("plugins/scripts/python")
+                                .toString());
+        ExternalCommand failed = ExternalCommand.run(command);
+        assertThat(failed.out()).contains("ValueError");
+
+        Browser browser = open(OPERATOR.link(cluster.leader()));
+        browser.go("jobs?search=totals");
+        browser.clickOn("td a");
+        browser.sees("#exception", "ValueError: invalid literal");
+        browser.sees("#source", "totals.py:4", "return int(line)");
+        browser.sees("#record", "'n/a'");
+        browser.sees("#trace", "Traceback (most recent call last)");
+        browser.inspect("failed");
+        browser.click("Details");
+        browser.sees("dd", "(script)");
+        assertThat(browser.text("main")).doesNotContain("script.plan");
     }
 
     @Test

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.jangada.cli.server;
+
+import org.jspecify.annotations.NullMarked;
