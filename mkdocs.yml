@@ -103,6 +103,7 @@ nav:
           - guides/course.md
   - Operations:
       - operations/deployment.md
+      - operations/releasing.md
       - operations/processes.md
       - security.md
       - operations/monitoring.md

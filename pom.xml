@@ -52,6 +52,8 @@
     <module>examples</module>
     <module>plugins/embedded</module>
     <module>cli</module>
+    <module>release/bom</module>
+    <module>release/licenses</module>
     <module>release/client</module>
     <module>release/embedded</module>
     <module>simulator</module>
@@ -70,6 +72,9 @@
     <release.repository/>
     <release.developer/>
     <release.email/>
+    <!-- The sources that a module publishes, and those among them that users may rely on, which get Javadoc. -->
+    <release.sources>${project.basedir}/src/main/java</release.sources>
+    <release.packages>none</release.packages>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -135,6 +140,7 @@
     <flatten-plugin.version>1.8.0</flatten-plugin.version>
     <install-plugin.version>3.1.4</install-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
+    <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <protobuf-plugin.version>3.10.3</protobuf-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>
@@ -915,6 +921,8 @@
                   <include>org/**</include>
                   <include>ratis-version.properties</include>
                   <include>META-INF/MANIFEST.MF</include>
+                  <include>META-INF/LICENSE</include>
+                  <include>META-INF/licenses/**</include>
                   <include>META-INF/NOTICE*</include>
                   <include>META-INF/services/**</include>
                 </includes>
@@ -948,6 +956,14 @@
                 <formatJavadoc>false</formatJavadoc>
               </palantirJavaFormat>
             </java>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.jreleaser</groupId>
+          <artifactId>jreleaser-maven-plugin</artifactId>
+          <version>1.23.0</version>
+          <configuration>
+            <configFile>${maven.multiModuleProjectDirectory}/release/jreleaser.yml</configFile>
           </configuration>
         </plugin>
         <plugin>
@@ -1069,31 +1085,127 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Builds the release packages in release/target/files. See docs/operations/deployment.md. -->
+    <!-- Builds the release in release/target/files. It runs no tests and uploads nothing. See docs/operations/releasing.md. -->
     <profile>
       <id>release</id>
       <modules>
         <module>release</module>
       </modules>
       <properties>
-        <release.version>0.1.0</release.version>
+        <skipTests>true</skipTests>
+        <maven.test.skip>true</maven.test.skip>
+        <maven.install.skip>true</maven.install.skip>
+        <release.staging>${maven.multiModuleProjectDirectory}/target/staging</release.staging>
+        <altDeploymentRepository>staging::file:${release.staging}</altDeploymentRepository>
       </properties>
       <build>
-        <defaultGoal>clean package</defaultGoal>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-jar-plugin</artifactId>
-              <configuration>
-                <archive>
-                  <manifestEntries>
-                    <Implementation-Version>${release.version}</Implementation-Version>
-                  </manifestEntries>
-                </archive>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
+        <defaultGoal>clean deploy</defaultGoal>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>regex-property</goal>
+                </goals>
+                <configuration>
+                  <name>release.module</name>
+                  <value>dev.${project.artifactId}</value>
+                  <regex>-</regex>
+                  <replacement>.</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>license</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
+                      <includes>
+                        <include>LICENSE</include>
+                        <include>NOTICE</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>${javadoc-plugin.version}</version>
+            <executions>
+              <execution>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>javadoc-no-fork</goal>
+                </goals>
+                <configuration>
+                  <sourcepath>${release.sources}</sourcepath>
+                  <sourceFileIncludes>${release.packages}</sourceFileIncludes>
+                  <doclint>all,-missing</doclint>
+                  <detectJavaApiLink>false</detectJavaApiLink>
+                  <detectOfflineLinks>false</detectOfflineLinks>
+                  <notimestamp>true</notimestamp>
+                  <quiet>true</quiet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Maven Central requires sources and Javadoc for every jar. The Javadoc of an internal module is empty. -->
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-jar</id>
+                <configuration>
+                  <archive>
+                    <manifestEntries>
+                      <Automatic-Module-Name>${release.module}</Automatic-Module-Name>
+                    </manifestEntries>
+                  </archive>
+                </configuration>
+              </execution>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>sources</classifier>
+                  <classesDirectory>${release.sources}</classesDirectory>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <archive combine.self="override"/>
+                </configuration>
+              </execution>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <classesDirectory>${project.build.directory}/reports/apidocs</classesDirectory>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <archive combine.self="override"/>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- Runs all tests, including the long ones, with the default settings that users get. -->

@@ -15,7 +15,7 @@
   <properties>
     <!-- Nearly all other modules wait for the tests of this module. -->
     <forkCount>2</forkCount>
-    <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
+    <release.packages>**/*.java</release.packages>
   </properties>
 
   <build>

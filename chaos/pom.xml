@@ -17,6 +17,7 @@
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
     <!-- Starts the longest tests, those on the test bed, first. -->
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
+    <release.packages>**/*.java</release.packages>
   </properties>
 
   <dependencies>

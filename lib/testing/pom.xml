@@ -13,6 +13,10 @@
   <name>Jangada Testing</name>
   <description>Runs of users' programs in their unit tests</description>
 
+  <properties>
+    <release.packages>dev/jangada/testing/*.java</release.packages>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>

@@ -13,6 +13,10 @@
   <name>Jangada Exec</name>
   <description>A map and a reduce function over a named data set, in one expression</description>
 
+  <properties>
+    <release.packages>dev/jangada/exec/*.java</release.packages>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>

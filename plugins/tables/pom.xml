@@ -11,6 +11,10 @@
   <name>Jangada Tables</name>
   <description>Reads and writes CSV, JSON lines, Parquet and Avro</description>
 
+  <properties>
+    <release.packages>dev/jangada/tables/*.java</release.packages>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>

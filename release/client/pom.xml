@@ -4,14 +4,19 @@
 
   <parent>
     <groupId>dev.jangada</groupId>
-    <artifactId>jangada</artifactId>
+    <artifactId>jangada-licenses</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../licenses/pom.xml</relativePath>
   </parent>
 
   <artifactId>jangada-client</artifactId>
   <name>Jangada Client (published)</name>
   <description>The Java client for submitting and monitoring jobs, with its libraries relocated</description>
+
+  <properties>
+    <release.sources>${project.basedir}/../../client/src/main/java</release.sources>
+    <release.packages>dev/jangada/client/*.java</release.packages>
+  </properties>
 
   <dependencies>
     <dependency>

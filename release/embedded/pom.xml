@@ -4,14 +4,18 @@
 
   <parent>
     <groupId>dev.jangada</groupId>
-    <artifactId>jangada</artifactId>
+    <artifactId>jangada-licenses</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../licenses/pom.xml</relativePath>
   </parent>
 
   <artifactId>jangada-embedded</artifactId>
   <name>Jangada Embedded (published)</name>
   <description>A single-node cluster that runs inside the application's JVM, with its libraries relocated</description>
+
+  <properties>
+    <release.sources>${project.basedir}/../../plugins/embedded/src/main/java</release.sources>
+  </properties>
 
   <dependencies>
     <dependency>

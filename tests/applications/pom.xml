@@ -13,6 +13,10 @@
   <name>Jangada Application Tests</name>
   <description>Tests of the published artifacts, with projects that are outside this build</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <!-- These only order the build. The tests read the jars as files, and have none of them on their class path. -->
   <dependencies>
     <dependency>

@@ -13,6 +13,10 @@
   <name>Jangada Architecture Tests</name>
   <description>Tests that enforce the architecture, style and vocabulary rules in all modules</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>

@@ -13,6 +13,10 @@
   <name>Jangada Benchmarks</name>
   <description>Benchmarks of whole jobs and of the masters</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>

@@ -18,6 +18,7 @@
     <!-- Starts the longest tests early. -->
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
     <hadoop.home>${project.build.directory}/hadoop</hadoop.home>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
   <properties>
     <!-- The server runs in its own process, so its jars cannot conflict with Jangada's. -->
     <enforcer.skip>true</enforcer.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencyManagement>

@@ -14,6 +14,10 @@
   <name>Jangada Test Support</name>
   <description>What the tests of all modules share: timeouts, the check for leaked processes, and the list of slow tests</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.awaitility</groupId>

@@ -59,8 +59,10 @@ class FirstClusterIT {
     /** Closes every port that the page does not name, and resolves each host's own name as Debian does. */
     private static void prepare(TestBed bed, String page) throws IOException {
         Path debian = Files.createDirectories(bed.shared().resolve("debian"));
-        for (String file : List.of("postinst", "jangada-master.service", "jangada-worker.service")) {
-            Files.copy(Path.of("../release/debian", file), debian.resolve(file));
+        for (String file : List.of("DEBIAN/postinst", "jangada-master.service", "jangada-worker.service")) {
+            Files.copy(
+                    Path.of("../release/debian", file),
+                    debian.resolve(Path.of(file).getFileName()));
         }
         for (String name : HOSTS) {
             String allowed = PORT.matcher(page)

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code bin/jangada} in an installation, with a fake {@code java} that prints its arguments. */
 class LauncherIT {
@@ -52,8 +54,13 @@ class LauncherIT {
         return start("m1:7101", "jobs", "list");
     }
 
-    /** Runs the launcher and returns the arguments that it passed to {@code java}. */
+    /** Runs the launcher once the archive is up to date, and returns the arguments that it passed to {@code java}. */
     private String start(String masters, String... words) throws IOException, InterruptedException {
+        assertThat(launch(masters, "--prepare")).isEmpty();
+        return launch(masters, words);
+    }
+
+    private String launch(String masters, String... words) throws IOException, InterruptedException {
         List<String> command =
                 new ArrayList<>(List.of("bash", home.resolve("bin/jangada").toString()));
         command.addAll(List.of(words));
@@ -71,6 +78,9 @@ class LauncherIT {
     private String shell(String script) throws IOException {
         ProcessBuilder builder = new ProcessBuilder("bash", "-c", script).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("JANGADA_"));
+        // A lock without an owner keeps the launcher from training in the background, after the test has ended.
+        Files.createDirectories(Path.of(archive + ".lock"));
+        Files.createDirectories(home.resolve("jangada-99.jsa.lock"));
         builder.environment().put("L", home.resolve("bin/jangada").toString());
         builder.environment().put("JDK", home.resolve("jdk").toString());
         return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -88,6 +98,18 @@ class LauncherIT {
         assertThat(shell(path + "JAVA_HOME= bash $L status")).isEqualTo("newer\n");
         assertThat(shell(path + "JAVA_HOME=/missing JANGADA_JAVA_HOME=$JDK bash $L status"))
                 .endsWith(" status\n");
+    }
+
+    @Test
+    void theRuntimeOfAnInstallationWinsOverJavaHome() throws Exception {
+        Path runtime = Files.createDirectories(home.resolve("runtime/bin"));
+        assertThat(shell("JAVA_HOME=$JDK bash $L status")).contains("runtime is damaged");
+        Files.writeString(runtime.resolve("java"), "#!/bin/sh\necho runtime\n");
+        assertThat(runtime.resolve("java").toFile().setExecutable(true)).isTrue();
+        Files.writeString(runtime.resolveSibling("release"), "JAVA_VERSION=\"99\"\n");
+
+        assertThat(shell("JAVA_HOME=$JDK bash $L status")).isEqualTo("runtime\n");
+        assertThat(shell("JANGADA_JAVA_HOME=$JDK bash $L status")).endsWith(" status\n");
     }
 
     @Test
@@ -109,7 +131,7 @@ class LauncherIT {
     }
 
     @Test
-    void theFirstStartMakesAnArchiveAndLeavesTheClusterOfTheUserAlone() throws Exception {
+    void preparingMakesAnArchiveAndLeavesTheClusterOfTheUserAlone() throws Exception {
         assertThat(listJobs()).contains("-XX:SharedArchiveFile=" + archive).endsWith(" jobs list\n");
         assertThat(archive).hasContent("masters: ");
     }
@@ -150,12 +172,13 @@ class LauncherIT {
         assertThat(start("", "master", "--id", "m1")).doesNotContain(waits, fixedAddress);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"master", "run"})
     @Timeout(60)
-    void aServerDoesNotWaitForTheArchive() throws Exception {
+    void noCommandOfAnInstallationWaitsForTheArchive(String command) throws Exception {
         Path busy = Files.createFile(home.resolve("jdk/bin/busy"));
 
-        assertThat(start("", "master", "--id", "m1")).endsWith(" master --id m1\n");
+        assertThat(launch("", command)).endsWith(" " + command + "\n");
 
         Files.delete(busy);
         await().atMost(Duration.ofSeconds(50))

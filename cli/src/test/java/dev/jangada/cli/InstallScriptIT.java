@@ -1,0 +1,126 @@
+package dev.jangada.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code release/install.sh} on a release whose launchers only print which archive they came from. */
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+class InstallScriptIT {
+    private static final String JANGADA = "\"$HOME/.local/bin/jangada\"";
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void release() throws IOException {
+        Files.createDirectories(directory.resolve("my home"));
+        stage("1.0.0");
+    }
+
+    private void stage(String version) throws IOException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve(version)).resolve("install.sh"),
+                Files.readString(Path.of("../release/install.sh"))
+                        .replace("@VERSION@", version)
+                        .replace("@REPOSITORY@", ""));
+        assertThat(shell("V=" + version + """
+                        ; cd $V; mkdir -p jangada-$V/bin
+                        for name in $V $V-linux-x86_64; do
+                            printf '#!/bin/sh\\necho %s\\n' $name >jangada-$V/bin/jangada; chmod +x jangada-$V/bin/jangada
+                            tar -czf jangada-$name.tar.gz jangada-$V
+                        done
+                        sha256sum --binary *.tar.gz >SHA256SUMS
+                        """)).isEmpty();
+    }
+
+    private String shell(String script) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", script).directory(directory.toFile());
+        builder.environment().put("HOME", directory.resolve("my home").toString());
+        builder.environment().put("no_proxy", "127.0.0.1");
+        return new String(
+                builder.redirectErrorStream(true).start().getInputStream().readAllBytes(), UTF_8);
+    }
+
+    @Test
+    void installsTheArchiveWithARuntimeFromBesideTheScript() throws IOException {
+        assertThat(shell("sh 1.0.0/install.sh && " + JANGADA))
+                .contains("Installed Jangada 1.0.0", "export PATH=")
+                .endsWith("1.0.0-linux-x86_64\n");
+        assertThat(shell("sh 1.0.0/install.sh --without-runtime && " + JANGADA)).endsWith("\n1.0.0\n");
+        assertThat(shell("ls -A \"$HOME/.local/share/jangada\"")).isEqualTo("jangada-1.0.0\n");
+    }
+
+    @Test
+    void downloadsWhenPipedIntoAShell() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                Path file = directory.resolve(exchange.getRequestURI().getPath().substring(1));
+                exchange.sendResponseHeaders(Files.exists(file) ? 200 : 404, 0);
+                if (Files.exists(file)) {
+                    Files.copy(file, exchange.getResponseBody());
+                }
+            }
+        });
+        server.start();
+        try {
+            String install = "cat 1.0.0/install.sh | sh -s -- --from http://127.0.0.1:"
+                    + server.getAddress().getPort();
+            assertThat(shell(install + "/missing || echo failed")).contains("cannot get", "failed");
+            assertThat(shell(install + "/1.0.0/ && " + JANGADA)).endsWith("1.0.0-linux-x86_64\n");
+            assertThat(shell("cat 1.0.0/install.sh | sh")).contains("pass --from");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void anotherPlatformGetsTheArchiveWithoutARuntime() throws IOException {
+        assertThat(
+                        shell(
+                                "sed -i /linux/d 1.0.0/SHA256SUMS; sh 1.0.0/install.sh --prefix=~/x && \"$HOME/x/bin/jangada\""))
+                .contains("will need a JDK")
+                .endsWith("\n1.0.0\n");
+    }
+
+    @Test
+    void anUpgradeKeepsTheFilesThatRunningProcessesUse() throws IOException {
+        stage("1.0.1");
+        assertThat(shell("sh 1.0.0/install.sh && sh 1.0.1/install.sh && " + JANGADA))
+                .endsWith("1.0.1-linux-x86_64\n");
+        assertThat(directory.resolve("my home/.local/share/jangada/jangada-1.0.0/bin/jangada"))
+                .exists();
+    }
+
+    @Test
+    void aDamagedArchiveChangesNothing() throws IOException {
+        stage("1.0.1");
+        shell("sh 1.0.0/install.sh; echo >>1.0.1/jangada-1.0.1-linux-x86_64.tar.gz");
+
+        assertThat(shell("sh 1.0.1/install.sh || " + JANGADA))
+                .contains("checksum", "nothing was installed")
+                .endsWith("1.0.0-linux-x86_64\n");
+        assertThat(shell("ls -A \"$HOME/.local/share/jangada\"")).isEqualTo("jangada-1.0.0\n");
+    }
+
+    /** For example, pip puts its own command there. */
+    @Test
+    void anotherProgramOfThatNameIsKept() throws IOException {
+        assertThat(shell("mkdir -p \"$HOME/.local/bin\"; echo mine >" + JANGADA + "; sh 1.0.0/install.sh || cat "
+                        + JANGADA))
+                .contains("did not create it")
+                .endsWith("mine\n");
+    }
+}

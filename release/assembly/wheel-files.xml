@@ -1,0 +1,42 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- The files of the wheel: the Python package, and an installation in the package jangada_engine. -->
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>wheel-files</id>
+  <formats>
+    <format>dir</format>
+  </formats>
+  <includeBaseDirectory>false</includeBaseDirectory>
+  <fileSets>
+    <fileSet>
+      <directory>target/stamped/python</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>jangada/*</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>target/stamped/wheel/jangada_engine</directory>
+      <outputDirectory>jangada_engine</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>target/installation</directory>
+      <outputDirectory>jangada_engine</outputDirectory>
+      <excludes>
+        <exclude>docs/**</exclude>
+        <exclude>python/**</exclude>
+      </excludes>
+    </fileSet>
+    <fileSet>
+      <directory>target/stamped/wheel/dist-info</directory>
+      <outputDirectory>${release.wheel}.dist-info</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>..</directory>
+      <outputDirectory>${release.wheel}.dist-info/licenses</outputDirectory>
+      <includes>
+        <include>LICENSE</include>
+        <include>NOTICE</include>
+      </includes>
+    </fileSet>
+  </fileSets>
+</assembly>

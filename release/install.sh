@@ -1,0 +1,131 @@
+#!/bin/sh
+# Installs Jangada for one user. It needs neither root nor Java, and changes nothing outside the prefix.
+#
+#   sh install.sh [--from DIRECTORY|URL] [--prefix DIRECTORY] [--without-runtime]
+#
+#   --from             where the files of the release are (default: beside this script, or else the project's releases)
+#   --prefix           unpacks into PREFIX/share/jangada, and links PREFIX/bin/jangada (default: ~/.local)
+#   --without-runtime  installs the smaller archive, which needs a JDK 17 or later
+#
+# Everything is in functions, so that a download that ends early runs nothing.
+set -eu
+
+version='@VERSION@'
+repository='@REPOSITORY@'
+
+die() {
+    printf 'install.sh: %s\n' "$*" >&2
+    exit 1
+}
+
+parse() {
+    from='' prefix=${HOME:+$HOME/.local} runtime=yes
+    while [ $# -gt 0 ]; do
+        case $1 in
+            --from | --prefix) [ $# -gt 1 ] || die "$1 needs a value"; option=$1 value=$2; shift ;;
+            *) option=${1%%=*} value=${1#*=} ;;
+        esac
+        case $option in
+            --from) from=${value%/} ;;
+            --prefix) prefix=$value ;;
+            --without-runtime) runtime='' ;;
+            -h | --help) echo 'usage: sh install.sh [--from DIRECTORY|URL] [--prefix DIRECTORY] [--without-runtime]'; exit ;;
+            *) die "unknown option $1: the options are --from, --prefix and --without-runtime" ;;
+        esac
+        shift
+    done
+    case $version in @*) die 'this is the template of the script: run "mvn -Prelease", and then release/target/files/install.sh' ;; esac
+    # The shell does not expand the tilde in --prefix=~/x.
+    case $prefix in '~' | '~/'*) prefix=$HOME${prefix#?} ;; '') die 'HOME is not set: pass --prefix DIRECTORY' ;; esac
+    # A class path cannot contain a colon.
+    case $prefix in *:*) die "Java cannot run from $prefix, which contains a colon: choose another --prefix" ;; esac
+    if [ -z "$from" ] && [ -f "$0" ] && [ -f "$(dirname "$0")/SHA256SUMS" ]; then from=$(dirname "$0"); fi
+    [ -n "$from" ] || [ -n "$repository" ] || die 'the files of the release are not beside this script: pass --from DIRECTORY or --from URL'
+    from=${from:-$repository/releases/download/v$version}
+}
+
+# Copies the file $1 of the release into the working directory.
+fetch() {
+    case $from in
+        *://*)
+            if command -v curl >/dev/null; then
+                curl -fsSL --retry 3 -o "$work/$1" "$from/$1"
+            elif command -v wget >/dev/null; then
+                wget -q -O "$work/$1" "$from/$1"
+            else
+                die 'neither curl nor wget is installed: download the release, and pass --from DIRECTORY'
+            fi
+            ;;
+        *) cp "$from/$1" "$work/$1" ;;
+    esac || die "cannot get $from/$1"
+}
+
+# Prints the checksum that the release lists for the file $1, or nothing.
+listed() {
+    while read -r sum name; do
+        if [ "${name#[*]}" = "$1" ]; then echo "$sum"; fi
+    done <"$work/SHA256SUMS"
+}
+
+checksum() {
+    if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi <"$1" | cut -d ' ' -f 1
+}
+
+# Prints the name of this platform in the names of the archives.
+platform() {
+    case $(uname -s) in
+        Darwin) printf osx ;;
+        # The runtime is linked against glibc.
+        Linux) if getconf GNU_LIBC_VERSION >/dev/null 2>&1; then printf linux; else printf linux-musl; fi ;;
+        *) printf %s "$(uname -s)" ;;
+    esac
+    case $(uname -m) in
+        arm64 | aarch64) echo -aarch_64 ;;
+        *) echo "-$(uname -m)" ;;
+    esac
+}
+
+main() {
+    parse "$@"
+    command -v bash >/dev/null || die 'the jangada command needs bash: install it first'
+    mkdir -p "$prefix/bin" "$prefix/share/jangada" && [ -w "$prefix/bin" ] && [ -w "$prefix/share/jangada" ] ||
+        die "cannot write to $prefix: choose another --prefix"
+    prefix=$(CDPATH='' cd "$prefix" && pwd)
+    home=$prefix/share/jangada/jangada-$version link=$prefix/bin/jangada
+    if [ -e "$link" ]; then
+        case $(readlink "$link") in
+            */share/jangada/jangada-*/bin/jangada) ;;
+            *) die "$link exists, and this script did not create it: remove it, or choose another --prefix" ;;
+        esac
+    fi
+
+    # The working directory is beside the installation, so that one rename completes it.
+    work=$(mktemp -d "$prefix/share/jangada/.install.XXXXXX")
+    trap 'rm -rf "$work"' EXIT
+    trap 'exit 1' HUP INT TERM
+    fetch SHA256SUMS
+    archive=jangada-$version-$(platform).tar.gz
+    if [ -n "$runtime" ] && [ -z "$(listed "$archive")" ]; then
+        echo "This release has no Java runtime for $(platform), so Jangada will need a JDK 17 or later."
+        runtime=''
+    fi
+    [ -n "$runtime" ] || archive=jangada-$version.tar.gz
+    [ -n "$(listed "$archive")" ] || die "$from/SHA256SUMS does not list $archive: use the install.sh of that release"
+    fetch "$archive"
+    [ "$(checksum "$work/$archive")" = "$(listed "$archive")" ] ||
+        die "the checksum of $from/$archive is wrong, so nothing was installed: download the release again"
+    tar -C "$work" -xzf "$work/$archive" || die "cannot unpack $archive into $prefix/share/jangada"
+
+    if [ -e "$home" ]; then mv "$home" "$work/replaced"; fi
+    mv "$work/jangada-$version" "$home"
+    ln -sf "../share/jangada/jangada-$version/bin/jangada" "$link"
+
+    echo "Installed Jangada $version in $home."
+    case :$PATH: in
+        *:"$prefix/bin":*) ;;
+        *) printf 'Add it to your PATH:\n\n    export PATH="%s:$PATH"\n\n' "$prefix/bin" ;;
+    esac
+    echo 'To start a project, run "jangada init".'
+}
+
+main "$@"
