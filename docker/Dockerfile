@@ -7,7 +7,7 @@ ARG BASE
 ARG BUILD_BASE
 
 FROM ${BUILD_BASE} AS build
-COPY runtime.sh /
+COPY runtime.sh java-modules.txt /
 RUN /runtime.sh /out
 
 FROM ${BASE}
@@ -29,7 +29,7 @@ RUN ln -s /opt/jangada/docker/entrypoint.sh /usr/local/bin/jangada \
  && install -d -o 7100 -g 7100 -m 700 /etc/jangada \
  && for holder in ca m1 m2 m3 w1 w2 w3 operator prometheus; do install -d -o 7100 -g 7100 -m 700 /keys/$holder; done \
  # Create the class data archive now, because the runtime user cannot write it.
- && jangada --version
+ && jangada --prepare
 ARG VERSION
 LABEL org.opencontainers.image.title=Jangada \
       org.opencontainers.image.description="A fault-tolerant MapReduce engine" \

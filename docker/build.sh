@@ -55,7 +55,7 @@ if [ -f "$home/pom.xml" ]; then
 else
   copy "$home" lib python node
 fi
-cp "$home/docker/Dockerfile" "$home/docker/runtime.sh" "$context"
+cp "$home"/docker/{Dockerfile,runtime.sh,java-modules.txt} "$context"
 chmod -R u+w,a+rX,go-w "$context"/*
 
 docker build "${tags[@]}" --build-arg "VERSION=$version" --build-arg "PACKAGES=${packages//,/ }" \

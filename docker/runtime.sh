@@ -14,12 +14,7 @@ mkdir -p /usr/share/man/man1 # Debian's JDK needs this directory, and slim image
 require jlink default-jdk-headless
 require tini tini
 
-# The Java modules available to jobs: all of Java SE plus the other modules of a typical JRE.
-# A smaller set would save about 20 MB but break jobs that use an omitted module.
-modules=java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.crypto.ec,jdk.httpserver,jdk.jfr,jdk.jcmd,jdk.localedata
-modules+=,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
-# A job can be a source file, and "jangada chaos" attaches an agent to the masters.
-modules+=,jdk.compiler,jdk.attach
+modules=$(grep -v '^#' "$(dirname "$0")/java-modules.txt" | tr -d '\n')
 
 mkdir -p "$out"/usr/{bin,lib/jvm}
 feature=$(jlink --version | cut -d. -f1)

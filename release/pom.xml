@@ -152,6 +152,9 @@
                 <exec executable="${release.jdk}/bin/jlink" failonerror="true">
                   <arg line="--add-modules ${release.modules} --no-header-files --no-man-pages --output target/runtime"/>
                 </exec>
+                <!-- Debian's JDK keeps its trusted certificates outside its modules. -->
+                <delete file="target/runtime/lib/security/cacerts"/>
+                <copy file="${release.jdk}/lib/security/cacerts" todir="target/runtime/lib/security"/>
                 <!-- The JDK's base class data archive, which the launcher's archive extends. -->
                 <exec executable="${project.build.directory}/runtime/bin/java" failonerror="true">
                   <arg line="-Xshare:dump -Xmx128m"/>

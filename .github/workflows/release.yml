@@ -118,10 +118,12 @@ jobs:
       - if: vars.IMAGE != ''
         uses: docker/setup-qemu-action@v3
       - if: vars.IMAGE != ''
+        id: buildx
         uses: docker/setup-buildx-action@v3
       - name: Push the images and the chart
         if: vars.IMAGE != ''
         env:
+          BUILDER: ${{ steps.buildx.outputs.name }}
           IMAGE: ${{ vars.IMAGE }}
           REGISTRY_USERNAME: ${{ secrets.REGISTRY_USERNAME }}
           REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
@@ -129,10 +131,10 @@ jobs:
           version=${GITHUB_REF_NAME#v}
           docker login "${IMAGE%%/*}" --username "$REGISTRY_USERNAME" --password-stdin <<<"$REGISTRY_PASSWORD"
           tar -xzf "release/target/files/jangada-$version.tar.gz"
-          build=(docker buildx build --push --platform 'linux/amd64,linux/arm64' --file "jangada-$version/docker/Dockerfile"
-            --build-arg BUILD_BASE=eclipse-temurin:25-jdk --build-arg BASE=debian:stable-slim --build-arg "VERSION=$version")
-          "${build[@]}" --tag "$IMAGE:$version" "jangada-$version"
-          "${build[@]}" --tag "$IMAGE:$version-scripts" --build-arg 'PACKAGES=python3 python3-cloudpickle nodejs' "jangada-$version"
+          export JANGADA_BUILD_IMAGE=eclipse-temurin:25-jdk-jammy
+          options=(--builder "$BUILDER" --push --platform 'linux/amd64,linux/arm64')
+          JANGADA_IMAGE=$IMAGE:$version "jangada-$version/docker/build.sh" "${options[@]}"
+          JANGADA_IMAGE=$IMAGE:$version-scripts "jangada-$version/docker/build.sh" --scripts "${options[@]}"
           helm push "release/target/files/jangada-chart-$version.tgz" "oci://${IMAGE%/*}/charts"
       - if: vars.PUBLISH_SITE == 'true'
         uses: actions/deploy-pages@v4

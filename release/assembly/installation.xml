@@ -48,13 +48,6 @@
       <outputDirectory>lib</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>../cli/target/dist/lib</directory>
-      <outputDirectory>lib</outputDirectory>
-      <includes>
-        <include>jangada-cli.jar</include>
-      </includes>
-    </fileSet>
-    <fileSet>
       <directory>target/licenses</directory>
       <outputDirectory>licenses</outputDirectory>
     </fileSet>
