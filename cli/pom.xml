@@ -224,4 +224,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Windows cannot run the launcher's shell script, and its own launcher creates no class data archive. -->
+    <profile>
+      <id>windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada.cmd</test.launcher>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -44,7 +44,8 @@ class _Engine:
         for descriptor in (3, 4):
             os.set_inheritable(descriptor, False)
             try:
-                importlib.import_module("fcntl").fcntl(descriptor, *_PIPE_SIZE)
+                if sys.platform == "linux":
+                    importlib.import_module("fcntl").fcntl(descriptor, *_PIPE_SIZE)
             except OSError:
                 pass
         self._input = os.fdopen(3, "rb", 64 << 10)

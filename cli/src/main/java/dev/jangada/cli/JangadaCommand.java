@@ -1,5 +1,6 @@
 package dev.jangada.cli;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.cli.admin.ClusterCommand;
 import dev.jangada.cli.admin.DoctorCommand;
 import dev.jangada.cli.admin.EventsCommand;
@@ -67,6 +68,7 @@ import picocli.CommandLine.ScopeType;
 public final class JangadaCommand {
     private static final Map<String, Function<Terminal, Object>> COMMANDS = commands();
     private static final Set<String> GROUPS = Set.of("jobs", "uploads", "workers", "masters");
+    private static final Set<String> NEED_POSIX = Set.of("cluster", "master", "worker", "hadoop", "chaos");
 
     @Option(
             names = {"-h", "--help"},
@@ -134,6 +136,10 @@ public final class JangadaCommand {
     /** Runs one command line and returns its exit code. */
     static int execute(Terminal terminal, String... arguments) {
         List<String> words = withDefaultVerb(arguments);
+        if (Platform.isWindows() && NEED_POSIX.contains(words.get(0))) {
+            terminal.printMessage(Platform.refusal("'jangada " + words.get(0) + "'"));
+            return ExitCode.FAILED;
+        }
         CommandLine root = root(terminal, words.get(0), words.size() > 1 ? words.get(1) : "");
         return root.execute(words.toArray(String[]::new));
     }

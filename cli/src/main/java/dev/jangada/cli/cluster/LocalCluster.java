@@ -1,5 +1,6 @@
 package dev.jangada.cli.cluster;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.JangadaException;
@@ -13,7 +14,6 @@ import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
 import dev.jangada.security.FileErrors;
 import dev.jangada.worker.ExecutorSettings;
-import dev.jangada.worker.local.PrivateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +107,7 @@ public final class LocalCluster {
 
     private static LocalCluster create(Path directory, Size size, Consumer<String> progress) {
         try {
-            PrivateDirectories.create(directory);
+            Files.createDirectories(directory, Platform.ownerOnly());
             try (Stream<Path> files = Files.list(directory)) {
                 if (files.findAny().isPresent()) {
                     throw CommandException.failed(directory

@@ -1,5 +1,6 @@
 package dev.jangada.cli.cluster;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.security.CertificateAuthority;
@@ -9,7 +10,6 @@ import dev.jangada.security.Identity;
 import dev.jangada.security.PemFiles;
 import dev.jangada.storage.MountNamespace;
 import dev.jangada.worker.executor.process.Sandbox;
-import dev.jangada.worker.local.PrivateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -135,7 +135,7 @@ public record LocalSecurity(Path cluster) {
 
     private static Path ensureDirectory(Path directory) {
         try {
-            PrivateDirectories.create(directory);
+            Files.createDirectories(directory, Platform.ownerOnly());
             return directory;
         } catch (IOException e) {
             throw CommandException.failed("cannot make " + directory + ": " + e.getMessage(), e);

@@ -44,7 +44,7 @@ public record MasterAddresses(List<HostPort> addresses, Security security) {
      * @throws IllegalArgumentException if {@code text} is malformed or the profile cannot be read
      */
     public static MasterAddresses parse(String text) {
-        if (isDirectory(text) || (text.contains("/") && !text.contains(":"))) {
+        if (isDirectory(text) || text.matches("([A-Za-z]:)?[^:]*[/\\\\][^:]*")) {
             Security profile = Security.of(Credentials.in(Path.of(text)));
             return new MasterAddresses(
                     list(listedIn(Path.of(text))

@@ -1,5 +1,6 @@
 package dev.jangada.client.internal;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -17,12 +18,12 @@ public final class LibraryJars {
      * @throws IllegalArgumentException if a directory or a glob yields no jar, or a directory cannot be listed
      */
     public static List<Path> of(String value) {
-        Path path = Path.of(value);
-        boolean isDirectory = Files.isDirectory(path);
-        if (!isDirectory && (Files.exists(path) || !isGlob(value))) {
-            return List.of(path);
+        File path = new File(value); // On Windows, a Path cannot hold a wildcard.
+        boolean isDirectory = path.isDirectory();
+        if (!isDirectory && (path.exists() || !isGlob(value))) {
+            return List.of(Path.of(value));
         }
-        List<Path> jars = matches(isDirectory ? path.resolve("*") : path).stream()
+        List<Path> jars = matches(isDirectory ? new File(path, "*") : path).stream()
                 .filter(file -> file.toString().endsWith(".jar") && Files.isRegularFile(file))
                 .sorted()
                 .toList();
@@ -37,16 +38,15 @@ public final class LibraryJars {
         return text.chars().anyMatch(character -> "*?[{".indexOf(character) >= 0);
     }
 
-    private static List<Path> matches(Path pattern) {
-        if (Files.exists(pattern) || !isGlob(pattern.toString())) {
-            return List.of(pattern);
+    private static List<Path> matches(File pattern) {
+        if (pattern.exists() || !isGlob(pattern.toString())) {
+            return List.of(pattern.toPath());
         }
-        Path parent = pattern.getParent();
+        File parent = pattern.getParentFile();
         List<Path> found = new ArrayList<>();
         for (Path directory : parent == null ? List.of(Path.of("")) : matches(parent)) {
             if (Files.isDirectory(directory)) {
-                try (DirectoryStream<Path> files =
-                        Files.newDirectoryStream(directory, String.valueOf(pattern.getFileName()))) {
+                try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, pattern.getName())) {
                     files.forEach(found::add);
                 } catch (IOException e) {
                     throw new IllegalArgumentException("cannot list the libraries in " + directory + ": " + e, e);

@@ -3,6 +3,7 @@ package dev.jangada.pipe;
 import dev.jangada.api.Command;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.api.internal.Platform;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.io.IOException;
@@ -105,6 +106,9 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     private static RunningCommand launch(Command command, DataChannels channels, Optional<IdleCommands> idle) {
+        if (Platform.isWindows()) {
+            throw CommandException.permanent(Platform.refusal("a task that runs a command, Python or Node"));
+        }
         CommandScope scope = CommandScope.current();
         try {
             Path parent = idle.isPresent() ? idle.get().directory() : scope.scratchDirectory();

@@ -1,5 +1,6 @@
 package dev.jangada.pipe;
 
+import dev.jangada.api.internal.Platform;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -142,7 +143,10 @@ public final class ShippedFiles {
             }
             try (Stream<Path> tree = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
                 for (Path path : tree.limit(MAX_FILES + 1L).toList()) {
-                    String name = path.equals(root) ? file.getKey() : file.getKey() + "/" + root.relativize(path);
+                    String name = path.equals(root)
+                            ? file.getKey()
+                            : file.getKey() + "/"
+                                    + Platform.withSlashes(root.relativize(path).toString());
                     Path other = all.put(name, path);
                     if (other != null && !Files.isSameFile(other, path)) {
                         throw new IOException("both " + other + " and " + path + " would be shipped as " + name
@@ -209,7 +213,9 @@ public final class ShippedFiles {
         } finally {
             EXECUTION.writeLock().unlock();
         }
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r-xr-xr-x"));
+        if (!Platform.isWindows()) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r-xr-xr-x"));
+        }
         return written;
     }
 

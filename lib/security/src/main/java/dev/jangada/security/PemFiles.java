@@ -36,16 +36,22 @@ public record PemFiles(String authorities, String chain, String key) {
     /** Atomically and durably replaces {@code file}. The file and any new directories are accessible only to their owner. */
     public static void write(Path file, String text) {
         Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        // Windows has no such permissions, and cannot sync a directory.
+        boolean isPosix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
         try {
-            if (!Files.isDirectory(directory)) {
+            if (!isPosix) {
+                Files.createDirectories(directory);
+            } else if (!Files.isDirectory(directory)) {
                 Files.createDirectories(
                         directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             }
             Path draft = Files.createTempFile(directory, ".", ".new");
             Files.writeString(draft, text, StandardOpenOption.SYNC);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel names = FileChannel.open(directory)) {
-                names.force(true);
+            if (isPosix) {
+                try (FileChannel names = FileChannel.open(directory)) {
+                    names.force(true);
+                }
             }
         } catch (IOException e) {
             throw new CredentialsException(

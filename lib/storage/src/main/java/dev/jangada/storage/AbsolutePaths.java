@@ -1,5 +1,7 @@
 package dev.jangada.storage;
 
+import dev.jangada.api.internal.Platform;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -16,6 +18,10 @@ public final class AbsolutePaths {
     public static String of(String path) {
         if (SCHEME.matcher(path).matches()) {
             return path;
+        }
+        if (Platform.isWindows()) { // A Path cannot hold a wildcard there. A path such as /data may be the workers'.
+            String whole = path.startsWith("/") ? path : new File(path).getAbsolutePath();
+            return Platform.withSlashes(whole).replaceAll("(?<=[^:])/\\.(?=/|$)", "");
         }
         Path absolute = Path.of(path).toAbsolutePath();
         Path cleaned = absolute.getRoot();

@@ -1,5 +1,6 @@
 package dev.jangada.embedded;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.spi.EmbeddedClusterProvider;
 import dev.jangada.console.ConsoleExtension;
@@ -22,7 +23,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.FileAttribute;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -164,7 +165,9 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                         state + " contains other files: choose a new or empty state directory", null);
             }
         }
-        Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwx------"));
+        for (FileAttribute<?> attribute : Platform.ownerOnly()) {
+            Files.setAttribute(state, attribute.name(), attribute.value());
+        }
         // A crash must not leave an empty or partial id.
         Files.deleteIfExists(draft);
         Files.writeString(draft, newId(), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
@@ -353,6 +356,10 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     /** Stops the worker and deletes the cluster's files. The master ends with the JVM. */
     private synchronized void endWorker() {
         abandoned = true;
+        if (Platform.isWindows()) { // It cannot delete the files that the master has open.
+            end();
+            return;
+        }
         AutoCloseable worker = parts.poll();
         if (worker != null) {
             closePart(worker);

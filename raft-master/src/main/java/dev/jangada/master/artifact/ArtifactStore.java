@@ -1,13 +1,12 @@
 package dev.jangada.master.artifact;
 
+import dev.jangada.api.internal.Platform;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -141,9 +140,7 @@ public final class ArtifactStore implements ArtifactRepository {
     void admit(String digest, long length, Path file) throws IOException {
         Files.move(
                 file, directory.resolve(digest), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-            names.force(true);
-        }
+        Platform.sync(directory);
         synchronized (this) {
             entries.put(digest, new Entry(length, nanoTime.getAsLong()));
         }

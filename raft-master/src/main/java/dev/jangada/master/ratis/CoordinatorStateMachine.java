@@ -1,7 +1,7 @@
 package dev.jangada.master.ratis;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.master.ratis.storage.CommitMark;
-import dev.jangada.master.ratis.storage.DurableFiles;
 import dev.jangada.master.ratis.storage.Snapshots;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
@@ -270,7 +270,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     /** Makes the term and the vote that Ratis has written durable. Ends the process if that fails. */
     void syncVote() {
         try {
-            DurableFiles.sync(Objects.requireNonNull(voteDirectory, "not initialized"));
+            Platform.sync(Objects.requireNonNull(voteDirectory, "not initialized"));
         } catch (ClosedByInterruptException e) {
             throw new UncheckedIOException(e); // the replica is being closed
         } catch (IOException e) {

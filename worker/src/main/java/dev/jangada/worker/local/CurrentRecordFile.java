@@ -1,12 +1,12 @@
 package dev.jangada.worker.local;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.engine.task.RecordLocation;
 import dev.jangada.engine.task.SkipMode;
 import dev.jangada.protocol.v1.PoisonRecord;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,16 +36,19 @@ public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
     private static final int GROUP = 2;
 
     private final Path file;
-    private final MappedByteBuffer mark;
+    private final ByteBuffer mark;
     private @Nullable String lastFile;
 
-    private CurrentRecordFile(Path file, MappedByteBuffer mark) {
+    private CurrentRecordFile(Path file, ByteBuffer mark) {
         this.file = file;
         this.mark = mark;
     }
 
     /** Creates the file and maps it. */
     public static CurrentRecordFile create(Path file) throws IOException {
+        if (Platform.isWindows()) { // It cannot delete a mapped file, and has no executors that could crash alone.
+            return new CurrentRecordFile(file, ByteBuffer.allocate(BYTES));
+        }
         Files.createDirectories(Objects.requireNonNull(file.getParent(), "a mark has a directory"));
         try (FileChannel channel = FileChannel.open(
                 file,

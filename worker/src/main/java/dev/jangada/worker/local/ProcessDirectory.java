@@ -1,5 +1,6 @@
 package dev.jangada.worker.local;
 
+import dev.jangada.api.internal.Platform;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -13,8 +14,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +38,6 @@ public final class ProcessDirectory implements Closeable {
 
     private static final int TRIES = 10;
     private static final int MAX_PATH_BYTES = 4_096;
-    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     /** The lock files of this process. Opening and closing one again would release its lock. */
     private static final Set<Path> OWN_LOCKS = new HashSet<>();
@@ -106,7 +104,7 @@ public final class ProcessDirectory implements Closeable {
             }
             ProcessDirectory made = new ProcessDirectory(parent, name, channel);
             if (!Files.isDirectory(made.path, LinkOption.NOFOLLOW_LINKS)) {
-                Files.createDirectory(made.path, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+                Files.createDirectory(made.path, Platform.ownerOnly());
             }
             OWN_LOCKS.add(lock);
             return Optional.of(made);

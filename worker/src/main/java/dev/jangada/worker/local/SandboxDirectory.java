@@ -1,5 +1,6 @@
 package dev.jangada.worker.local;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.worker.attempt.AttemptNames;
 import java.io.IOException;
@@ -86,7 +87,7 @@ public final class SandboxDirectory {
     private static Optional<Path> createRoot(Path parent, String id) {
         try {
             Path root = parent.resolve(id).resolve(SandboxFiles.WRITABLE);
-            PrivateDirectories.create(root);
+            Files.createDirectories(root, Platform.ownerOnly());
             return Optional.of(root.toRealPath());
         } catch (IOException e) {
             LOG.warn("an executor does not use {}: {}", parent, e.toString());

@@ -1,5 +1,6 @@
 package dev.jangada.worker.local;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.Resources;
 import java.io.Closeable;
@@ -56,7 +57,7 @@ public final class WorkerDirectory implements Closeable {
         Path path = directory.toAbsolutePath().normalize();
         FileChannel channel = null;
         try {
-            PrivateDirectories.create(path);
+            Files.createDirectories(path, Platform.ownerOnly());
             channel = lock(path);
             Optional<WorkerMarker> found = WorkerMarker.read(path);
             if (found.isPresent() && !found.get().worker().equals(worker)) {

@@ -1,5 +1,6 @@
 package dev.jangada.storage.fingerprint;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.LocalPaths;
 import java.io.IOException;
@@ -64,7 +65,8 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
     public static String parentOf(String path) throws StorageException {
         Path absolute = LocalPaths.absolute(path, path);
         Path parent = absolute.getParent();
-        return (parent == null ? absolute : parent).toString();
+        String text = Platform.withSlashes((parent == null ? absolute : parent).toString());
+        return path.startsWith("/") ? text.substring(text.indexOf('/')) : text; // Workers do not know a client's drive.
     }
 
     private static Path nearestExisting(Path path) {

@@ -1,5 +1,6 @@
 package dev.jangada.storage.fs;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.storage.StorageRetries;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -29,9 +31,8 @@ public final class DurableFiles {
         if (directory.getFileSystem() != FileSystems.getDefault()) {
             return;
         }
-        try (FileChannel channel = RegularFiles.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        RegularFiles.check(directory);
+        Platform.sync(directory);
         StorageRetries.reportProgress();
     }
 
@@ -66,15 +67,15 @@ public final class DurableFiles {
     }
 
     /**
-     * Atomically creates a file with its content, unless it already exists. The local file system needs a hard link for
-     * this, because its rename replaces the target. Other file systems have no links, but their plain move fails
+     * Atomically creates a file with its content, unless it already exists. A POSIX file system needs a hard link for
+     * this, because its rename replaces the target. On Windows and on remote file systems, a plain move fails
      * atomically if the target exists.
      */
     public static void createOnce(Path file, byte[] content) throws IOException {
         Path draft = file.resolveSibling(".~new-" + UUID.randomUUID());
         try {
             writeNew(draft, content);
-            if (file.getFileSystem() == FileSystems.getDefault()) {
+            if (file.getFileSystem() == FileSystems.getDefault() && !Platform.isWindows()) {
                 Files.createLink(file, draft);
             } else {
                 Files.move(draft, file);
@@ -104,6 +105,9 @@ public final class DurableFiles {
 
     /** Renames atomically. Replaces the target if it is a file or an empty directory. */
     public static void rename(Path from, Path to) throws IOException {
+        if (Platform.isWindows() && Files.isDirectory(from) && Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) {
+            Files.deleteIfExists(to); // Windows replaces no directory. This fails unless it is empty.
+        }
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         StorageRetries.reportProgress();
     }

@@ -1,5 +1,6 @@
 package dev.jangada.storage.fs;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import java.io.IOException;
@@ -43,9 +44,10 @@ public final class LocalPaths {
 
     /**
      * Removes a {@code file:} prefix with an empty or local authority. The rest is a plain path and is not
-     * percent-decoded.
+     * percent-decoded. The result has slashes between its names.
      */
-    static String withoutScheme(String path) throws StorageException {
+    static String withoutScheme(String given) throws StorageException {
+        String path = Platform.withSlashes(given);
         if (!path.toLowerCase(Locale.ROOT).startsWith("file:")) {
             return path;
         }
@@ -72,12 +74,15 @@ public final class LocalPaths {
             throw StorageException.permanent("A path is empty: give the name of a file or directory.");
         }
         try {
-            Path absolute = Path.of(plain).toAbsolutePath();
+            Path absolute = Path.of(Platform.isWindows() ? plain.replaceFirst("^/(?=[A-Za-z]:)", "") : plain)
+                    .toAbsolutePath();
             return absolute.toString().contains("..") ? absolute : absolute.normalize();
         } catch (InvalidPathException e) {
             throw StorageException.permanent(
                     "Cannot use the path " + displayAs + ": " + e.getReason()
-                            + "; rename it, or run with LC_ALL=C.UTF-8 if the name is not ASCII.",
+                            + (Platform.isWindows()
+                                    ? "; choose another."
+                                    : "; rename it, or run with LC_ALL=C.UTF-8 if the name is not ASCII."),
                     e);
         }
     }
@@ -154,7 +159,7 @@ public final class LocalPaths {
      * Returns a string that parses back to the same path. Throws if the name's bytes cannot be represented as a string.
      */
     public static String text(Path path) throws StorageException {
-        String text = path.toString();
+        String text = Platform.withSlashes(path.toString());
         try {
             if (path.getFileSystem().getPath(text).equals(path)) {
                 return text;
@@ -185,7 +190,7 @@ public final class LocalPaths {
         try {
             return directory.resolve(name);
         } catch (InvalidPathException e) {
-            if (directory.getFileSystem() != FileSystems.getDefault()) {
+            if (directory.getFileSystem() != FileSystems.getDefault() || Platform.isWindows()) {
                 throw StorageException.permanent(
                         "Cannot use the name " + name + " in " + directory + ": " + e.getReason() + "; choose another.",
                         e);
@@ -235,7 +240,7 @@ public final class LocalPaths {
         }
         String reason = reason(e);
         String lower = reason.toLowerCase(Locale.ROOT);
-        boolean isFull = lower.contains("no space left") || lower.matches("(?s).*quota.* exceeded.*");
+        boolean isFull = lower.matches("(?s).*(no space left|not enough space|quota.* exceeded).*");
         String message = tried + ": " + reason + "; " + (isFull ? "free some space there" : remedy) + ".";
         if (isFull) {
             return StorageException.full(message, e);

@@ -1,6 +1,7 @@
 package dev.jangada.storage.local;
 
 import dev.jangada.api.internal.InputMarkers;
+import dev.jangada.api.internal.Platform;
 import dev.jangada.storage.FileVersion;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.OutputArea;
@@ -60,25 +61,16 @@ final class LocalListing {
     LocalListing(PathResolver paths, String pattern, String displayAs) {
         this.paths = paths;
         this.pattern = pattern;
-        this.displayAs = displayAs;
+        this.displayAs = Platform.withSlashes(displayAs);
         this.markers = new InputMarkers(displayAs);
     }
 
     List<InputFile> run() throws StorageException {
-        Path literal = paths.absolute(pattern, displayAs);
         try {
-            if (LocalPaths.present(literal)) {
-                base = literal;
-                displayBase = displayAs;
-                take(literal);
-            } else if (GlobPattern.isGlob(pattern)) {
+            if (isGlob(paths, pattern, displayAs)) {
                 expandGlob();
             } else {
-                throw StorageException.permanent("The input " + displayAs + " does not exist; "
-                        + AbandonedStaging.movedAside(literal)
-                                .map(old -> "a job that was to replace it has left it in " + old
-                                        + ": wait for that job to finish, or move it back if the job has ended.")
-                                .orElse("check its name, and that every worker sees it under this path."));
+                takeLiteral();
             }
             checkMarkers();
         } catch (IOException e) {
@@ -94,16 +86,36 @@ final class LocalListing {
                 .toList();
     }
 
+    /** Returns whether an input has wildcards, and is not the name of a file. On Windows, no name has * or ?. */
+    static boolean isGlob(PathResolver paths, String pattern, String displayAs) throws IOException {
+        return GlobPattern.isGlob(paths.withoutScheme(pattern))
+                && ((Platform.isWindows() && pattern.matches(".*[*?].*"))
+                        || !LocalPaths.present(paths.absolute(pattern, displayAs)));
+    }
+
+    private void takeLiteral() throws IOException {
+        base = paths.absolute(pattern, displayAs);
+        displayBase = displayAs;
+        if (!LocalPaths.present(base)) {
+            throw StorageException.permanent("The input " + displayAs + " does not exist; "
+                    + AbandonedStaging.movedAside(base)
+                            .map(old -> "a job that was to replace it has left it in " + old
+                                    + ": wait for that job to finish, or move it back if the job has ended.")
+                            .orElse("check its name, and that every worker sees it under this path."));
+        }
+        take(base);
+    }
+
     /** Refuses the input if a name that the listing has met, or one above the input, is a marker. */
     private void checkMarkers() throws IOException {
         Path parent = base.getParent();
         Path directory = LocalPaths.canonical(parent == null || LocalPaths.leadsToDirectory(base) ? base : parent);
         Path root = directory.getRoot();
-        String relative = directory.equals(root) ? "" : root.relativize(directory) + "/";
+        String relative = directory.equals(root) ? "" : Platform.withSlashes(root.relativize(directory) + "/");
         for (String probe : InputMarkers.probes(relative, found.keySet())) {
             try {
                 Path path = root.resolve(probe);
-                entries(path).forEach(entry -> markers.seeProbe(path + "/", entry));
+                entries(path).forEach(entry -> markers.seeProbe(Platform.withSlashes(path + "/"), entry));
             } catch (InvalidPathException e) {
                 break; // A link leads to a name that the platform's encoding cannot express.
             }
@@ -323,7 +335,7 @@ final class LocalListing {
     }
 
     private String display(Path file) {
-        String rest = base.relativize(file).toString();
+        String rest = Platform.withSlashes(base.relativize(file).toString());
         if (rest.isEmpty() || displayBase.isEmpty() || displayBase.endsWith("/")) {
             return displayBase + rest;
         }

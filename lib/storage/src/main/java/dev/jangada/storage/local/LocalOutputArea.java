@@ -1,5 +1,6 @@
 package dev.jangada.storage.local;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
@@ -198,7 +199,9 @@ record LocalOutputArea(OutputLayout layout, PublishStep.Observer observer, boole
         Files.createDirectory(draft.directory());
         try {
             StagingOwner.of(layout).write(draft.owner());
-            ProcessLocks.lock(draft, layout.job());
+            if (!Platform.isWindows()) {
+                ProcessLocks.lock(draft, layout.job());
+            }
             Files.createDirectory(draft.attempts());
             Files.createDirectory(draft.complete());
             if (overwrite) {
@@ -207,6 +210,9 @@ record LocalOutputArea(OutputLayout layout, PublishStep.Observer observer, boole
             DurableFiles.syncDirectory(
                     draft.directory()); // Fails if the attempt was interrupted because its job is cancelled.
             DurableFiles.rename(draft.directory(), layout.staging().directory());
+            if (Platform.isWindows()) { // It cannot rename a directory with an open file.
+                ProcessLocks.lock(layout.staging(), layout.job());
+            }
         } catch (IOException e) {
             boolean isTaken = !LocalPaths.present(draft.directory());
             FileTrees.delete(draft.directory());
@@ -315,8 +321,8 @@ record LocalOutputArea(OutputLayout layout, PublishStep.Observer observer, boole
      * left behind.
      */
     private void discard() throws IOException {
+        ProcessLocks.release(layout.job());
         AbandonedStaging.discard(layout.staging().directory());
         AbandonedStaging.discardLeftOvers(layout);
-        ProcessLocks.release(layout.job());
     }
 }

@@ -552,11 +552,11 @@ final class LocalPublication {
      * remains, which the next publish or abort of this job deletes.
      */
     private void clean() {
+        ProcessLocks.release(layout.job());
         try {
             DurableFiles.renameIfPresent(staging.directory(), OutputLayout.freshTrash(staging.directory()));
             observer.after(PublishStep.TRASHED);
             AbandonedStaging.discardLeftOvers(layout);
-            ProcessLocks.release(layout.job());
             observer.after(PublishStep.CLEANED);
         } catch (IOException leavesTrash) {
             observer.after(PublishStep.TRASH_LEFT);

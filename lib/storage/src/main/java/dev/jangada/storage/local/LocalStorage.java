@@ -1,5 +1,6 @@
 package dev.jangada.storage.local;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.storage.Ancestor;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
@@ -70,9 +71,8 @@ public record LocalStorage(PathResolver paths) implements Storage {
     }
 
     private boolean overlaps(String input, Path target) throws IOException {
-        Path literal = paths.absolute(input, input);
-        if (LocalPaths.present(literal) || !GlobPattern.isGlob(input)) {
-            Path source = LocalPaths.canonical(literal);
+        if (!LocalListing.isGlob(paths, input, input)) {
+            Path source = LocalPaths.canonical(paths.absolute(input, input));
             return target.startsWith(source) || source.startsWith(target);
         }
         GlobPattern glob = LocalListing.glob(paths, input, input);
@@ -93,7 +93,7 @@ public record LocalStorage(PathResolver paths) implements Storage {
         List<Ancestor> ancestors = new ArrayList<>();
         try {
             for (Path at = LocalPaths.canonical(paths.absolute(path, path)); at != null; at = at.getParent()) {
-                ancestors.add(new Ancestor(at.toString(), OverwriteCheck.publisher(at)));
+                ancestors.add(new Ancestor(Platform.withSlashes(at.toString()), OverwriteCheck.publisher(at)));
             }
         } catch (IOException e) {
             throw LocalPaths.failure("Cannot access the directories above " + path, e, "check the path");

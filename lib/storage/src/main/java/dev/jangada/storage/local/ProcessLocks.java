@@ -57,7 +57,7 @@ public final class ProcessLocks {
         }
     }
 
-    /** Releases a job's lock after its staging directory has been removed. */
+    /** Releases a job's lock. Call it before removing the staging directory, which Windows cannot rename until then. */
     static void release(JobIdentity job) {
         Map<String, FileChannel> locks = RUNNING_CLUSTERS.get(job.cluster());
         FileChannel channel = locks == null ? null : locks.remove(job.job());

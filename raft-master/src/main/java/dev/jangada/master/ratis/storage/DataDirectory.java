@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis.storage;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.StartMode;
@@ -68,7 +69,7 @@ public final class DataDirectory {
         Path directory = configuration.directory().toAbsolutePath();
         FileChannel lockFile = null;
         try {
-            DurableFiles.createOwn(directory.resolve("raft"));
+            Files.createDirectories(directory.resolve("raft"), Platform.ownerOnly());
             lockFile = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             lock(directory, lockFile);
             boolean hasIdentity = Files.exists(directory.resolve(MasterIdentity.FILE));

@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis.storage;
 
+import dev.jangada.api.internal.Platform;
 import dev.jangada.core.Generations;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
@@ -174,7 +175,7 @@ public final class QuorumRecovery implements AutoCloseable {
         DurableFiles.replace(current.resolve("raft-meta"), meta.getBytes(StandardCharsets.ISO_8859_1));
         // The operator has accepted the loss of all entries after the last one, even if this master had applied them.
         Files.deleteIfExists(to.resolve(CommitMark.FILE));
-        DurableFiles.sync(to);
+        Platform.sync(to);
         directory.beginGeneration(generation);
     }
 

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -77,9 +76,7 @@ public record ChildCommandBuilder(
     /** Returns a builder that copies the settings of this process, unless system properties override them. */
     public static ChildCommandBuilder likeThisProcess(
             long heapBytes, List<String> options, Set<String> environment, Sandbox sandbox) {
-        boolean windows =
-                System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
-        Path java = Path.of(System.getProperty("java.home"), "bin", windows ? "java.exe" : "java");
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         String classPath = System.getProperty(CLASS_PATH_PROPERTY, System.getProperty("java.class.path"));
         String archive = System.getProperty(ARCHIVE_PROPERTY, "");
         return new ChildCommandBuilder(
