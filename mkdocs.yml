@@ -145,6 +145,8 @@ nav:
       - reference/settings.md
       - reference/metrics.md
       - reference/limits.md
+      - reference/platforms.md
+      - reference/compatibility.md
       - reference/undetected.md
       - reference/javadoc.md
   - Internals:

@@ -43,3 +43,42 @@ jobs:
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports
+
+  # The parts that docs/reference/platforms.md supports on a laptop.
+  laptop:
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-15, windows-2025]
+        java: [17, 25]
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - name: Give Python jobs their library
+        if: runner.os == 'macOS'
+        run: |
+          python3 -m venv "$RUNNER_TEMP/python"
+          "$RUNNER_TEMP/python/bin/pip" install cloudpickle
+          echo "$RUNNER_TEMP/python/bin" >>"$GITHUB_PATH"
+      - name: Test LocalRun, embedded runs and the command
+        run: >-
+          mvn -B -ntp verify -pl tests/integration -am -Dchecks.skip=true -DexcludedGroups=
+          -Dtest=none -Dit.test=LaptopIT
+          -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+      - name: Keep the test reports of a failed build
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports-${{ matrix.system }}-java-${{ matrix.java }}
+          path: |
+            **/target/surefire-reports
+            **/target/failsafe-reports

@@ -46,7 +46,7 @@ final class Checker {
     private final Simulation sim;
     private final ShadowState shadow;
     private final JournalAndUsageChecker operators;
-    private final List<RaftEntry> log = new ArrayList<>();
+    final List<RaftEntry> log = new ArrayList<>();
     private final List<Long> hashes = new ArrayList<>();
     private final Map<Long, Integer> leaders = new HashMap<>();
     private final Map<String, Published> seen = new HashMap<>();

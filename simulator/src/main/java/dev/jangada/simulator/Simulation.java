@@ -5,6 +5,7 @@ import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
 import dev.jangada.simulator.event.EventQueue;
 import dev.jangada.simulator.event.SimProcess;
+import dev.jangada.simulator.model.RaftEntry;
 import dev.jangada.simulator.model.SeededRandom;
 import dev.jangada.simulator.model.SimNetwork;
 import dev.jangada.simulator.schedule.RandomFault;
@@ -106,6 +107,13 @@ public final class Simulation {
     /** Runs {@code schedule} with the given level of inspection. */
     public static Result run(Schedule schedule, Inspection look) {
         return new Simulation(schedule, look).run();
+    }
+
+    /** Runs {@code schedule}, and returns the committed log. */
+    public static List<RaftEntry> log(Schedule schedule) {
+        Simulation simulation = new Simulation(schedule, Inspection.NORMAL);
+        simulation.simulate();
+        return simulation.checker.log;
     }
 
     private Result run() {

@@ -3,7 +3,7 @@ package dev.jangada.core;
 /**
  * The version numbers of the replicated log.
  *
- * <p>Masters of different releases must apply the same log identically. After the first release, any change to a
+ * <p>Masters of different releases must apply the same log identically. Any change to a
  * decision, to the effect of an event or to the contents of an entry therefore needs a new format. The code must then
  * check {@link EntryPosition#format()} before it uses the new behavior. The documentation of the log format describes
  * how masters agree on a format.

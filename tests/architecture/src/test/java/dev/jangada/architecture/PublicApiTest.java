@@ -2,7 +2,9 @@ package dev.jangada.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.annotation.Experimental;
 import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -129,7 +131,8 @@ class PublicApiTest {
 
     private static String header(Class<?> type) {
         Type superclass = type.getGenericSuperclass();
-        return Modifier.toString(type.getModifiers() & MODIFIERS)
+        return mark(type)
+                + Modifier.toString(type.getModifiers() & MODIFIERS)
                 + (type.isSealed() ? " sealed" : "")
                 + (type.isInterface() ? " interface " : " class ")
                 + type.getName()
@@ -138,13 +141,23 @@ class PublicApiTest {
                 + list(type.isInterface() ? " extends " : " implements ", type.getGenericInterfaces());
     }
 
+    /** The compatibility checks leave out what has this mark. The mark on a type covers its nested types. */
+    private static String mark(AnnotatedElement element) {
+        if (element.isAnnotationPresent(Experimental.class)) {
+            return "@Experimental ";
+        }
+        return element instanceof Class<?> type && type.getEnclosingClass() != null
+                ? mark(type.getEnclosingClass())
+                : "";
+    }
+
     private static List<String> members(Class<?> type) {
         return Stream.<Member[]>of(type.getDeclaredFields(), type.getDeclaredConstructors(), type.getDeclaredMethods())
                 .flatMap(Stream::of)
                 .filter(member -> isVisible(member.getModifiers()) && !member.isSynthetic())
                 .sorted(Comparator.comparing(Member::getName).thenComparing(PublicApiTest::signature))
-                .map(member ->
-                        "    " + Modifier.toString(member.getModifiers() & MODIFIERS) + " " + signature(member) + "\n")
+                .map(member -> "    " + mark((AnnotatedElement) member)
+                        + Modifier.toString(member.getModifiers() & MODIFIERS) + " " + signature(member) + "\n")
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import dev.jangada.testsupport.TestProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,11 @@ public final class SharedCluster implements BeforeAllCallback, AfterAllCallback 
             throw new IllegalStateException("the test class lacks @ExtendWith(SharedCluster.class)");
         }
         return masters;
+    }
+
+    /** Returns the value for {@code --dir} of {@code jangada cluster}. */
+    public static synchronized Path directory() {
+        return Objects.requireNonNull(directory, "the test class lacks @ExtendWith(SharedCluster.class)");
     }
 
     @Override
