@@ -2,6 +2,7 @@ package dev.jangada.worker.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.internal.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +18,10 @@ class PrivateDirectoriesTest {
     @Test
     void newDirectoriesArePrivateAndExistingOnesAreUnchanged(@TempDir Path base) throws Exception {
         Files.setPosixFilePermissions(base, PosixFilePermissions.fromString("rwxr-xr-x"));
-        PrivateDirectories.create(base.resolve("a/b"));
+        Files.createDirectories(base.resolve("a/b"), Platform.ownerOnly());
         assertThat(modeOf(base.resolve("a/b"))).isEqualTo("rwx------");
         assertThat(modeOf(base.resolve("a"))).isEqualTo("rwx------");
-        PrivateDirectories.create(base);
+        Files.createDirectories(base, Platform.ownerOnly());
         assertThat(modeOf(base)).isEqualTo("rwxr-xr-x");
     }
 

@@ -27,8 +27,18 @@ final class Installations {
         return home;
     }
 
-    /** Changes the version that an installation reports, and returns the installation. */
-    static Path restamp(Path home, String version) throws IOException {
+    /** Gives a copy empty class data archives, so that its launcher does not spend 20 s creating them. */
+    static void skipTraining(Path home) throws IOException {
+        try (DirectoryStream<Path> built = Files.newDirectoryStream(PROJECT.resolve("cli/target/dist"), "*.jsa")) {
+            for (Path archive : built) {
+                Files.createFile(home.resolve(archive.getFileName()));
+                Files.writeString(home.resolve(archive.getFileName() + ".place"), home.toRealPath() + "\n");
+            }
+        }
+    }
+
+    /** Changes the version that an installation reports. */
+    static void restamp(Path home, String version) throws IOException {
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(home.resolve("lib"), "jangada-*.jar")) {
             for (Path file : jars) {
                 try (FileSystem jar = FileSystems.newFileSystem(file)) {
@@ -36,7 +46,6 @@ final class Installations {
                 }
             }
         }
-        return home;
     }
 
     private static void restampManifest(Path file, String version) throws IOException {

@@ -64,9 +64,16 @@ class ReleaseUpgradeIT {
         String from = System.getProperty("upgrade.from", "");
         String to = System.getProperty("upgrade.to", "");
         oldHome = from.isEmpty() ? Installations.ofThisBuild(directory.resolve("old")) : Path.of(from);
-        newHome = to.isEmpty()
-                ? Installations.restamp(Installations.ofThisBuild(directory.resolve("new")), next(version(oldHome)))
-                : Path.of(to);
+        if (from.isEmpty()) {
+            Installations.skipTraining(oldHome);
+        }
+        jangada(oldHome, "--prepare"); // Otherwise the training would go on in the background after the test.
+        newHome = to.isEmpty() ? Installations.ofThisBuild(directory.resolve("new")) : Path.of(to);
+        if (to.isEmpty()) {
+            Installations.restamp(newHome, next(version(oldHome)));
+            Installations.skipTraining(newHome);
+        }
+        jangada(newHome, "--prepare");
     }
 
     /** Increments the last number of a version. */
