@@ -237,6 +237,20 @@ class _Elements:
             raise DefinitionError(f"repartition needs a number of tasks of at least 1, not {describe(tasks)}")
         return self._then("repartition", tasks=tasks)
 
+    def named(self: E, name: str) -> E:
+        """Names the data set in the console, in plans and in progress reports, and returns it. A name changes no result.
+
+        The name of a reader's result is shown for its table. Any other name is shown for the step that computes the data set.
+        """
+        if type(name) is not str or not name.strip() or len(name.encode("utf-16-le", "replace")) > 120 or not name.isprintable():
+            raise DefinitionError(f"{_plan.label()} needs a name of 1 to 60 characters on one line, not {describe(name)}")
+        for node in filter(None, (self._node, self._batches)):
+            source = node
+            while source.op == "call" and source.method.startswith("read_"):
+                source = source.inputs[0]
+            (source if source.op == "read" else node.inputs[0] if node.op == "end" else node).members["title"] = name
+        return self
+
     def write_json(self, output: Output = None, **options: Unpack[WriteOptions]) -> Any:
         """Writes each record or pair as one line of JSON; see `DataSet.write_text`. A tuple becomes an array."""
         return self._job._finish(self._sink("json", _text.dumps), output, options)

@@ -305,7 +305,8 @@ class Session(Sources):
         if not paths:
             raise DefinitionError(f"{_plan.label()} needs the path of its input")
         name = re.sub(r"[^A-Za-z0-9]+", "-", os.path.basename(paths[0]))[:20].strip("-")
-        return {"names": [f"in-{name}-{hashlib.sha256(ascii(paths).encode()).hexdigest()[:8]}"], "paths": paths}
+        title = "".join(filter(str.isprintable, os.path.basename(paths[0]))).strip()[:30] or None
+        return {"names": [f"in-{name}-{hashlib.sha256(ascii(paths).encode()).hexdigest()[:8]}"], "paths": paths, "title": title}
 
     def _start(self, sink: Node, words: list[str]) -> tuple[JobHandle, dict]:
         import shutil

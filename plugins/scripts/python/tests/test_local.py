@@ -47,6 +47,21 @@ class SilentMistakesTest(unittest.TestCase):
         self.assertEqual(doubled(True), ["aaaa"])
 
 
+class NamesTest(unittest.TestCase):
+    def test_names_change_no_result(self):
+        def counts(text, name):
+            return name(name(name(text).flat_map(str.split)).count_by_value())
+
+        self.assertEqual(
+            lines(lambda text: counts(text, lambda data: data.named("mine")), "a b a"), lines(lambda text: counts(text, lambda data: data), "a b a")
+        )
+
+    def test_name_is_one_short_line(self):
+        for name in ("", " ", "a\nb", "x" * 61, 7):
+            with self.assertRaisesRegex(DefinitionError, "1 to 60 characters"):
+                lines(lambda text: text.named(name))
+
+
 class LostOrderTest(unittest.TestCase):
     def test_sort_without_effect_is_refused(self):
         for method, rest in {

@@ -131,7 +131,7 @@ function Overview({ job, explained, filters }) {
       <${Totals} explained=${explained} rows=${rows} graph=${graph} />
       <${Timeline} rows=${rows ?? NONE} workers=${workers} explained=${explained} zoom=${filters.zoom} />
     </section>
-    <${Findings} of=${{ ...explained, findings: [...(explained.insights ?? []), ...explained.findings] }} />
+    <${Findings} of=${explained} />
     <${Graph} job=${job} graph=${graph}>
       <div class="stack">
         ${!job.finishedAtMillis && job.stages.length > 0 && html`<${Stages} job=${job} />`}

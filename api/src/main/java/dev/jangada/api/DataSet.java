@@ -169,6 +169,21 @@ public interface DataSet<T> {
     <R> DataSet<R> transform(Type<R> type, Supplier<? extends Operator<? super T, R>> factory);
 
     /**
+     * Names this data set in the console, in plans and in progress reports. The name of a source is shown for its table. Any
+     * other name is shown for the step that computes the data set; of several names in one step, the last is shown. A name
+     * changes no result, and a job can be resumed with other names without repeating work.
+     *
+     * <pre>{@code
+     * DataSet<String> errors = job.readText().named("logs").filter(line -> line.contains("ERROR")).named("errors");
+     * }</pre>
+     *
+     * @param name 1 to 60 characters on one line
+     * @return this data set
+     * @throws JobDefinitionException if the name is invalid
+     */
+    DataSet<T> named(String name);
+
+    /**
      * Declares what each task needs that runs the operator which produced this data set. A task waits until a worker
      * has the resources free. {@code LocalRun} ignores them. This implies {@link JobBuilder#expensiveFunctions}.
      *

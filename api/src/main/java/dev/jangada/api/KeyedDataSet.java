@@ -714,6 +714,19 @@ public interface KeyedDataSet<K, V> {
     void append(String name);
 
     /**
+     * Names this data set in the console, in plans and in progress reports; see {@link DataSet#named}.
+     *
+     * <pre>{@code
+     * counts.named("word counts").writeText();
+     * }</pre>
+     *
+     * @param name 1 to 60 characters on one line
+     * @return this data set
+     * @throws JobDefinitionException if the name is invalid
+     */
+    KeyedDataSet<K, V> named(String name);
+
+    /**
      * Computes the pairs and writes nothing; see {@link DataSet#discard}.
      *
      * <pre>{@code

@@ -8,7 +8,8 @@ import java.util.Optional;
  * The history of a job and an analysis of its retries and delays. Immutable.
  *
  * @param job the status of the job
- * @param findings sentences that describe failovers, retried tasks and anything that the job is waiting for
+ * @param findings what needs attention now, and then what has cost the job time, the most costly first. The console
+ *     and {@code jangada jobs explain} show the first three
  * @param history the job's events, oldest first
  * @param tasks the tasks that are unfinished or had more than one attempt
  */

@@ -31,8 +31,7 @@ public final class JobFailedException extends JangadaException {
         super(
                 status.id() + " (" + status.name() + ") failed: " + status.reason()
                         + (status.state() == JobState.HELD
-                                ? " (its finished work is kept: call JobHandle.resume, or run jangada jobs resume "
-                                        + status.id() + ")"
+                                ? " (it is held: call JobHandle.resume, or run jangada jobs resume " + status.id() + ")"
                                 : ""),
                 cause);
         this.status = status;

@@ -19,8 +19,8 @@ import java.util.TreeMap;
  * @param state the state of the job
  * @param priority its current priority
  * @param reason why the job failed or was cancelled; otherwise empty
- * @param progress the progress of the whole job from 0 to 1; an estimate if it has several steps
- * @param remaining the estimated time until the job ends; empty if there is no basis for an estimate
+ * @param progress the progress of the whole job from 0 to 1; each expected step has the same share
+ * @param remaining the estimated time until the current loop or stage ends; empty if there is no basis for an estimate
  * @param steps the position among the job's steps; empty unless the job is known to have several
  * @param stages the stages of the current or last step; empty once the job is summarized
  * @param counters the counters, summed over one committed attempt per task
@@ -113,12 +113,12 @@ public record JobStatus(
     public record OutputTotals(int parts, long records, long bytes) {}
 
     /**
-     * The estimated time until a job ends.
+     * The estimated time until a part of a job ends. Later parts are not estimated, because nothing tells how long they take.
      *
      * @param time the estimate
-     * @param isUpperBound whether it assumes that a loop with a stop condition runs all of its iterations
+     * @param part {@code map stage}, {@code reduce stage} or {@code loop}
      */
-    public record Remaining(Duration time, boolean isUpperBound) {}
+    public record Remaining(Duration time, String part) {}
 
     /**
      * The finished work of a job that is paused or held.
@@ -148,7 +148,7 @@ public record JobStatus(
      * @param total the number of steps; empty if it depends on the data, as in a loop, and 1 if the input is so small
      *     that one task runs all steps
      * @param id the id that the attempts of this step use, such as {@code job-17-2}
-     * @param call the operator that the step computes, such as {@code join (Visits.java:17)}; empty until the step is
+     * @param call the name of the step, such as {@code filter users (Visits.java:17)}; empty until the step is
      *     planned
      * @param iteration the loop iteration that the step belongs to, if any
      * @param restarts how often the job restarted from a checkpoint or from its inputs because an intermediate result
@@ -158,6 +158,7 @@ public record JobStatus(
      *     from its inputs
      * @param restartIteration the loop iteration of the last preserved step; 0 if it is not in a loop
      * @param checkpoints the number of checkpoints that the job has written
+     * @param mayEndEarly whether a loop with a stop condition has not ended, so that the progress is only a lower bound
      */
     public record Steps(
             int number,
@@ -169,7 +170,8 @@ public record JobStatus(
             String restartCause,
             int restartSteps,
             int restartIteration,
-            int checkpoints) {
+            int checkpoints,
+            boolean mayEndEarly) {
 
         /**
          * Tells whether the job runs as a single task.

@@ -115,7 +115,7 @@ class ConnectivityIT {
                 .untilAsserted(
                         () -> assertThat(cluster.jangada("events").output().replaceAll("\\s+", " "))
                                 .containsPattern("(w1 cannot reach w2|w2 cannot reach w1) at"));
-        awaitOutput("jobs explain " + job.id(), "is cut off from");
+        awaitOutput("jobs explain --details " + job.id(), "is cut off from");
         assertThat(client.workers()).allMatch(worker -> worker.recentLosses() == 0, "was never suspected");
 
         heal();

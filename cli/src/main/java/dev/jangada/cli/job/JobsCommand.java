@@ -59,6 +59,8 @@ import picocli.CommandLine.Parameters;
             "  jangada jobs report job-17"
         })
 public final class JobsCommand {
+    private static final int JOINS_SHOWN = 20;
+    private static final int FINDING_LENGTH = 200;
     private static final String JOB_HELP = "the job's id, such as job-17";
 
     private static final String STATE_HELP = "the state directory of an embedded run, instead of a cluster";
@@ -477,19 +479,31 @@ public final class JobsCommand {
 
     @Command(
             name = "explain",
-            description = "Show why a job is waiting or how it ended, and then its findings, history and attempts.")
+            description =
+                    "Show why a job is waiting or how it ended, and the three findings that cost it the most time.")
     void explain(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Option(
+                            names = "--details",
+                            description = "also print all findings, and tables of the steps, history and attempts")
+                    boolean details,
             @Mixin ClusterOptions options,
             @Mixin OutputOption output) {
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
             ExplainJobResponse response = cluster.explanation(job);
-            output.print(terminal, response, () -> printExplanation(response));
+            output.print(terminal, response, () -> {
+                printSummary(response);
+                if (details) {
+                    printDetails(response);
+                } else {
+                    printFindings(response);
+                }
+            });
         }
     }
 
     private void printSteps(List<StepTime> steps) {
-        Table table = new Table("STEP", "OPERATOR", "ITERATION", "DURATION");
+        Table table = new Table("STEP", "NAME", "ITERATION", "DURATION");
         for (StepTime step : steps) {
             table.row(
                     step.getId(),
@@ -508,6 +522,11 @@ public final class JobsCommand {
                                             : ", " + step.getOutcome().toLowerCase(Locale.ROOT)));
         }
         table.print(terminal.out());
+        steps.stream()
+                .flatMap(step -> step.getJoinsList().stream())
+                .distinct()
+                .limit(JOINS_SHOWN)
+                .forEach(terminal.out()::println);
     }
 
     /** Prints a paragraph that says why the job is waiting or how it ended, and what to do. */
@@ -521,17 +540,24 @@ public final class JobsCommand {
                     .println("  The job is waiting for its " + Format.count(job.getAttemptsLive(), "running attempt")
                             + ".");
         }
-        terminal.out().println();
+        JobReport.suspension(StatusDecoder.job(job), terminal.out());
     }
 
-    private void printExplanation(ExplainJobResponse response) {
+    /** Prints the main findings that the summary does not contain, each on one short line. */
+    private void printFindings(ExplainJobResponse response) {
+        response.getFindingsList().stream()
+                .filter(finding -> !response.getSummary().getMessage().contains(finding))
+                .map(PrintableText::ofLine)
+                .map(line -> line.length() <= FINDING_LENGTH ? line : line.substring(0, FINDING_LENGTH - 3) + "...")
+                .forEach(line -> terminal.out().println("* " + line));
+        terminal.out().println("Add --details for all findings, steps, events and attempts.");
+    }
+
+    private void printDetails(ExplainJobResponse response) {
         JobExplanation explanation = StatusDecoder.explanation(response);
         JobStatus job = explanation.job();
-        printSummary(response);
         terminal.out().println(JobReport.headline(job));
-        JobReport.suspension(job, terminal.out());
         explanation.findings().forEach(finding -> terminal.out().println("* " + finding));
-        response.getInsightsList().forEach(insight -> terminal.out().println("* " + insight));
         if (response.getStepsCount() > 0) {
             terminal.out().println();
             printSteps(response.getStepsList());

@@ -1,5 +1,6 @@
 package dev.jangada.cli.render;
 
+import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.api.internal.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,8 +11,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Formats and parses numbers, sizes and times for the command line. */
 public final class Format {
-    private static final String[] UNITS = {"bytes", "kB", "MB", "GB", "TB", "PB"};
-
     private Format() {}
 
     /** Returns the versions of Jangada and Java. The former comes from the jar's manifest. */
@@ -26,23 +25,14 @@ public final class Format {
 
     /** Formats a size in decimal units, such as {@code 12.3 MB}. */
     public static String bytes(long number) {
-        if (number < 1000) {
-            return count(number, "byte");
-        }
-        double value = number;
-        int unit = 0;
-        while (value >= 999.5 && unit < UNITS.length - 1) {
-            value /= 1000;
-            unit++;
-        }
-        return String.format(Locale.ROOT, value < 9.95 ? "%.1f %s" : "%.0f %s", value, UNITS[unit]);
+        return ByteSizes.format(number);
     }
 
     /** Formats a duration, such as {@code 1.3 s} or {@code 4 min 12 s}. */
     public static String duration(Duration duration) {
         long millis = Math.max(0, duration.toMillis());
-        if (millis < 60_000) {
-            return String.format(Locale.ROOT, millis < 10_000 ? "%.1f s" : "%.0f s", millis / 1000.0);
+        if (millis < 59_500) {
+            return String.format(Locale.ROOT, millis < 9_950 ? "%.1f s" : "%.0f s", millis / 1000.0);
         }
         long seconds = Math.round(millis / 1000.0);
         return seconds < 3600

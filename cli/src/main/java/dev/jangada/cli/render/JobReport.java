@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -44,7 +45,7 @@ public final class JobReport {
         String state = switch (job.state()) {
             case SUBMITTED -> "is waiting to be planned";
             case PLANNING -> "is being planned";
-            case RUNNING -> "is running, " + ProgressText.brief(job) + " done";
+            case RUNNING -> "is running, " + ProgressText.brief(job) + (ProgressText.hasPercentage(job) ? " done" : "");
             case PUBLISHING -> "is publishing its output";
             case SUCCEEDED -> "has succeeded";
             case CANCELLING -> "is being cancelled";
@@ -78,8 +79,8 @@ public final class JobReport {
     /** Prints the summary of a successful job. */
     public static void success(JobStatus job, PrintStream to) {
         to.println(PrintableText.ofLine(job.name()) + " succeeded in "
-                + job.duration().map(Format::duration).orElse("an unknown time") + ": "
-                + (job.summarized().isPresent() ? "" : tasks(job) + ", ") + attempts(job));
+                + job.duration().map(Format::duration).orElse("an unknown time")
+                + (job.summarized().isPresent() ? "" : ": " + tasks(job)) + disturbances(job));
         List<String> read = new ArrayList<>();
         if (job.inputFiles() > 0) {
             read.add(Format.count(job.inputFiles(), "file"));
@@ -95,11 +96,22 @@ public final class JobReport {
         counters(job, to);
         if (job.output().isPresent()) {
             // The masters do not know the number of files: a task may write many, or one that is not published.
+            long rejected = job.counters().entrySet().stream()
+                    .filter(counter -> isOfRejects(job, counter.getKey()))
+                    .mapToLong(Map.Entry::getValue)
+                    .sum();
+            boolean hasRejects = rejected > 0 && rejected <= job.outputRecords();
             to.println("  wrote   " + Format.bytes(job.outputBytes()) + ", "
-                    + Format.count(job.outputRecords(), "record"));
+                    + Format.count(job.outputRecords() - (hasRejects ? rejected : 0), "record")
+                    + (hasRejects ? " and " + Format.count(rejected, "rejected record") : ""));
             to.println("  output  " + job.output().get());
         }
         to.flush();
+    }
+
+    /** A Python job has one counter for its output {@code _rejects}. A Java job has one for each output of bad records. */
+    private static boolean isOfRejects(JobStatus job, String counter) {
+        return job.program().name().startsWith(SCRIPT_JOBS) ? counter.equals("rejected") : counter.startsWith(REJECTED);
     }
 
     /** Prints the counters of a script. As in Hadoop, they are how a script reports to its user. */
@@ -146,20 +158,23 @@ public final class JobReport {
         return parts.isEmpty() ? Format.count(job.tasks(), "task") : String.join(", ", parts);
     }
 
-    private static String attempts(JobStatus job) {
+    private static String disturbances(JobStatus job) {
         List<String> details = new ArrayList<>();
+        int extra = job.attempts().started() - job.tasks();
+        if (extra > 0 && job.steps().isEmpty() && job.summarized().isEmpty()) { // Only then are all tasks known.
+            details.add(Format.count(extra, "extra attempt"));
+        }
         if (job.attempts().failed() > 0) {
-            details.add(job.attempts().failed() + " failed");
+            details.add(Format.count(job.attempts().failed(), "failed attempt"));
         }
         if (job.attempts().lost() > 0) {
-            details.add(job.attempts().lost() + " lost with their worker");
+            details.add(Format.count(job.attempts().lost(), "lost attempt"));
         }
         if (job.failovers() > 0) {
             details.add(Format.count(job.failovers(), "failover"));
         }
         ProgressText.restarts(job).ifPresent(details::add);
-        return Format.count(job.attempts().started(), "attempt")
-                + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")");
+        return details.isEmpty() ? "" : " (" + String.join(", ", details) + ")";
     }
 
     /**
@@ -204,7 +219,7 @@ public final class JobReport {
         String count = failed.group(1) == null || failed.group(1).equals("1")
                 ? "The failed attempt was "
                 : "The task failed " + failed.group(1) + " times, last as ";
-        return asSentence(failed.group(3)) + " " + count + failed.group(2) + ".";
+        return asSentence(failed.group(3)) + " " + count + failed.group(2).replaceFirst("@\\d+$", "") + ".";
     }
 
     private static String asSentence(String reason) {

@@ -53,11 +53,11 @@ public record PlanReport(String job, PlanPreview forecast) {
                     + " its own tasks.");
         }
         to.println();
-        Table table = new Table("STEP#", "OPERATOR", "READS", "SHUFFLE", "MAPS#", "REDUCES#");
+        Table table = new Table("STEP#", "NAME", "READS", "SHUFFLE", "MAPS#", "REDUCES#");
         for (Step step : forecast.steps()) {
             table.row(
                     number(step),
-                    step.plan().label().operator(),
+                    step.plan().label().name().toString(),
                     String.join(", ", sources(step)),
                     step.plan()
                             .shuffle()
@@ -117,9 +117,11 @@ public record PlanReport(String job, PlanPreview forecast) {
     /** Returns the names of the inputs and earlier steps that a step reads. */
     private static List<String> sources(Step step) {
         List<String> sources = new ArrayList<>();
-        for (MapBranch branch : step.plan().branches()) {
+        for (int i = 0; i < step.plan().branches().size(); i++) {
+            MapBranch branch = step.plan().branches().get(i);
             if (branch.source().isInput()) {
-                sources.addAll(branch.inputNames().isEmpty() ? List.of("input") : branch.inputNames());
+                String table = step.plan().label().name().table(i, branch.inputNames());
+                sources.add(table.isEmpty() ? "input" : table);
             }
         }
         for (String earlier : step.reads()) {
@@ -159,13 +161,13 @@ public record PlanReport(String job, PlanPreview forecast) {
     }
 
     private static void warn(Step step, ShuffleEstimate pairs, List<String> warnings) {
-        String call = step.plan().label().callSite().toString();
+        String call = step.plan().label().name().call().toString();
         if (pairs.commonShare() >= MIN_SHARE && pairs.commonShare() * step.reduces() >= SKEW_FACTOR) {
             warnings.add("About " + Format.percent(pairs.commonShare()) + " of the pairs that " + call
                     + " groups have the key " + pairs.commonKey() + ": " + receivers(step));
         }
         if (pairs.bytes() >= LARGE_SHUFFLE_BYTES
-                && GROUP_OPERATORS.contains(step.plan().label().callSite().method())) {
+                && GROUP_OPERATORS.contains(step.plan().label().name().call().method())) {
             warnings.add(call + " needs all values of a key, so every value is shuffled. If two values can be merged"
                     + " into one, reduce((a, b) -> ...) shuffles less data.");
         }
@@ -189,7 +191,7 @@ public record PlanReport(String job, PlanPreview forecast) {
         for (Step step : forecast.steps()) {
             ObjectNode node = steps.addObject();
             node.put("number", number(step));
-            node.put("operator", step.plan().label().operator());
+            node.put("name", step.plan().label().name().toString());
             step.plan().label().joins().stream().map(JoinUse::describeEstimate).forEach(node.putArray("joins")::add);
             sources(step).forEach(node.putArray("reads")::add);
             node.put("inputBytes", step.forecast().inputBytes());

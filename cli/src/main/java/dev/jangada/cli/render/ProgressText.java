@@ -21,9 +21,9 @@ final class ProgressText {
     /** Returns a line with a bar, the estimated remaining time and stage counts, truncated to {@code width}. */
     static String bar(JobStatus job, Duration elapsed, int width) {
         int full = (int) Math.floor(BAR_CELLS * Math.max(0, Math.min(1, job.progress())));
-        String line = job.id() + " [" + "#".repeat(full) + "-".repeat(BAR_CELLS - full) + "] "
-                + Format.percent(job.progress()) + "  " + Format.duration(elapsed) + remaining(job) + "  "
-                + position(job) + details(job);
+        String bar = " [" + "#".repeat(full) + "-".repeat(BAR_CELLS - full) + "] " + Format.percent(job.progress());
+        String line = job.id() + (hasPercentage(job) ? bar : "") + "  " + Format.duration(elapsed) + remaining(job)
+                + "  " + position(job) + details(job);
         return line.length() < width ? line : line.substring(0, width - 1);
     }
 
@@ -49,22 +49,31 @@ final class ProgressText {
                 working(job).mapToInt(StageProgress::tasks).sum());
     }
 
-    /** Returns the map and reduce stages that have tasks. */
+    /** Returns the map and reduce stages that have begun. Until then, the number of reduce tasks can change. */
     static Stream<StageProgress> working(JobStatus job) {
         return job.stages().stream()
-                .filter(stage -> stage.tasks() > 0 && (stage.stage() == Stage.MAP || stage.stage() == Stage.REDUCE));
+                .filter(stage -> stage.tasks() > stage.blocked()
+                        && (stage.stage() == Stage.MAP || stage.stage() == Stage.REDUCE));
     }
 
     private static String remaining(JobStatus job) {
         return job.remaining()
-                .map(left -> (left.isUpperBound() ? ", up to " : ", about ")
-                        + Format.duration(Duration.ofSeconds(left.time().toSeconds() + 1)) + " left")
+                .map(left -> ", about "
+                        + Format.duration(Duration.ofSeconds(left.time().toSeconds() + 1))
+                                .replace(".0 s", " s") + " left in the " + left.part())
                 .orElse("");
     }
 
     /** Returns a short form, such as {@code 40%} or {@code step 9, iteration 3 of at most 50, 40%}. */
     static String brief(JobStatus job) {
-        return position(job) + Format.percent(job.progress());
+        return hasPercentage(job)
+                ? position(job) + Format.percent(job.progress())
+                : position(job).replaceFirst(", $", "");
+    }
+
+    /** Nothing tells how much of a job is done while a stop condition can still end its loop. */
+    static boolean hasPercentage(JobStatus job) {
+        return job.steps().filter(JobStatus.Steps::mayEndEarly).isEmpty();
     }
 
     /** Returns the step and the iteration, followed by a comma, or an empty string if the job has one step. */
@@ -102,7 +111,7 @@ final class ProgressText {
         return "rolled back " + (steps.restarts() == 1 ? "" : steps.restarts() + " times, last ") + "to " + position;
     }
 
-    /** Describes the current activity, such as {@code map 12/27, reduce 0/4, 2 running}. */
+    /** Describes the current activity, such as {@code map 27/27, reduce 1/4, 2 running}. */
     static String details(JobStatus job) {
         List<String> parts = new ArrayList<>();
         if (job.state() == JobState.RUNNING) {

@@ -53,11 +53,11 @@ class PlanCommandTest {
                         "pagerank: 4 steps, 1 file of 8 bytes",
                         "Step 3 is repeated, at most 50 times: iterate (PageRank.java)",
                         "",
-                        "STEP OPERATOR READS SHUFFLE MAPS REDUCES",
-                        "1 mapGroups (PageRank.java) input Link by STRING, about 22 bytes 1 3",
-                        "2 mapValues (PageRank.java) step 1 3 0",
-                        "3 sum (PageRank.java) step 2, step 1 [sum] by STRING, combined 3 3",
-                        "4 writeText (PageRank.java) step 3 3 0",
+                        "STEP NAME READS SHUFFLE MAPS REDUCES",
+                        "1 mapGroups Link (PageRank.java) Link Link by STRING, about 22 bytes 1 3",
+                        "2 mapValues Page (PageRank.java) step 1 3 0",
+                        "3 sum Share (PageRank.java) step 2, step 1 [sum] by STRING, combined 3 3",
+                        "4 writeText Page (PageRank.java) step 3 3 0",
                         "",
                         "join (PageRank.java): merge join; both sides are already partitioned and sorted by key.",
                         "leftJoin (PageRank.java): merge join; both sides are already partitioned and sorted by key.");
@@ -78,8 +78,8 @@ class PlanCommandTest {
         String users = file("users", "ana\tBR\n");
         assertThat(plan("visits-by-country", "visits=" + visits, "users=" + users, "--reduce-tasks", "8"))
                 .endsWith(
-                        "1 right side of join (VisitsByCountry.java) users 1 0",
-                        "2 countByValue (VisitsByCountry.java) visits, step 1 (broadcast) [count] by Place, combined 1 8",
+                        "1 read users (VisitsByCountry.java) users 1 0",
+                        "2 countByValue visits (VisitsByCountry.java) visits, step 1 (broadcast) [count] by Place, combined 1 8",
                         "",
                         "join (VisitsByCountry.java): broadcast join; the right side is computed from 7 bytes.",
                         "A running job measures each side after its filters, and may choose differently.");
@@ -107,7 +107,7 @@ class PlanCommandTest {
         assertThat(plan.path("inOneTask").asBoolean()).isFalse();
         assertThat(plan.path("steps")).hasSize(2);
         JsonNode last = plan.path("steps").path(1);
-        assertThat(last.path("operator").asText()).startsWith("limit (TopUrls.java:");
+        assertThat(last.path("name").asText()).startsWith("limit Hits (TopUrls.java:");
         assertThat(last.path("reads").path(0).asText()).isEqualTo("step 1");
         assertThat(last.path("reduces").asInt()).isEqualTo(1);
     }

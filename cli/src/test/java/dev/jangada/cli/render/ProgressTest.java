@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProgressTest {
     private static final long SECOND = 1_000_000_000L;
@@ -44,10 +46,13 @@ class ProgressTest {
 
     @Test
     void barShowsStagesAndFitsTheTerminal() {
-        String bar = ProgressText.bar(status(running(12, 0.4).setRemainingMillis(13_500)), Duration.ofSeconds(9), 120);
+        String bar = ProgressText.bar(
+                status(running(12, 0.4).setRemainingMillis(13_500).setRemainingIn("map stage")),
+                Duration.ofSeconds(9),
+                120);
         assertThat(bar)
                 .isEqualTo(
-                        "job-7 [########------------] 40%  9.0 s, about 14 s left  map 12/27, reduce 0/4, 2 running");
+                        "job-7 [########------------] 40%  9.0 s, about 14 s left in the map stage  map 12/27, 2 running");
         assertThat(ProgressText.bar(status(running(12, 0.4)), Duration.ofSeconds(9), 40))
                 .hasSize(39);
     }
@@ -60,17 +65,15 @@ class ProgressTest {
     void progressNamesTheStepAndIteration() {
         JobInfo.Builder one = inStep(2);
         one.getStepsBuilder().setAll(3);
-        assertThat(ProgressText.line(status(one)))
-                .isEqualTo("job-7 step 2 of 3, 40%  map 12/27, reduce 0/4, 2 running");
+        assertThat(ProgressText.line(status(one))).isEqualTo("job-7 step 2 of 3, 40%  map 12/27, 2 running");
         JobInfo.Builder looping = inStep(9);
         looping.getStepsBuilder().setIteration(3).setMaxIterations(50).setRollbacks(1);
-        assertThat(ProgressText.bar(
-                        status(looping.setRemainingMillis(59_000).setMayEndEarly(true)), Duration.ofSeconds(9), 150))
-                .isEqualTo("job-7 [########------------] 40%  9.0 s, up to 1 min 0 s left"
-                        + "  step 9, iteration 3 of at most 50, restarted once, map 12/27, reduce 0/4, 2 running");
+        assertThat(ProgressText.bar(status(looping.setMayEndEarly(true)), Duration.ofSeconds(9), 150))
+                .isEqualTo(
+                        "job-7  9.0 s" + "  step 9, iteration 3 of at most 50, restarted once, map 12/27, 2 running");
         looping.getStepsBuilder().setCheckpoints(2).setRollbackSteps(5).setRollbackIteration(2);
         assertThat(ProgressText.brief(status(looping)))
-                .isEqualTo("step 9, iteration 3 of at most 50, 2 checkpoints, rolled back to iteration 2, 40%");
+                .isEqualTo("step 9, iteration 3 of at most 50, 2 checkpoints, rolled back to iteration 2");
     }
 
     @Test
@@ -83,13 +86,13 @@ class ProgressTest {
         now.set(SECOND);
         lines.onStatus(status(running(2, 0.05)));
         now.set(6 * SECOND);
-        lines.onStatus(status(running(9, 0.3).setRemainingMillis(13_500)));
+        lines.onStatus(status(running(9, 0.3).setRemainingMillis(13_500).setRemainingIn("map stage")));
         lines.onStatus(status(running(27, 1).setState(JobPhase.SUCCEEDED)));
         assertThat(console.err().lines())
                 .containsExactly(
                         "jangada: job-7 0%  planning, 2 running",
-                        "jangada: job-7 1%  map 1/27, reduce 0/4, 2 running",
-                        "jangada: job-7 30%  map 9/27, reduce 0/4, 2 running, about 14 s left");
+                        "jangada: job-7 1%  map 1/27, 2 running",
+                        "jangada: job-7 30%  map 9/27, 2 running, about 14 s left in the map stage");
     }
 
     @Test
@@ -98,6 +101,12 @@ class ProgressTest {
         JobReport.success(
                 status(running(27, 1)
                         .setState(JobPhase.SUCCEEDED)
+                        .setStages(
+                                1,
+                                StageInfo.newBuilder()
+                                        .setStage(TaskStage.REDUCE)
+                                        .setTasks(4)
+                                        .setCommitted(4))
                         .setSubmittedAtMillis(1_000)
                         .setFinishedAtMillis(3_500)
                         .setDurationMillis(2_500)
@@ -114,12 +123,29 @@ class ProgressTest {
                 console.console().out());
         assertThat(console.out().lines())
                 .containsExactly(
-                        "wordcount succeeded in 2.5 s: 27 map tasks, 4 reduce tasks,"
-                                + " 33 attempts (2 lost with their worker, 1 failover)",
+                        "wordcount succeeded in 2.5 s: 27 map tasks, 4 reduce tasks (2 extra attempts, 2 lost attempts, 1 failover)",
                         "  read    3 files, 12 MB, 1,234 records",
                         "  note    skipped 2 records on which the job's code failed twice",
                         "  wrote   700 bytes, 42 records",
                         "  output  /tmp/out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Sales, rejected.bad, 1, 41 records and 1 rejected record",
+        "Sales, rejected, 1, 42 records",
+        "dev.jangada.scripts.ScriptJob, rejected, 41, 1 record and 41 rejected records"
+    })
+    void rejectedRecordsAreNoResults(String program, String counter, long count, String expected) {
+        TestTerminal console = new TestTerminal();
+        JobInfo.Builder job = running(27, 1)
+                .setState(JobPhase.SUCCEEDED)
+                .putCounters(counter, count)
+                .setOutput(JobRequests.files("/tmp/out", false))
+                .addParts(Part.newBuilder().setRecords(42).setBytes(700));
+        job.getProgramBuilder().setClassName(program);
+        JobReport.success(status(job), console.console().out());
+        assertThat(console.out().lines()).contains("  wrote   700 bytes, " + expected);
     }
 
     @Test
@@ -138,12 +164,11 @@ class ProgressTest {
         JobReport.success(status(job), console.console().out());
         assertThat(console.out().lines())
                 .containsExactly(
-                        "wordcount succeeded in 2.5 s: 152 steps, 310 attempts (restarted 2 times)",
-                        "  read    1 file, 12 MB");
+                        "wordcount succeeded in 2.5 s: 152 steps (restarted 2 times)", "  read    1 file, 12 MB");
         job.getStepsBuilder().setNumber(1).setAll(1).clearRollbacks();
         TestTerminal small = new TestTerminal();
         JobReport.success(status(job), small.console().out());
-        assertThat(small.out()).startsWith("wordcount succeeded in 2.5 s: all steps in one task, 310 attempts\n");
+        assertThat(small.out()).startsWith("wordcount succeeded in 2.5 s: all steps in one task\n");
     }
 
     @Test
@@ -161,7 +186,8 @@ class ProgressTest {
                     JobStatus job =
                             status(running(3, 0.1).setState(JobPhase.FAILED).setReason(reason));
                     JobReport.failure(job, Optional.empty(), false, terminal.console());
-                    assertThat(terminal.err()).contains("(wordcount) failed: no input. " + rest + attempt + ".");
+                    assertThat(terminal.err())
+                            .contains("(wordcount) failed: no input. " + rest + "job-7/map/3/0 on w2.");
                 });
     }
 

@@ -179,7 +179,7 @@ public final class GraphView {
                 first -> GraphNode.newBuilder()
                         .setId(id)
                         .setTitle(isGenerated ? "generated" : name.isEmpty() ? "input" : name)
-                        .setSubtitle(isGenerated ? "by the job" : paths(name)));
+                        .setSubtitle(isGenerated ? "by the job" : paths(source.getInputNamesList())));
         GraphEdge.Builder edge = edge(id, id(step), source.getKind());
         if (source.hasBytes()) {
             edge.setBytes(source.getBytes());
@@ -191,9 +191,9 @@ public final class GraphView {
                 .ifPresent(records -> edge.setRecords(records.get(source.getBranch())));
     }
 
-    private String paths(String name) {
+    private String paths(List<String> names) {
         List<String> paths = inputs.stream()
-                .filter(input -> name.isEmpty() || input.getName().equals(name))
+                .filter(input -> names.isEmpty() || names.contains(input.getName()))
                 .map(input -> input.getDisplayName().isEmpty() ? JobRequests.location(input) : input.getDisplayName())
                 .toList();
         return paths.isEmpty()

@@ -1,5 +1,6 @@
 package dev.jangada.console.view;
 
+import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.state.Job;
 import dev.jangada.master.view.JobView;
@@ -13,7 +14,15 @@ public final class Phrases {
     private static final int NAMED = 20;
     private static final Pattern NUMBER = Pattern.compile("[0-9][0-9-]*");
 
+    private static final Pattern EPOCH =
+            Pattern.compile("\\b((?:[Ww]orker|on) [\\w.-]+)(?:@\\d+\\b| \\(epoch \\d+\\))");
+
     private Phrases() {}
+
+    /** Removes the epochs from the workers that a recorded reason names, as in {@code on w2@1}. */
+    public static String withoutEpochs(String text) {
+        return EPOCH.matcher(text).replaceAll("$1");
+    }
 
     public static String task(TaskId task) {
         String label = JobView.label(task.kind(), task.index());
@@ -72,8 +81,8 @@ public final class Phrases {
 
     /** Formats a duration in a suitable unit. */
     public static String duration(long millis) {
-        long seconds = Math.max(0, millis) / 1000;
-        if (seconds < 60) {
+        long seconds = Math.round(millis / 1000.0);
+        if (millis < 59_950) {
             return millis < 1000 ? Math.max(0, millis) + " ms" : String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
         }
         return seconds < 3600
@@ -87,18 +96,12 @@ public final class Phrases {
 
     /** Formats a size in decimal units, as the console and the command line do. */
     public static String bytes(long bytes) {
-        return scaled(bytes, List.of(" bytes", " kB", " MB", " GB", " TB", " PB", " EB"));
+        return ByteSizes.format(bytes);
     }
 
     /** Formats a large number in a few characters, such as {@code 1.2 M}. */
     public static String rounded(long number) {
-        return number < 100_000 ? number(number) : scaled(number, List.of("", " k", " M", " G", " T", " P", " E"));
-    }
-
-    private static String scaled(long number, List<String> units) {
-        int power = (int) (Math.log10((double) Math.max(1, number)) / 3);
-        double scaled = number / Math.pow(1000, power);
-        return String.format(Locale.ROOT, power > 0 && scaled < 10 ? "%.1f" : "%.0f", scaled) + units.get(power);
+        return number < 100_000 ? number(number) : bytes(number).replace("B", "");
     }
 
     public static String percent(long part, long all) {

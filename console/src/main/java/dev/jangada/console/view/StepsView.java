@@ -1,15 +1,19 @@
 package dev.jangada.console.view;
 
 import dev.jangada.core.StepId;
+import dev.jangada.core.TaskId;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepSummarizer;
+import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummary;
+import dev.jangada.core.value.ResumeState;
 import dev.jangada.master.codec.SummaryCodec;
 import dev.jangada.master.view.StepGraph;
 import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.v1.ListStepsResponse;
+import dev.jangada.protocol.v1.StepJoin;
 import dev.jangada.protocol.v1.StepTime;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,47 +23,41 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the steps of a job from their summaries, and says where the job's time went. */
 public final class StepsView {
-    /** In a shorter job, the start of the executors decides which step is slowest. */
-    private static final long MIN_JOB_MILLIS = 2_000;
+    /** The first tasks of a JVM can lose about this much time to loading and compiling code. */
+    private static final long MIN_MILLIS = 2_000;
 
-    private static final double MIN_GC_SHARE = 0.2;
+    private static final double MIN_SHARE = 0.2;
 
     private final Job job;
     private final long nowMillis;
     private final Optional<StepSummary> current;
 
+    /** The details that are kept, and then those of the current step. */
+    private final List<StepDetails> details;
+
     public StepsView(Job job, long nowMillis) {
         this.job = job;
         this.nowMillis = nowMillis;
         this.current = StepViews.currentSummary(job, nowMillis);
+        this.details = new ArrayList<>(job.summaries().details());
+        current.ifPresent(
+                step -> details.add(StepSummarizer.details(job.currentStep(), step.activeMillis(), nowMillis)));
     }
 
     private List<StepSummary> summaries() {
         return Stream.concat(job.summaries().steps().stream(), current.stream()).toList();
     }
 
-    private Optional<StepDetails> currentDetails() {
-        return current.map(step -> StepSummarizer.details(job.currentStep(), step.activeMillis(), nowMillis));
-    }
-
-    private List<StepDetails> allDetails() {
-        return Stream.concat(job.summaries().details().stream(), currentDetails().stream())
-                .toList();
-    }
-
     /** Returns the details of the step with this number in its id, if they are kept. */
     public Optional<StepDetails> details(int number) {
-        return current.filter(step -> step.number() == number).isPresent()
-                ? currentDetails()
-                : job.summaries().details().stream()
-                        .filter(step -> step.number() == number)
-                        .findFirst();
+        return details.stream().filter(step -> step.number() == number).findFirst();
     }
 
     public ListStepsResponse.Builder list() {
@@ -69,7 +67,6 @@ public final class StepsView {
         for (StepSummary step : summaries()) {
             list.addSteps(SummaryCodec.encode(step).setOutcome(outcome(step, undone)));
         }
-        List<StepDetails> details = allDetails();
         details.forEach(step -> list.addDetailed(step.number()));
         return list.addAllWorkers(new WorkerShares(details).all());
     }
@@ -96,34 +93,99 @@ public final class StepsView {
                                 .setEndedAtMillis(step.endedMillis())
                                 .setActiveMillis(step.activeMillis())
                                 .setOutcome(outcome(step, undone))
+                                .addAllJoins(StepGraph.parse(step.node()).getJoinsList().stream()
+                                        .map(StepJoin::getReason)
+                                        .toList())
                                 .build())
                         .toList();
     }
 
-    /** Returns sentences on the slowest step, slow workers, garbage collection and loops that converged. */
-    public List<String> insights() {
-        List<StepDetails> details = allDetails();
-        List<String> insights = new ArrayList<>();
-        slowestStep().ifPresent(insights::add);
-        insights.addAll(new WorkerShares(details).findings());
+    /** Returns the time from the submission of the job to its end, to its suspension, or to now. */
+    private long elapsedMillis() {
+        long until = job.isEnded()
+                ? job.endedMillis()
+                : job.resume()
+                        .suspension()
+                        .map(suspension -> suspension.sinceMillis())
+                        .orElse(nowMillis);
+        return until - job.submittedMillis();
+    }
+
+    /** Returns the time in which no task of the job ran, or empty if the times of some tasks are no longer kept. */
+    public Optional<Long> waitingMillis() {
+        long steps = summaries().stream().mapToLong(StepSummary::activeMillis).sum();
+        long others = job.stages().stream()
+                .filter(stage -> stage.kind().belongsToJob())
+                .flatMap(AttemptsView::attempts)
+                .filter(attempt -> attempt.slotSinceMillis() > 0)
+                .mapToLong(
+                        attempt -> (attempt.isLive() ? nowMillis : attempt.endedMillis()) - attempt.slotSinceMillis())
+                .sum();
+        return Optional.of(Math.max(0, elapsedMillis() - steps - others))
+                .filter(millis -> job.summaries().dropped() == 0 && !job.isSummarized());
+    }
+
+    /** Converts the time of tasks to the time of the job, which is shorter by the mean number of tasks that ran at once. */
+    public long delay(long taskMillis) {
+        long active = details.stream().mapToLong(StepDetails::activeMillis).sum();
+        long all = details.stream()
+                .flatMap(step -> step.timeline().stream())
+                .mapToLong(AttemptSpan::runMillis)
+                .sum();
+        return all <= active ? taskMillis : Math.round((double) taskMillis * active / all);
+    }
+
+    /** Returns the delay by the attempts that satisfy a condition. */
+    public long delay(BiPredicate<TaskId, AttemptSpan> isWasted) {
+        return delay(details.stream()
+                .flatMap(step -> step.timeline().stream()
+                        .filter(span -> isWasted.test(
+                                new TaskId(new StepId(job.id(), step.number()), span.kind(), span.task()), span)))
+                .mapToLong(AttemptSpan::runMillis)
+                .sum());
+    }
+
+    /** Returns the time of the finished steps that had to run again. */
+    public long undoneMillis() {
+        Set<Integer> undone = StepViews.undoneSteps(job);
+        return summaries().stream()
+                .filter(step -> undone.contains(step.number()))
+                .mapToLong(StepSummary::activeMillis)
+                .sum();
+    }
+
+    /** Returns whether a delay is long enough to mention, both by itself and for this job. */
+    public boolean isNotable(long millis) {
+        return millis >= MIN_MILLIS && millis >= MIN_SHARE * elapsedMillis();
+    }
+
+    /** Returns findings on waiting, the slowest step, slow workers and garbage collection. */
+    public List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        boolean isCalm =
+                job.counts().failed() + job.counts().lost() + job.taken().undone() == 0
+                        && job.resume().equals(ResumeState.NONE);
+        waitingMillis()
+                .filter(this::isNotable)
+                .ifPresent(millis -> findings.add(new Finding(
+                        millis,
+                        "No task ran for " + Phrases.duration(millis) + " of the job's "
+                                + Phrases.duration(elapsedMillis()) + ": it waited for slots, JVMs or the masters"
+                                + (isCalm ? "." : ", or after a failure or a pause."))));
+        slowestStep().ifPresent(findings::add);
+        new WorkerShares(details)
+                .findings()
+                .forEach(slow -> findings.add(new Finding(delay(slow.costMillis()), slow.text())));
         long runMillis = total(details, StageSummary.Measure.RUN_MILLIS);
         long gcMillis = total(details, StageSummary.Measure.GC_MILLIS);
-        if (runMillis >= 2 * MIN_JOB_MILLIS && gcMillis >= MIN_GC_SHARE * runMillis) {
-            insights.add(
-                    "Garbage collection took " + Phrases.percent(gcMillis, runMillis)
-                            + " of the time of the tasks. Keep less data in the job's functions, or give the executors more memory.");
+        if (runMillis >= 2 * MIN_MILLIS && gcMillis >= MIN_SHARE * runMillis) {
+            findings.add(
+                    new Finding(
+                            delay(gcMillis),
+                            "Garbage collection took " + Phrases.percent(gcMillis, runMillis)
+                                    + " of the time of the tasks. Keep less data in the job's functions, or give the executors more memory."));
         }
-        StepGraph graph = StepGraph.of(job);
-        graph.nodes().stream()
-                .filter(node -> node.step().getLoop().getMayConverge() && graph.hasLeftLoop(node))
-                .map(node -> node.step().getLoop())
-                .distinct()
-                .filter(loop -> graph.iteration(loop.getId()) < loop.getMaxIterations())
-                .limit(3)
-                .forEach(loop -> insights.add(
-                        "The loop at " + loop.getLine() + " ended after iteration " + graph.iteration(loop.getId())
-                                + " of at most " + loop.getMaxIterations() + ", because its stop condition held."));
-        return insights;
+        return findings;
     }
 
     private static long total(List<StepDetails> details, StageSummary.Measure measure) {
@@ -133,7 +195,7 @@ public final class StepsView {
                 .sum();
     }
 
-    private Optional<String> slowestStep() {
+    private Optional<Finding> slowestStep() {
         Set<Integer> undone = StepViews.undoneSteps(job);
         Collection<List<StepSummary>> byEntry = summaries().stream()
                 .filter(step -> step.entry() > 0 && !undone.contains(step.number()))
@@ -142,16 +204,20 @@ public final class StepsView {
         ToLongFunction<List<StepSummary>> millis = iterations ->
                 iterations.stream().mapToLong(StepSummary::activeMillis).sum();
         long all = byEntry.stream().mapToLong(millis).sum();
-        if (byEntry.size() < 2 || all < MIN_JOB_MILLIS) {
+        if (byEntry.size() < 2) {
             return Optional.empty();
         }
         List<StepSummary> slowest = Collections.max(byEntry, Comparator.comparingLong(millis));
+        long own = millis.applyAsLong(slowest);
+        long excess = own - (all - own) / (byEntry.size() - 1);
         int iterations = slowest.stream().mapToInt(StepSummary::iterations).sum();
-        return Optional.of("The slowest step" + (job.isEnded() ? "" : " so far") + " is step "
-                + slowest.get(0).position()
-                + ", " + slowest.get(0).call() + ": " + Phrases.duration(millis.applyAsLong(slowest))
-                + (iterations > 1 ? " in " + iterations + " iterations" : "") + ", which is "
-                + Phrases.percent(millis.applyAsLong(slowest), all) + " of the time of all steps"
-                + (undone.isEmpty() ? "." : ", not counting those that had to run again."));
+        return Optional.of(new Finding(
+                        excess,
+                        "The slowest step" + (job.isEnded() ? "" : " so far") + " is "
+                                + slowest.get(0).call()
+                                + ": its tasks ran for " + Phrases.duration(own)
+                                + (iterations > 1 ? " in " + iterations + " iterations" : "") + ", which is "
+                                + Phrases.percent(own, elapsedMillis()) + " of the job's time."))
+                .filter(finding -> isNotable(excess));
     }
 }

@@ -130,12 +130,14 @@ final class WorkerShares {
                 .toList();
     }
 
-    /** Returns a sentence for each of the slowest workers that stand out. */
-    List<String> findings() {
+    /** Describes the slowest workers that stand out. The cost of each is the time that its tasks have lost. */
+    List<Finding> findings() {
         return slowestFirst()
                 .filter(each -> each.getValue().isSlow())
                 .limit(3)
-                .map(each -> finding(each.getKey(), each.getValue()))
+                .map(each -> new Finding(
+                        Math.round(each.getValue().comparedMillis - each.getValue().expectedMillis),
+                        finding(each.getKey(), each.getValue())))
                 .toList();
     }
 

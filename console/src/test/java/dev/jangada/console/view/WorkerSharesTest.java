@@ -29,7 +29,8 @@ class WorkerSharesTest {
 
     private static List<String> findings(AttemptSpan third) {
         List<AttemptSpan> spans = List.of(span("w1", 0, 1_000, 10, 100), span("w2", 1, 1_000, 10, 100), third);
-        return new WorkerShares(List.of(new StepDetails(1, 0, false, List.of(), spans))).findings();
+        return new WorkerShares(List.of(new StepDetails(1, 0, false, List.of(), spans)))
+                .findings().stream().map(Finding::text).toList();
     }
 
     @Test

@@ -32,13 +32,15 @@ record Tables(JobBuilder job) {
     }
 
     <R extends Record> DataSet<R> read(String table, Class<R> record) {
-        return job.read(format(table, record));
+        return job.read(format(table, record)).named(table);
     }
 
     /** Reads the rows in which a date is at least {@code from}, and before the end of a period. */
     <R extends Record> DataSet<R> read(String table, Class<R> record, String date, LocalDate from, Period period) {
-        return job.read(
-                format(table, record).where(date, Where.atLeast(from)).where(date, Where.lessThan(from.plus(period))));
+        return job.read(format(table, record)
+                        .where(date, Where.atLeast(from))
+                        .where(date, Where.lessThan(from.plus(period))))
+                .named(table);
     }
 
     private static <R extends Record> AnyTable<R> format(String table, Class<R> record) {

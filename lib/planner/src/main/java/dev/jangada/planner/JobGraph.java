@@ -21,14 +21,12 @@ import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.host.HostCheck;
 import dev.jangada.planner.join.Join;
-import dev.jangada.planner.join.JoinSide;
 import dev.jangada.planner.physical.GraphFingerprint;
 import dev.jangada.planner.physical.JoinChoice;
 import dev.jangada.planner.physical.JoinLimits;
 import dev.jangada.planner.physical.JoinPlanner;
 import dev.jangada.planner.physical.JoinPlanner.InputSizes;
 import dev.jangada.planner.physical.JoinState;
-import dev.jangada.planner.physical.JoinUse;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PhysicalPlan;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
@@ -39,6 +37,7 @@ import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.ResultLifetimes;
 import dev.jangada.planner.physical.StepCompiler;
 import dev.jangada.planner.physical.StepLabel;
+import dev.jangada.planner.physical.StepName;
 import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.physical.TableSink;
@@ -477,7 +476,7 @@ public final class JobGraph {
                 compiled.reduceTransforms(),
                 compiled.sink(),
                 isLast ? Optional.empty() : Optional.of(next(cursor, step)),
-                label(cursor.entry(), compiler.joins()));
+                label(cursor.entry(), compiler));
     }
 
     /** Returns the operators that the step at a {@linkplain #resolve resolved} cursor runs. */
@@ -514,21 +513,6 @@ public final class JobGraph {
         return new Resources(amounts, limit);
     }
 
-    /** Returns the joins whose strategy became known when {@link #resolve} advanced from one cursor to another. */
-    public List<JoinUse> newJoins(PlanCursor from, PlanCursor resolved) {
-        List<JoinUse> joins = new ArrayList<>();
-        resolved.joins().forEach((number, choice) -> {
-            if (!from.joins().containsKey(number)) {
-                Node join = nodes.all().get(number);
-                joins.add(new JoinUse(join, nodes.callSite(join), Optional.of(choice), List.of()));
-            }
-        });
-        step(resolved, "").label().joins().stream()
-                .filter(join -> join.choice().isEmpty())
-                .forEach(joins::add);
-        return joins;
-    }
-
     /** Returns the number of steps after the cursor's step, or empty if a loop or a join makes it unknown. */
     public OptionalInt stepsAfter(PlanCursor cursor) {
         if (cursor.entry() == entries.size()) {
@@ -547,7 +531,7 @@ public final class JobGraph {
                         && Join.valueJoin(grouping).isPresent());
     }
 
-    private StepLabel label(int index, List<JoinUse> joins) {
+    private StepLabel label(int index, StepCompiler compiler) {
         Optional<StepLabel.Loop> loop = entries.stream()
                 .skip(index)
                 .filter(entry -> entry instanceof EndOfIteration end && end.first() <= index)
@@ -558,13 +542,24 @@ public final class JobGraph {
                         nodes.number(node),
                         !node.conditions().isEmpty()))
                 .findFirst();
-        CallSite call = index < entries.size()
-                ? nodes.callSite(entries.get(index).node())
-                : sinks.get(0).callSite();
-        Optional<JoinSide> side = index < entries.size() && entries.get(index) instanceof SortSide sort
-                ? Optional.of(sort.side())
-                : Optional.empty();
-        return new StepLabel(call, side, joins, loop);
+        return new StepLabel(name(index, compiler.operators()), compiler.joins(), loop);
+    }
+
+    private StepName name(int index, StepOperators operators) {
+        if (index == entries.size()) {
+            SinkNode sink = sinks.get(0);
+            List<Node> written = sinks.size() == 1 ? List.of(sink.input()) : List.of();
+            return new StepName(nodes, operators, sink.callSite(), written, false);
+        }
+        Node node = entries.get(index).node();
+        return entries.get(index) instanceof SortSide sort
+                ? new StepName(
+                        nodes,
+                        operators,
+                        callSite(node),
+                        List.of(sort.side().of(sort.node()).pairs()),
+                        true)
+                : new StepName(nodes, operators, callSite(node), StepName.inputsOf(node), false);
     }
 
     private Optional<Shuffle> shuffle(PlanCursor cursor) {

@@ -162,6 +162,12 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     @Override
+    public KeyedDataSet<K, V> named(String name) {
+        job.nodes().setName(node, name, !options.equals(GroupingOptions.DEFAULT));
+        return this;
+    }
+
+    @Override
     public KeyedDataSet<K, V> filter(BiMapFunction<? super K, ? super V, Boolean> condition) {
         BiMapFunction<Object, Object, Boolean> function = erase(condition);
         return thenPairs(

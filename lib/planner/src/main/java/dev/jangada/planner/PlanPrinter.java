@@ -65,8 +65,8 @@ public final class PlanPrinter {
                 .loop()
                 .map(each -> " (iteration " + (cursor.iteration() + 1) + " of at most " + each.maxIterations() + ")")
                 .orElse("");
-        StringBuilder text = new StringBuilder("step " + id + ": "
-                + step.label().sidePrefix() + step.label().callSite().method() + loop + "\n");
+        StringBuilder text =
+                new StringBuilder("step " + id + ": " + step.label().name().title() + loop + "\n");
         step.broadcastSteps().forEach(build -> line(text, "build", "step " + build));
         step.branches().forEach(branch -> line(text, "map", branch(branch)));
         step.mergedSteps().forEach(merged -> line(text, "merge", "shuffle output of step " + merged));

@@ -165,6 +165,12 @@ final class RecordDataSet<T> implements DataSet<T> {
     }
 
     @Override
+    public DataSet<T> named(String name) {
+        job.nodes().setName(sort == null ? node.get() : sort.tagged(), name, sort != null);
+        return this;
+    }
+
+    @Override
     public DataSet<T> withResources(Resources resources) {
         if (sort != null || !(node.get() instanceof Node.Transformed)) {
             throw new JobDefinitionException("withResources must directly follow an operator such as map or transform");

@@ -133,7 +133,7 @@ class PlanningRulesTest {
                 .mapValues(n -> n * 2)
                 .writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: countByValue
+                step 1: countByValue a
                   map      files text [a] > map > filter > emit
                   shuffle  hash of (STRING, [count])
                   reduce   aggregate > filter > map-values
@@ -145,7 +145,7 @@ class PlanningRulesTest {
     void keysAreWrittenWithoutDecoding() {
         JobDefinition definition = job -> lines(job, "a").distinct().writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: distinct
+                step 1: distinct a
                   map      files text [a] > map > emit
                   shuffle  hash of (STRING, [count])
                   reduce   aggregate
@@ -157,7 +157,7 @@ class PlanningRulesTest {
     void mergeFunctionIsAlsoTheCombiner() {
         JobDefinition definition = job -> pairs(job, "a").reduce(Long::sum).writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: reduce
+                step 1: reduce a
                   map      files text [a] > emit
                   shuffle  hash of (STRING, [reduce])
                   reduce   aggregate
@@ -184,7 +184,7 @@ class PlanningRulesTest {
         JobDefinition definition =
                 job -> lines(job, "a").countByValue().values().countByValue().writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: countByValue
+                step 1: countByValue a
                   map      files text [a] > map > emit
                   shuffle  hash of (STRING, [count])
                   reduce   aggregate > values > to-pairs
@@ -202,7 +202,7 @@ class PlanningRulesTest {
         JobDefinition definition =
                 job -> lines(job, "a").orderBy(by -> by.asc(String::length)).writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: orderBy
+                step 1: orderBy a
                   map      files text [a] > map > map > emit
                   shuffle  range of (sorted STRING, TEXT)
                   reduce   function
@@ -218,7 +218,7 @@ class PlanningRulesTest {
                 .orderBy(by -> by.asc(n -> -n))
                 .writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: countByValue
+                step 1: countByValue a
                   map      files text [a] > map > emit
                   shuffle  hash of (STRING, [count])
                   reduce   aggregate
@@ -236,7 +236,7 @@ class PlanningRulesTest {
         JobDefinition definition =
                 job -> pairs(job, "a").sortValuesBy(n -> -n).first().writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: first
+                step 1: first a
                   map      files text [a] > to-pairs > map > emit
                   shuffle  hash of (STRING, LONG), secondary sort, combiner
                   reduce   function
@@ -249,7 +249,7 @@ class PlanningRulesTest {
         JobDefinition definition =
                 job -> pairs(job, "a").partitionBy((word, partitions) -> 0).writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: writeText
+                step 1: writeText a
                   map      files text [a] > emit
                   shuffle  partitioner of (STRING, LONG)
                   reduce   identity
@@ -262,7 +262,7 @@ class PlanningRulesTest {
         JobDefinition definition = job ->
                 lines(job, "a").orderBy(by -> by.desc(String::length)).limit(3).writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: limit
+                step 1: limit a
                   map      files text [a] > map > map > to-pairs > emit
                   shuffle  single-partition of (LONG, [top])
                   reduce   aggregate
@@ -275,7 +275,7 @@ class PlanningRulesTest {
         JobDefinition definition =
                 job -> pairs(job, "a").join(pairs(job, "b")).map(Long::sum).writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: join
+                step 1: join a with b
                   map      files text [a] > to-pairs > emit
                   map      files text [b] > to-pairs > emit
                   shuffle  hash of (STRING, LONG or LONG), secondary sort
@@ -288,10 +288,10 @@ class PlanningRulesTest {
     void joinBeforeAGroupingBroadcastsASmallBuildSide() {
         JobDefinition definition = PlanningRulesTest::joinAndCount;
         assertThat(plan(definition)).isEqualTo("""
-                step 1: right side of join
+                step 1: flatMapToPairs b
                   map      files text [b] > to-pairs
                   write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
-                step 2: countByValue
+                step 2: countByValue a
                   build    step 1
                   map      files text [a] > to-pairs > broadcast-join > values > emit
                   shuffle  hash of (LONG, [count])
@@ -304,16 +304,16 @@ class PlanningRulesTest {
     void sideThatIsTooLargeToBroadcastFiltersTheOther() {
         JobDefinition definition = PlanningRulesTest::joinAndCount;
         assertThat(plan(definition, BuildSide.MEDIUM)).isEqualTo("""
-                step 1: right side of join
+                step 1: flatMapToPairs b
                   map      files text [b] > to-pairs
                   write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
-                step 2: join
+                step 2: join a with b
                   map      files text [a] > to-pairs > bloom-filter > emit
                   merge    shuffle output of step 1
                   shuffle  hash of (STRING, LONG or LONG), secondary sort
                   reduce   join > values > to-pairs
                   write    shuffle output, hash of (LONG, [count])
-                step 3: countByValue
+                step 3: countByValue a
                   merge    shuffle output of step 2
                   shuffle  hash of (LONG, [count])
                   reduce   aggregate
@@ -325,16 +325,16 @@ class PlanningRulesTest {
     void largeSideIsMergedWithoutSortingItAgain() {
         JobDefinition definition = PlanningRulesTest::joinAndCount;
         assertThat(plan(definition, BuildSide.LARGE)).isEqualTo("""
-                step 1: right side of join
+                step 1: flatMapToPairs b
                   map      files text [b] > to-pairs
                   write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
-                step 2: join
+                step 2: join a with b
                   map      files text [a] > to-pairs > emit
                   merge    shuffle output of step 1
                   shuffle  hash of (STRING, LONG or LONG), secondary sort
                   reduce   join > values > to-pairs
                   write    shuffle output, hash of (LONG, [count])
-                step 3: countByValue
+                step 3: countByValue a
                   merge    shuffle output of step 2
                   shuffle  hash of (LONG, [count])
                   reduce   aggregate
@@ -351,10 +351,10 @@ class PlanningRulesTest {
                 .countByValue()
                 .writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: right side of leftJoin
+                step 1: flatMapToPairs b
                   map      files text [b] > to-pairs
                   write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
-                step 2: countByValue
+                step 2: countByValue a
                   build    step 1
                   map      files text [a] > to-pairs > broadcast-join > values > emit
                   shuffle  hash of (LONG, [count])
@@ -372,13 +372,13 @@ class PlanningRulesTest {
                 .countByValue()
                 .writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: cogroup
+                step 1: cogroup a with b
                   map      files text [a] > to-pairs > emit
                   map      files text [b] > to-pairs > emit
                   shuffle  hash of (STRING, LONG or LONG), secondary sort
                   reduce   join > values > to-pairs
                   write    shuffle output, hash of (INT, [count])
-                step 2: countByValue
+                step 2: countByValue a
                   merge    shuffle output of step 1
                   shuffle  hash of (INT, [count])
                   reduce   aggregate
@@ -394,12 +394,12 @@ class PlanningRulesTest {
                 .map(Long::sum)
                 .writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: sum
+                step 1: sum a
                   map      files text [a] > emit
                   shuffle  hash of (STRING, [sum])
                   reduce   aggregate
                   write    materialized (STRING, LONG)
-                step 2: sum
+                step 2: sum b
                   map      files text [b] > emit
                   shuffle  hash of (STRING, [sum])
                   reduce   aggregate > merge-join(left: step 1)
@@ -415,12 +415,12 @@ class PlanningRulesTest {
                 .map((n, word) -> n)
                 .writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: sum
+                step 1: sum b
                   map      files text [b] > emit
                   shuffle  hash of (STRING, [sum])
                   reduce   aggregate > keys > to-pairs
                   write    shuffle output, hash of (STRING, LONG or STRING), secondary sort
-                step 2: sum
+                step 2: sum a
                   map      files text [a] > emit
                   shuffle  hash of (STRING, [sum])
                   reduce   aggregate
@@ -442,7 +442,7 @@ class PlanningRulesTest {
                 .map(Long::sum)
                 .writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: writeText
+                step 1: writeText a
                   map      merge-join(data-set a, data-set b) > to-pairs
                   write    directory lines
                 """);
@@ -455,12 +455,12 @@ class PlanningRulesTest {
             lines(job, "b").filter(word -> counts.get().containsKey(word)).writeText();
         };
         assertThat(plan(definition)).isEqualTo("""
-                step 1: countByValue
+                step 1: countByValue a
                   map      files text [a] > map > emit
                   shuffle  hash of (STRING, [count])
                   reduce   aggregate
                   write    materialized (STRING, LONG)
-                step 2: writeText
+                step 2: writeText b
                   map      files text [b] > map > filter
                   write    directory lines
                 """);
@@ -473,12 +473,12 @@ class PlanningRulesTest {
             pairs(job, "b").filter((word, n) -> n > max.get()).writeText();
         };
         assertThat(plan(definition)).isEqualTo("""
-                step 1: broadcastReduce
+                step 1: broadcastReduce a
                   map      files text [a] > to-pairs > values > to-pairs > emit
                   shuffle  single-partition of (LONG, [reduce])
                   reduce   aggregate
                   write    materialized (LONG, LONG)
-                step 2: writeText
+                step 2: writeText b
                   map      files text [b] > to-pairs > filter
                   write    directory lines
                 """);
@@ -494,7 +494,7 @@ class PlanningRulesTest {
                     .writeText();
         };
         assertThat(plan(definition)).isEqualTo("""
-                step 1: map
+                step 1: map a
                   map      files text [a] > map
                   write    materialized STRING with locations
                 step 2: countByValue
@@ -529,7 +529,7 @@ class PlanningRulesTest {
             lines(job, "b").writeText("copy");
         };
         assertThat(plan(definition)).isEqualTo("""
-                step 1: countByValue
+                step 1: countByValue a
                   map      files text [a] > map > emit
                   shuffle  hash of (STRING, [count])
                   reduce   aggregate
@@ -546,7 +546,7 @@ class PlanningRulesTest {
         JobDefinition definition = job ->
                 lines(job, "a").countByValue().write(Text.outputBy(pair -> pair.value() > 1 ? "frequent" : "rare"));
         assertThat(plan(definition)).isEqualTo("""
-                step 1: countByValue
+                step 1: countByValue a
                   map      files text [a] > map > emit
                   shuffle  hash of (STRING, [count])
                   reduce   aggregate > map
@@ -558,7 +558,7 @@ class PlanningRulesTest {
     void saveReusesAHashGrouping() {
         JobDefinition definition = job -> lines(job, "a").countByValue().save("counts");
         assertThat(plan(definition)).isEqualTo("""
-                step 1: countByValue
+                step 1: countByValue a
                   map      files text [a] > map > emit
                   shuffle  hash of (STRING, [count])
                   reduce   aggregate
@@ -570,7 +570,7 @@ class PlanningRulesTest {
     void saveAddsAGroupingIfThereIsNone() {
         JobDefinition definition = job -> pairs(job, "a").save("lengths");
         assertThat(plan(definition)).isEqualTo("""
-                step 1: save
+                step 1: save a
                   map      files text [a] > emit
                   shuffle  hash of (STRING, LONG)
                   reduce   identity
@@ -588,12 +588,12 @@ class PlanningRulesTest {
                     .writeText();
         };
         assertThat(allIterations(definition)).isEqualTo("""
-                step 1: sum
+                step 1: sum a
                   map      files text [a] > emit
                   shuffle  hash of (STRING, [sum])
                   reduce   aggregate
                   write    materialized (STRING, LONG)
-                step 2: sum
+                step 2: sum b
                   map      files text [b] > emit
                   shuffle  hash of (STRING, [sum])
                   reduce   aggregate
@@ -626,18 +626,18 @@ class PlanningRulesTest {
                     .writeText();
         };
         assertThat(allIterations(definition)).isEqualTo("""
-                step 1: sum
+                step 1: sum a
                   map      files text [a] > emit
                   shuffle  hash of (STRING, [sum])
                   reduce   aggregate
                   write    materialized (STRING, LONG)
-                step 2: sum
+                step 2: sum b
                   map      files text [b] > emit
                   shuffle  hash of (STRING, [sum])
                   reduce   aggregate
                   write    materialized (STRING, LONG)
                   retain   step 1
-                step 3: right side of join (iteration 1 of at most 2)
+                step 3: partition (iteration 1 of at most 2)
                   map      step 1
                   write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
                   retain   step 1, step 2
@@ -673,13 +673,13 @@ class PlanningRulesTest {
                     .writeText("result");
         };
         assertThat(allIterations(definition)).isEqualTo("""
-                step 1: map
+                step 1: map a
                   map      files text [a] > map
                   write    materialized STRING with locations
-                step 2: map (iteration 1 of at most 2)
+                step 2: map a (iteration 1 of at most 2)
                   map      step 1 > map
                   write    materialized STRING with locations
-                step 3: map (iteration 2 of at most 2)
+                step 3: map a (iteration 2 of at most 2)
                   map      step 2 > map
                   write    materialized STRING with locations
                   retain   step 2

@@ -41,6 +41,15 @@ sealed interface Elements {
     /** A pair as a record, for the operators that only records have. */
     record Entry(Utf8 key, Utf8 value) {}
 
+    /** Names the elements, without adding an operator. */
+    default void setName(String name) {
+        if (this instanceof Pairs own) {
+            own.pairs().named(name);
+        } else {
+            records().named(name);
+        }
+    }
+
     /** Makes the pairs of each key consecutive. Only the first of them has the key; the others have an empty one. */
     default Records groups() {
         return new Records(pairs().reduceGroups(Type.TEXT, Type.TEXT, (key, values, out) -> {

@@ -40,8 +40,8 @@ final class Endpoints {
         String format = node.get("format").text();
         boolean skips = node.flag("skips");
         if (format.equals("text") && !skips) {
-            return new Elements.Records(
-                    job.read(Text.utf8(), names).flatMap(Type.TEXT, (line, out) -> out.emit(Lines.withoutCr(line))));
+            return new Elements.Records(named(job.read(Text.utf8(), names), node)
+                    .flatMap(Type.TEXT, (line, out) -> out.emit(Lines.withoutCr(line))));
         }
         ScriptInput<?> input = switch (format) {
             case "text" -> new ScriptInput<>(Text.utf8(), Lines::withoutCr, false, skips);
@@ -60,7 +60,11 @@ final class Endpoints {
                         skips);
             default -> new ScriptInput<>(JsonRows.of(format, dialect(node)).typed(), row -> row, true, skips);
         };
-        return new Elements.Records(job.read(input, names));
+        return new Elements.Records(named(job.read(input, names), node));
+    }
+
+    private static DataSet<Utf8> named(DataSet<Utf8> source, PlanNode node) {
+        return node.title().map(source::named).orElse(source);
     }
 
     private static CsvDialect dialect(PlanNode node) {

@@ -82,7 +82,9 @@ final class PlanInterpreter {
             case "save" -> Endpoints.save(job, node, input(node, 0).records());
             case "discard" -> input(node, 0).records().discard();
             default -> {
-                return Optional.of(compute(node));
+                Elements result = compute(node);
+                node.title().filter(title -> !node.op().equals("read")).ifPresent(result::setName);
+                return Optional.of(result);
             }
         }
         return Optional.empty();

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 record PlanNode(int id, Map<String, JsonValue> members) {
     private static final Set<String> NOT_CODE =
-            Set.of("inputs", "side_inputs", "method", "line", "functions", "resources");
+            Set.of("inputs", "side_inputs", "method", "line", "title", "functions", "resources");
 
     String op() {
         return get("op").text();
@@ -30,6 +30,11 @@ record PlanNode(int id, Map<String, JsonValue> members) {
     /** Returns the place of that call, such as {@code job.py:12}, or an empty string. */
     String line() {
         return find("line").map(JsonValue::text).orElse("");
+    }
+
+    /** Returns the name that the user has given to the node's result. */
+    Optional<String> title() {
+        return find("title").map(JsonValue::text);
     }
 
     Optional<JsonValue> find(String name) {

@@ -1,184 +1,147 @@
 package dev.jangada.master.view;
 
-import dev.jangada.core.command.PlanSummary;
-import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.Step;
-import dev.jangada.core.state.StepResult;
+import dev.jangada.core.state.Stage;
 import dev.jangada.core.summary.StepSummary;
-import dev.jangada.core.value.ResumeState;
-import dev.jangada.protocol.v1.EdgeKind;
+import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.StepLoop;
-import dev.jangada.protocol.v1.StepSource;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalDouble;
+import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
- * The progress of a whole job, and its remaining time.
+ * The progress of a whole job, and the remaining time of its loop or stage.
  *
- * <p>Each step is weighted by time. A step that has run before, in an earlier iteration, is expected to take as long again. Any
- * other step is expected to read its bytes at the job's rate so far, and to pass half of them on. A loop is expected to run
- * all of its iterations.
- *
- * @param fraction from 0 to 1
- * @param remainingMillis empty if there is no basis for an estimate
- * @param mayEndEarly whether the estimate includes iterations that a stop condition can save
+ * <p>Progress counts steps, and each expected step has the same share. Time is estimated only for work like that which was
+ * measured: further iterations of a loop, or further tasks of a stage. Nothing tells how long a later stage or step takes, or
+ * when a stop condition will hold.
  */
-record JobProgress(double fraction, OptionalLong remainingMillis, boolean mayEndEarly) {
-    /** Stands for the fixed cost of a step, and makes steps that read no bytes count equally. */
-    private static final double MIN_STEP_BYTES = 1 << 20;
-
-    /** Before this time and this share of a step, its rate mostly shows the start of the executors. */
-    private static final long MIN_MILLIS = 3_000;
-
-    private static final double MIN_FRACTION = 0.1;
-
+final class JobProgress {
     /** Only a job that has succeeded is complete. */
     private static final double MAX_FRACTION = 0.99;
 
+    /** The rate of a stage is measured over at least this time and this number of tasks. */
+    private static final long MIN_WINDOW_MILLIS = 4_000;
+
+    private static final int MIN_TASKS = 4;
+
+    /** The tasks of a larger stage are sampled, because every status request computes an estimate. */
+    private static final int MAX_TASKS = 2_000;
+
+    private static final int MAX_ITERATIONS = 9;
+
+    private JobProgress() {}
+
     /**
-     * Estimates the progress of a job.
+     * Sets the progress and the remaining time of a job.
      *
      * @param ofStep the progress of the current step, from 0 to 1
      */
-    static JobProgress of(Job job, double ofStep, long nowMillis) {
+    static void addTo(JobInfo.Builder info, Job job, double ofStep, long nowMillis) {
+        info.setProgress(ofStep);
         if (job.state() == JobState.SUCCEEDED) {
-            return new JobProgress(1, OptionalLong.empty(), false);
+            return;
         }
         boolean isRunning = job.currentStep().state().isWorking() && !job.isSuspended();
-        long stepMillis = hasBeenPaused(job)
-                ? 0
-                : Math.max(0, nowMillis - job.currentStep().startedMillis());
-        boolean hasRate = job.currentStep().startedMillis() > 0 && stepMillis >= MIN_MILLIS && ofStep >= MIN_FRACTION;
-        OptionalDouble stepTotal = hasRate ? OptionalDouble.of(stepMillis / ofStep) : OptionalDouble.empty();
+        for (TaskKind kind : isRunning ? List.of(TaskKind.REDUCE, TaskKind.MAP) : List.<TaskKind>of()) {
+            job.currentStep()
+                    .stage(kind)
+                    .ifPresent(stage -> ofStage(stage, nowMillis)
+                            .ifPresent(millis -> info.setRemainingMillis(millis)
+                                    .setRemainingIn(kind.name().toLowerCase(Locale.ROOT) + " stage")));
+        }
         StepGraph graph = StepGraph.of(job);
-        boolean isLast =
-                job.currentStep().plan().isPresent() && job.currentStep().next().isEmpty();
-        boolean mayEstimate = isRunning && !(isLast && isInLastWave(job.currentStep()));
         if (graph.nodes().size() <= 1 || graph.runsInOneTask()) {
-            return new JobProgress(
-                    ofStep,
-                    mayEstimate && hasRate && isLast
-                            ? OptionalLong.of(Math.round(stepTotal.getAsDouble() - stepMillis))
-                            : OptionalLong.empty(),
-                    false);
+            return;
         }
-        Estimate estimate = new Estimate(
-                graph, job.firstStep().plan().map(PlanSummary::inputBytes).orElse(0L));
-        return estimate.progress(ofStep, stepTotal, mayEstimate && !graph.hasMore());
+        double done = 0;
+        double left = 0;
+        for (StepGraph.Node node : graph.nodes()) {
+            long later = laterIterations(graph, node);
+            done += node.ended.stream()
+                            .filter(step -> step.outcome() == StepSummary.Outcome.FINISHED)
+                            .mapToInt(StepSummary::iterations)
+                            .sum()
+                    + (node.isCurrent ? ofStep : 0);
+            left += later + (node.isCurrent ? 1 - ofStep : node.isUpcoming ? 1 : 0);
+            if (later > 0 && node.step.getLoop().getMayConverge()) {
+                info.setMayEndEarly(true);
+            } else if (later > 0 && isRunning) {
+                ofLoop(node, nowMillis)
+                        .ifPresent(millis -> info.setRemainingMillis(millis).setRemainingIn("loop"));
+            }
+        }
+        info.setProgress(Math.min(MAX_FRACTION, done / Math.max(1, done + left)));
     }
 
-    /** The time since the start of a step that was paused says nothing about its rate. */
-    private static boolean hasBeenPaused(Job job) {
-        return !job.resume().equals(ResumeState.NONE)
-                && job.history().stream()
-                        .anyMatch(entry -> entry.event() instanceof JobHistoryEvent.SuspensionChanged
-                                && entry.timeMillis() > job.currentStep().startedMillis());
+    /** Returns how often a step runs after the current iteration of its loop. */
+    private static long laterIterations(StepGraph graph, StepGraph.Node node) {
+        StepLoop loop = node.step.getLoop();
+        if (!node.step.hasLoop() || graph.hasLeftLoop(node)) {
+            return 0;
+        }
+        int iteration = Math.max(1, graph.iteration(loop.getId()));
+        boolean runsOnce = node.iteration() == 1 && iteration > 2; // It prepares data for all iterations.
+        return runsOnce ? 0 : Math.max(0L, (long) loop.getMaxIterations() - iteration);
     }
 
-    /** Once all tasks have started, the earlier rate does not predict how long the slowest of them takes. */
-    private static boolean isInLastWave(Step step) {
-        return step.stage(StepResult.producerKind(step))
-                .filter(stage -> stage.count(TaskState.BLOCKED) + stage.count(TaskState.READY) == 0)
-                .isPresent();
+    /** Estimates from the median time between the latest iterations of one step, which one disturbance does not change. */
+    private static OptionalLong ofLoop(StepGraph.Node node, long nowMillis) {
+        List<Long> periods = new ArrayList<>();
+        for (int i = Math.max(1, node.ended.size() - MAX_ITERATIONS); i < node.ended.size(); i++) {
+            StepSummary step = node.ended.get(i);
+            periods.add((step.endedMillis() - node.ended.get(i - 1).endedMillis()) / step.iterations());
+        }
+        if (periods.size() < 3) {
+            return OptionalLong.empty();
+        }
+        Collections.sort(periods);
+        long period = periods.get(periods.size() / 2);
+        StepSummary last = node.ended.get(node.ended.size() - 1);
+        long iterations = node.step.getLoop().getMaxIterations() - (last.iteration() + last.iterations() - 1L);
+        long since = nowMillis - last.endedMillis();
+        boolean isSteady = since <= 2 * period + MIN_WINDOW_MILLIS && since < (iterations - 1) * period;
+        return isSteady ? OptionalLong.of(iterations * period - since) : OptionalLong.empty();
     }
 
-    private static final class Estimate {
-        private final StepGraph graph;
-
-        /** The bytes that one iteration of each step reads. */
-        private final Map<StepGraph.Node, Double> bytes = new HashMap<>();
-
-        Estimate(StepGraph graph, long inputBytes) {
-            this.graph = graph;
-            List<StepSource> inputs = graph.nodes().stream()
-                    .flatMap(node -> node.step.getSourcesList().stream())
-                    .filter(source -> source.getKind() == EdgeKind.INPUT)
-                    .toList();
-            double unread = Math.max(
-                    0,
-                    inputBytes
-                            - inputs.stream().mapToDouble(StepSource::getBytes).sum());
-            double perInput = unread
-                    / Math.max(
-                            1,
-                            inputs.stream().filter(source -> !source.hasBytes()).count());
-            for (StepGraph.Node node : graph.nodes()) {
-                double sum = MIN_STEP_BYTES;
-                for (StepSource source : node.step.getSourcesList()) {
-                    sum += source.getKind() != EdgeKind.INPUT
-                            ? graph.producer(source).map(this::resultBytes).orElse(0.0)
-                            : source.hasBytes() ? Math.max(0, source.getBytes()) : perInput;
-                }
-                bytes.put(node, sum);
-            }
+    /**
+     * Estimates from the number of tasks that finished lately. The window is twice as long as a task, so that tasks which
+     * finish in waves give a steady rate. Once all tasks have started, no rate predicts how long the slowest one takes.
+     */
+    private static OptionalLong ofStage(Stage stage, long nowMillis) {
+        if (stage.count(TaskState.READY) == 0 || stage.count(TaskState.RUNNING) == 0) {
+            return OptionalLong.empty();
         }
-
-        private double bytesOf(StepGraph.Node node) {
-            return bytes.getOrDefault(node, 0.0);
+        int stride = 1 + stage.size() / MAX_TASKS;
+        List<Attempt> finished = new ArrayList<>();
+        for (int i = 0; i < stage.size(); i += stride) {
+            stage.task(i).ifPresent(task -> finished.addAll(task.attempts()));
         }
+        finished.removeIf(each -> each.state() != AttemptState.COMMITTED && each.state() != AttemptState.OUTPUT_LOST);
+        double taskMillis = finished.stream()
+                .mapToLong(each -> each.statistics().runMillis())
+                .average()
+                .orElse(0);
+        long window = Math.max(MIN_WINDOW_MILLIS, Math.round(2 * taskMillis));
+        long recent = endedAfter(finished, nowMillis - window);
+        long latest = endedAfter(finished, nowMillis - window / 2);
+        boolean isSteady = recent >= MIN_TASKS
+                && 4 * Math.min(latest, recent - latest) >= recent
+                && finished.stream().anyMatch(each -> each.slotSinceMillis() <= nowMillis - window);
+        double left = stage.count(TaskState.READY) + stage.count(TaskState.RUNNING);
+        return isSteady ? OptionalLong.of(Math.round(left * window / (recent * stride))) : OptionalLong.empty();
+    }
 
-        private double resultBytes(StepGraph.Node node) {
-            return node.lastFinished().map(step -> (double) step.resultBytes()).orElse(bytesOf(node) / 2);
-        }
-
-        JobProgress progress(double ofStep, OptionalDouble stepTotal, boolean mayEstimate) {
-            double measuredMillis = 0;
-            double measuredBytes = 0;
-            for (StepGraph.Node node : graph.nodes()) {
-                if (node.lastFinished().isPresent()) {
-                    measuredMillis += iterationMillis(node);
-                    measuredBytes += bytesOf(node);
-                } else if (node.isCurrent && stepTotal.isPresent()) {
-                    measuredMillis += stepTotal.getAsDouble() * ofStep;
-                    measuredBytes += bytesOf(node) * ofStep;
-                }
-            }
-            double rate = measuredBytes > 0 ? measuredMillis / measuredBytes : 1;
-            double done = 0;
-            double left = 0;
-            double correction = 0;
-            boolean mayEndEarly = false;
-            for (StepGraph.Node node : graph.nodes()) {
-                double millis = node.lastFinished().isPresent() ? iterationMillis(node) : rate * bytesOf(node);
-                long laterIterations = laterIterations(node);
-                done += node.endedMillis() + (node.isCurrent ? ofStep * millis : 0);
-                left += millis * (laterIterations + (node.isCurrent ? 1 - ofStep : node.isUpcoming ? 1 : 0));
-                correction += node.isCurrent ? (stepTotal.orElse(millis) - millis) * (1 - ofStep) : 0;
-                mayEndEarly |= laterIterations > 0 && node.step.getLoop().getMayConverge();
-            }
-            boolean hasBasis = done >= MIN_MILLIS / 2.0 && measuredBytes > 0;
-            return new JobProgress(
-                    Math.min(MAX_FRACTION, done / Math.max(1e-9, done + left)),
-                    mayEstimate && hasBasis ? OptionalLong.of(Math.round(left + correction)) : OptionalLong.empty(),
-                    mayEndEarly);
-        }
-
-        /** Returns the mean time of the latest few iterations, which smooths the estimate and forgets the warm-up. */
-        private static double iterationMillis(StepGraph.Node node) {
-            List<StepSummary> recent = node.ended.subList(Math.max(0, node.ended.size() - 8), node.ended.size());
-            return Math.max(
-                            1,
-                            recent.stream()
-                                    .mapToDouble(StepSummary::activeMillis)
-                                    .sum())
-                    / recent.stream().mapToInt(StepSummary::iterations).sum();
-        }
-
-        /** Returns how often a step runs after the current iteration of its loop. */
-        private long laterIterations(StepGraph.Node node) {
-            StepLoop loop = node.step.getLoop();
-            if (!node.step.hasLoop() || graph.hasLeftLoop(node)) {
-                return 0;
-            }
-            int iteration = Math.max(1, graph.iteration(loop.getId()));
-            boolean runsOnce = node.iteration() == 1 && iteration > 2; // It prepares data for all iterations.
-            return runsOnce ? 0 : Math.max(0L, (long) loop.getMaxIterations() - iteration);
-        }
+    private static long endedAfter(List<Attempt> attempts, long millis) {
+        return attempts.stream()
+                .filter(attempt -> attempt.endedMillis() > millis)
+                .count();
     }
 }

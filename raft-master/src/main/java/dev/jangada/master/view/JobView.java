@@ -128,9 +128,7 @@ public final class JobView {
         double ofStep = progress(job, info.getStagesList());
         StepViews.position(job)
                 .ifPresent(steps -> info.setSteps(steps.toBuilder().setProgress(ofStep)));
-        JobProgress progress = JobProgress.of(job, ofStep, soft.nowMillis(state));
-        info.setProgress(progress.fraction()).setMayEndEarly(progress.mayEndEarly());
-        progress.remainingMillis().ifPresent(info::setRemainingMillis);
+        JobProgress.addTo(info, job, ofStep, soft.nowMillis(state));
         job.steps().stream()
                 .filter(step -> step.spec().from().size() == 0) // A resume may have listed the inputs again.
                 .flatMap(step -> step.plan().stream())

@@ -142,7 +142,8 @@ public final class StepGraph {
         return graph;
     }
 
-    private static StepNode parse(Blob description) {
+    /** Decodes the planner's description of a step. */
+    public static StepNode parse(Blob description) {
         return SummaryCodec.parse(description, StepNode.getDefaultInstance(), StepNode.parser());
     }
 

@@ -47,7 +47,7 @@ public final class StepViews {
         step.label()
                 .ifPresent(label -> info.setAll(
                                 label.left().map(left -> number + left).orElse(0))
-                        .setCall(label.operator())
+                        .setCall(label.call())
                         .setIteration(label.iteration())
                         .setMaxIterations(label.maxIterations()));
         if (step.plan().isEmpty()) {

@@ -121,6 +121,9 @@ final class OperandSources {
 
     private boolean isEffect(AbstractInsnNode instruction) {
         if (instruction instanceof MethodInsnNode call) {
+            if (addsOperator(call) && call.name.equals("named")) {
+                return false; // A name changes no result.
+            }
             boolean isPure = BUILDERS.contains(call.owner)
                     ? OPTIONS.contains(call.name)
                     : PURE.matcher(call.owner + "." + call.name).matches()

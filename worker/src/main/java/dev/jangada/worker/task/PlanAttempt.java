@@ -41,7 +41,6 @@ import dev.jangada.worker.job.PathFingerprints;
 import dev.jangada.worker.job.PlannerStates;
 import dev.jangada.worker.job.StepPlan;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -103,7 +102,6 @@ final class PlanAttempt {
         JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
         environment.cancellation().check();
         SplitRequest listed = new SplitRequest(inputs.patterns(), position.partitions(), 0, slots);
-        PlanCursor before = position;
         position = SplitPlanner.resolve(graph, position, step.getCountersMap(), shared, listed, environment);
         graph.bind(position, shared);
         PhysicalStep plan = graph.step(position, job.job());
@@ -120,7 +118,7 @@ final class PlanAttempt {
             planned.addAllNeeds(ResultMessages.needs(graph.declaredResources()));
         }
         if (!graph.isOneStep()) {
-            planned.setLabel(label(graph, plan, before, position));
+            planned.setLabel(label(graph, plan, position));
             if (wholeInput != null) { // Masters report the numbers of the first step as those of the job.
                 planned.setInputFiles(wholeInput.count()).setInputBytes(wholeInput.bytes());
             }
@@ -188,10 +186,9 @@ final class PlanAttempt {
                 : position;
     }
 
-    private static StepLabel label(JobGraph graph, PhysicalStep plan, PlanCursor before, PlanCursor at) {
-        List<String> lines = new ArrayList<>(List.of(plan.label().operator()));
-        graph.newJoins(before, at).forEach(join -> lines.add(join.describe()));
-        StepLabel.Builder label = StepLabel.newBuilder().setCall(String.join("\n", lines));
+    private static StepLabel label(JobGraph graph, PhysicalStep plan, PlanCursor at) {
+        StepLabel.Builder label =
+                StepLabel.newBuilder().setCall(plan.label().name().toString());
         graph.stepsAfter(at).ifPresent(label::setLeft);
         plan.label()
                 .loop()

@@ -101,8 +101,8 @@ final class StepOutlines {
         StepNode.Builder node = StepNode.newBuilder()
                 .setEntry(at.entry() + 1)
                 .setNumber(number)
-                .setOperator(label.sidePrefix() + label.callSite().method())
-                .setLine(label.callSite().line())
+                .setOperator(label.name().title())
+                .setLine(label.name().line())
                 .addAllOperators(operators(plan.graph(), at))
                 .addAllSources(sources(plan).stream().limit(MAX_SOURCES).toList())
                 .setLast(plan.next().isEmpty());
@@ -158,7 +158,8 @@ final class StepOutlines {
             if (branch.source().steps().isEmpty()) {
                 sources.add(StepSource.newBuilder()
                         .setKind(branch.source().isInput() ? EdgeKind.INPUT : EdgeKind.GENERATED)
-                        .setInput(String.join(", ", branch.inputNames()))
+                        .addAllInputNames(branch.inputNames())
+                        .setInput(plan.label().name().table(i, branch.inputNames()))
                         .setBranch(i)
                         .build());
             }

@@ -159,6 +159,19 @@ class EditedSourceTest {
         assertThat(changed(members, withList, "list::contains")).containsOnly(operator);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            all = all.filter(n -> true)<<~.named("all")>>;
+            all = all.filter(n -> true).named("version " + 11);
+            all = all.keyBy(n -> n).count()<<.named("counts")~>>.keys();
+            all = all.orderBy(by -> by.asc(n -> n))<<~.named("sorted")>>;
+            all = all.iterate(2, (d, round) -> d.filter(n -> true)<<~.named("round")>>);
+            try { all = all.filter(n -> true)<<~.named("all")>>; } catch (IllegalStateException e) { return; }
+            """)
+    void namesDoNotMatter(String statements) throws Exception {
+        assertThat(changed("", statements, "n -> n")).isEmpty();
+    }
+
     @Test
     void linesAndUnusedCodeDoNotMatter() throws Exception {
         assertThat(changed("<<~\n\nstatic long unused() { return 1; }>>", "<<~\n>>", "n -> n"))

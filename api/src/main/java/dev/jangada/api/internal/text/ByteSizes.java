@@ -5,11 +5,26 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the sizes that users write on a command line. */
+/** Parses the sizes that users write on a command line, and formats the sizes that they read. */
 public final class ByteSizes {
     private static final Pattern SIZE = Pattern.compile("(\\d{1,19}) ?(?:([kmgt])(ib|b)?|b)?");
 
+    private static final String UNITS = " kMGTPE";
+
     private ByteSizes() {}
+
+    /** Formats a size in decimal units with two or three digits, such as {@code 1.2 MB}. */
+    public static String format(long bytes) {
+        if (bytes < 1000) {
+            return bytes + (bytes == 1 ? " byte" : " bytes");
+        }
+        double value = bytes;
+        int unit = 0;
+        for (; value >= 999.5; unit++) {
+            value /= 1000;
+        }
+        return String.format(Locale.ROOT, value < 9.95 ? "%.1f %cB" : "%.0f %cB", value, UNITS.charAt(unit));
+    }
 
     /**
      * Returns the number of bytes in a size. The units kB to TB are powers of 1000. The units KiB to TiB, and their first

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Converts protobuf responses to the records of the public client API. */
 public final class StatusDecoder {
@@ -70,9 +71,9 @@ public final class StatusDecoder {
                 info.getProgress(),
                 info.hasRemainingMillis()
                         ? Optional.of(new JobStatus.Remaining(
-                                Duration.ofMillis(info.getRemainingMillis()), info.getMayEndEarly()))
+                                Duration.ofMillis(info.getRemainingMillis()), info.getRemainingIn()))
                         : Optional.empty(),
-                info.hasSteps() ? Optional.of(steps(info.getSteps())) : Optional.empty(),
+                info.hasSteps() ? Optional.of(steps(info.getSteps(), info.getMayEndEarly())) : Optional.empty(),
                 info.getStagesList().stream().map(StatusDecoder::stage).toList(),
                 new TreeMap<>(info.getCountersMap()),
                 info.getPartsList().stream().map(StatusDecoder::part).toList(),
@@ -109,7 +110,7 @@ public final class StatusDecoder {
                 JobRequests.jarCount(info.getArtifactsCount(), JobRequests.workerOptions(info.getWorkerOptions())) > 0);
     }
 
-    private static JobStatus.Steps steps(StepsInfo info) {
+    private static JobStatus.Steps steps(StepsInfo info, boolean mayEndEarly) {
         return new JobStatus.Steps(
                 info.getNumber(),
                 info.getAll() == 0 ? OptionalInt.empty() : OptionalInt.of(info.getAll()),
@@ -122,14 +123,16 @@ public final class StatusDecoder {
                 info.getRollbackCause(),
                 info.getRollbackSteps(),
                 info.getRollbackIteration(),
-                info.getCheckpoints());
+                info.getCheckpoints(),
+                mayEndEarly);
     }
 
     /** Converts the history and analysis of a job. */
     public static JobExplanation explanation(ExplainJobResponse response) {
         return new JobExplanation(
                 job(response.getJob()),
-                response.getFindingsList(),
+                Stream.concat(response.getFindingsList().stream(), response.getMinorFindingsList().stream())
+                        .toList(),
                 response.getHistoryList().stream()
                         .map(entry -> new JobExplanation.Event(
                                 Instant.ofEpochMilli(entry.getAtMillis()),

@@ -244,7 +244,8 @@ public final class ConnectivityProblems {
                 EventKind.JOB_STALLED,
                 "job/" + job,
                 Phrases.job(job) + " has made no progress for " + Phrases.duration(stall.millis()) + ", in which "
-                        + Phrases.count(stall.failures(), "attempt") + " failed or were lost." + last,
+                        + Phrases.count(stall.failures(), "attempt")
+                        + (stall.failures() == 1 ? " failed or was lost." : " failed or were lost.") + last,
                 "See which attempts fail, and where:",
                 "jangada jobs explain " + job));
     }

@@ -1,5 +1,6 @@
 package dev.jangada.console.view.diagnosis;
 
+import dev.jangada.console.view.Finding;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.AttemptId;
@@ -44,7 +45,7 @@ public final class Skew {
     private static final long MIN_SLOW_MILLIS = 5_000;
 
     private static final String REPARTITION =
-            " If its functions are slow, call repartition(n) before them to spread the records over more slots.";
+            " If its functions are slow, spread the records with repartition(n), --split-size or --reduce-tasks.";
 
     /** A loop can be skewed in the same way in each of its iterations. */
     private static final int MAX_EARLIER_STAGES = 3;
@@ -113,6 +114,12 @@ public final class Skew {
                 .filter(StageDistribution::getSkewed)
                 .map(StageDistribution::getMessage)
                 .toList();
+    }
+
+    /** A skewed stage costs the time by which its longest task exceeds the median. A second slot would halve a single task. */
+    public static Finding finding(StageDistribution stage) {
+        long expected = stage.getTasks() == 1 ? stage.getLongestMillis() / 2 : stage.getMedianMillis();
+        return new Finding(stage.getLongestMillis() - expected, stage.getMessage());
     }
 
     private static Stream<Finished> stages(JobId job, StepDetails step) {

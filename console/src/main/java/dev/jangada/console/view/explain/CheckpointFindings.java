@@ -1,6 +1,8 @@
 package dev.jangada.console.view.explain;
 
+import dev.jangada.console.view.Finding;
 import dev.jangada.console.view.Phrases;
+import dev.jangada.console.view.StepsView;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.policy.Uploads;
@@ -29,43 +31,45 @@ final class CheckpointFindings {
                 .map(to -> "its checkpoint " + place(to.steps(), to.iteration()));
     }
 
-    /**
-     * Describes the checkpoints that were written or abandoned. If a job without checkpoints rolled back, says why it
-     * has none.
-     */
-    static List<String> of(Job job, List<HistoryEntry> history) {
-        String last = "";
+    /** Describes checkpoints that were slow or abandoned. If a job without checkpoints rolled back, says why it has none. */
+    static List<Finding> of(Job job, List<HistoryEntry> history, StepsView steps) {
+        int written = 0;
+        long millis = 0;
         List<String> abandoned = new ArrayList<>();
         for (HistoryEntry entry : history) {
-            if (entry.event() instanceof JobHistoryEvent.CheckpointWritten written) {
-                last = "; the latest, " + place(written.steps(), written.iteration()) + ", took "
-                        + Phrases.seconds(written.tookMillis());
+            if (entry.event() instanceof JobHistoryEvent.CheckpointWritten checkpoint) {
+                written++;
+                millis += checkpoint.tookMillis();
             } else if (entry.event() instanceof JobHistoryEvent.CheckpointAbandoned failed) {
                 abandoned.add(failed.reason());
             }
         }
-        List<String> findings = new ArrayList<>();
-        int written = job.checkpoints().written();
-        if (written > 0) {
-            findings.add("The job has written " + Phrases.count(written, "checkpoint") + last + ".");
+        List<Finding> findings = new ArrayList<>();
+        if (steps.isNotable(millis)) {
+            findings.add(new Finding(
+                    millis,
+                    "Writing " + Phrases.count(written, "checkpoint") + " took " + Phrases.duration(millis)
+                            + ". Raise --checkpoint-every to write fewer."));
         }
         if (!abandoned.isEmpty()) {
-            findings.add(Phrases.count(abandoned.size(), "checkpoint")
-                    + " could not be written, and the job continued: " + abandoned.get(abandoned.size() - 1) + ".");
+            findings.add(new Finding(
+                    0,
+                    Phrases.count(abandoned.size(), "checkpoint") + " could not be written, and the job continued: "
+                            + abandoned.get(abandoned.size() - 1) + "."));
         }
         boolean wentBack = job.taken().undone() > 0;
         if (wentBack && job.spec().output().isEmpty()) {
-            findings.add("The job writes no checkpoints: they are stored next to "
-                    + "the output, and the job has no output.");
+            findings.add(
+                    new Finding(0, "The job writes no checkpoints, because it has no output to store them next to."));
         } else if (wentBack && job.spec().options().checkpointMillis() == 0) {
-            findings.add("The job writes no checkpoints: --checkpoint-every is 0.");
+            findings.add(new Finding(0, "The job writes no checkpoints: --checkpoint-every is 0."));
         }
         return findings;
     }
 
     /** Describes the uploads that the job waits for, and those that have failed. */
-    static List<String> uploads(Job job, ClusterState state, List<HistoryEntry> history) {
-        List<String> findings = new ArrayList<>();
+    static List<Finding> uploads(Job job, ClusterState state, List<HistoryEntry> history) {
+        List<Finding> findings = new ArrayList<>();
         List<String> holders = StoredOutputs.awaited(job.currentStep()).stream()
                 .flatMap(result -> StepResult.parts(result).stream())
                 .filter(part -> !part.isStored())
@@ -73,11 +77,11 @@ final class CheckpointFindings {
                 .toList();
         if (!holders.isEmpty()) {
             List<String> workers = holders.stream().distinct().sorted().toList();
-            findings.add("The step has finished its tasks and waits for the storage: "
+            findings.add(Finding.urgent("The step has finished its tasks and waits for the storage: "
                     + Phrases.count(holders.size(), "part") + " of its result must still be uploaded by "
-                    + Phrases.list(workers, workers.size()) + ".");
+                    + Phrases.list(workers, workers.size()) + "."));
         } else {
-            backlog(job, state).ifPresent(findings::add);
+            backlog(job, state).ifPresent(text -> findings.add(new Finding(0, text)));
         }
         List<JobHistoryEvent.UploadFailed> failed = history.stream()
                 .map(HistoryEntry::event)
@@ -86,8 +90,9 @@ final class CheckpointFindings {
                 .toList();
         if (!failed.isEmpty()) {
             JobHistoryEvent.UploadFailed last = failed.get(failed.size() - 1);
-            findings.add("The upload of " + Phrases.count(failed.size(), "output")
-                    + " failed at least once, last on worker " + last.worker().worker() + ": " + last.cause());
+            String text = "The upload of " + Phrases.count(failed.size(), "output")
+                    + " failed at least once, last on worker " + last.worker().worker() + ": " + last.cause();
+            findings.add(job.isEnded() ? new Finding(0, text) : Finding.urgent(text));
         }
         return findings;
     }

@@ -117,14 +117,14 @@ public final class HistoryText {
 
     private static HistoryEntry.Builder stepBegan(HistoryEntry.Builder entry, JobHistoryEvent.StepBegan event) {
         String done = event.done()
-                .map(label -> label.operator() + (label.iteration() == 0 ? "" : " of iteration " + label.iteration())
+                .map(label -> label.call() + (label.iteration() == 0 ? "" : " of iteration " + label.iteration())
                         + " is done. ")
                 .orElse("");
         return entry.setKind("STEP").setText(done + "The next step starts: " + event.step() + ".");
     }
 
     /** Describes the return of a worker whose outputs were given up, in one sentence. */
-    static String restored(JobHistoryEvent.OutputsRestored event) {
+    private static String restored(JobHistoryEvent.OutputsRestored event) {
         return "Worker " + event.holder().worker() + " returned with its outputs, so "
                 + (event.position() > 0
                         ? "the job continued in step " + event.position() + ", where it had rolled back."

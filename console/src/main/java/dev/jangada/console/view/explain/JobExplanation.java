@@ -1,13 +1,12 @@
 package dev.jangada.console.view.explain;
 
+import dev.jangada.console.view.Finding;
 import dev.jangada.console.view.StepsView;
 import dev.jangada.console.view.diagnosis.ConnectivityProblems;
 import dev.jangada.console.view.diagnosis.EngineNotices;
 import dev.jangada.console.view.diagnosis.JobDiagnosis;
 import dev.jangada.console.view.diagnosis.Skew;
 import dev.jangada.console.view.diagnosis.WaitReasons;
-import dev.jangada.core.command.StepLabel;
-import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
@@ -24,6 +23,7 @@ import dev.jangada.protocol.v1.StageDistribution;
 import dev.jangada.protocol.v1.TaskInfo;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -32,8 +32,8 @@ import java.util.List;
  */
 public final class JobExplanation {
     private static final int TASKS_SHOWN = 1_000;
-    private static final int STRATEGIES_SHOWN = 20;
-    private static final int JOINS_SHOWN = 3;
+    private static final int FINDINGS_SHOWN = 3;
+    private static final int MINOR_FINDINGS_SHOWN = 50;
 
     private JobExplanation() {}
 
@@ -49,53 +49,31 @@ public final class JobExplanation {
         WaitReasons waiting = new WaitReasons(state, soft, nowMillis);
         List<StageDistribution> spreads = Skew.of(job);
         StepsView steps = new StepsView(job, nowMillis);
+        List<String> reasons = waiting.reasons(job);
+
+        List<Finding> findings = new ArrayList<>(new JobFindings(job, state, soft.availability(), zone, steps).all());
+        ConnectivityProblems.findings(job, state, soft).forEach(text -> findings.add(Finding.urgent(text)));
+        EngineNotices.of(StepViews.stages(job), soft).stream()
+                .limit(1)
+                .forEach(text -> findings.add(Finding.urgent(text)));
+        if (!reasons.isEmpty()) { // It is normal that tasks wait while others run.
+            String text = String.join(" ", reasons);
+            findings.add(job.counts().live() == 0 ? Finding.urgent(text) : new Finding(0, text));
+        }
+        findings.addAll(steps.findings());
+        spreads.stream().filter(StageDistribution::getSkewed).map(Skew::finding).forEach(findings::add);
+        findings.sort(Comparator.comparingLong(Finding::costMillis).reversed());
+        findings.stream().limit(FINDINGS_SHOWN).forEach(finding -> explanation.addFindings(finding.text()));
+        findings.stream()
+                .skip(FINDINGS_SHOWN)
+                .limit(MINOR_FINDINGS_SHOWN)
+                .forEach(finding -> explanation.addMinorFindings(finding.text()));
+        steps.waitingMillis().ifPresent(explanation::setWaitingMillis);
         return explanation
                 .setSummary(JobDiagnosis.of(job, state, soft, waiting))
                 .addAllDistributions(spreads)
                 .addAllSteps(steps.times())
-                .addAllInsights(steps.insights())
-                .addAllWaiting(waiting.reasons(job))
-                .addAllFindings(ConnectivityProblems.findings(job, state, soft))
-                .addAllFindings(adaptations(job))
-                .addAllFindings(joinStrategies(job))
-                .addAllFindings(spreads.stream()
-                        .filter(StageDistribution::getSkewed)
-                        .map(StageDistribution::getMessage)
-                        .toList())
-                .addAllFindings(new JobFindings(job, state, soft.availability(), zone).all())
-                .addAllFindings(EngineNotices.of(StepViews.stages(job), soft))
-                .addAllFindings(waiting.reasons(job));
-    }
-
-    /** Returns the changes that the job made to its plan because of the size of its data. */
-    private static List<String> adaptations(Job job) {
-        List<String> findings = new ArrayList<>();
-        if (job.hasOutgrownOneTask()) {
-            findings.add("The job began in one task because its input is small. Its data grew, so it started again"
-                    + " with separate tasks for each step.");
-        }
-        job.history().stream()
-                .filter(entry -> entry.event() instanceof JobHistoryEvent.JoinSplit)
-                .limit(JOINS_SHOWN)
-                .forEach(entry -> findings.add(HistoryText.of(entry).getText()));
-        return findings;
-    }
-
-    /** Returns how each join was run and why. A join in a loop appears once, as it ran in the first iteration. */
-    private static List<String> joinStrategies(Job job) {
-        List<StepLabel> labels = new ArrayList<>();
-        for (var entry : job.history()) {
-            if (entry.event() instanceof JobHistoryEvent.StepBegan began) {
-                began.done().ifPresent(labels::add);
-            }
-        }
-        job.currentStep().label().ifPresent(labels::add);
-        return labels.stream()
-                .filter(label -> label.iteration() <= 1)
-                .flatMap(label -> label.joins().stream())
-                .distinct()
-                .limit(STRATEGIES_SHOWN)
-                .toList();
+                .addAllWaiting(reasons);
     }
 
     private static void addTasks(Stage stage, ExplainJobResponse.Builder explanation) {

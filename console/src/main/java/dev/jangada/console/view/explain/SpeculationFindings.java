@@ -1,8 +1,12 @@
 package dev.jangada.console.view.explain;
 
+import dev.jangada.console.view.Finding;
 import dev.jangada.console.view.Phrases;
+import dev.jangada.console.view.StepsView;
+import dev.jangada.core.TaskId;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Task;
@@ -11,44 +15,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongFunction;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Describes the speculative attempts of a job: why each one started and how it ended. */
-record SpeculationFindings(Job job, LongFunction<String> timeOfDay) {
-    private static final int NAMED = 20;
+record SpeculationFindings(Job job, StepsView steps) {
 
-    /** Maximum number of speculative attempts to describe that have the same kind of reason and the same outcome. */
-    private static final int MAX_NAMED_ALIKE = 3;
-
-    List<String> all(List<HistoryEntry> history) {
-        Map<String, List<HistoryEntry>> alike = new LinkedHashMap<>();
+    /** Returns one finding for each kind of reason and outcome. */
+    List<Finding> all(List<HistoryEntry> history) {
+        Map<String, List<JobHistoryEvent.SpeculationStarted>> alike = new LinkedHashMap<>();
         for (HistoryEntry entry : history) {
             if (entry.event() instanceof JobHistoryEvent.SpeculationStarted started) {
                 alike.computeIfAbsent(Phrases.pattern(started.reason() + outcome(started)), first -> new ArrayList<>())
-                        .add(entry);
+                        .add(started);
             }
         }
-        List<String> findings = new ArrayList<>();
-        int more = 0;
-        for (List<HistoryEntry> entries : alike.values()) {
-            int named = Math.min(Math.min(entries.size(), MAX_NAMED_ALIKE), NAMED - findings.size());
-            for (HistoryEntry entry : entries.subList(0, named)) {
-                findings.add(describe(entry.timeMillis(), (JobHistoryEvent.SpeculationStarted) entry.event()));
-            }
-            more += entries.size() - named;
-        }
-        if (more > 0) {
-            findings.add(Phrases.count(more, "more speculative attempt") + " ran.");
-        }
-        return findings;
+        return alike.values().stream().map(this::describe).toList();
     }
 
-    private String describe(long millis, JobHistoryEvent.SpeculationStarted started) {
-        return "Task " + Phrases.task(started.attempt().task()) + " got a speculative attempt at "
-                + timeOfDay.apply(millis)
-                + ", attempt " + started.attempt().number() + " on " + started.worker() + ", because "
-                + started.reason()
-                + outcome(started) + ".";
+    private Finding describe(List<JobHistoryEvent.SpeculationStarted> alike) {
+        JobHistoryEvent.SpeculationStarted first = alike.get(0);
+        Set<TaskId> tasks = alike.stream().map(each -> each.attempt().task()).collect(Collectors.toSet());
+        return new Finding(
+                steps.delay((task, span) -> span.state() == AttemptState.STOPPED && tasks.contains(task)),
+                (tasks.size() > 1 ? tasks.size() + " tasks were slow in the same way. For example, " : "Task ")
+                        + Phrases.task(first.attempt().task()) + " got a speculative attempt on " + first.worker()
+                        + ", because " + first.reason() + outcome(first) + ".");
     }
 
     private String outcome(JobHistoryEvent.SpeculationStarted started) {

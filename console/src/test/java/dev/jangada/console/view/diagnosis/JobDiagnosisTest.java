@@ -5,14 +5,24 @@ import static dev.jangada.master.leader.SampleCluster.W2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.console.view.Problems;
+import dev.jangada.core.Blob;
+import dev.jangada.core.CounterSet;
+import dev.jangada.core.JobId;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.HoldPolicy;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.state.Job;
 import dev.jangada.master.leader.SampleCluster;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.Severity;
 import dev.jangada.protocol.v1.StageDistribution;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -44,7 +54,7 @@ class JobDiagnosisTest {
         cluster.reduce(job, 1, 1_000, 6_000, "'b'");
 
         assertThat(summary().getMessage())
-                .isEqualTo("job-1 (count, user ana) succeeded in 2.0 s; 1 attempt failed or were lost.");
+                .isEqualTo("job-1 (count, user ana) succeeded in 2.0 s, despite 1 failed attempt.");
         assertThat(spread().getSkewed()).isFalse();
     }
 
@@ -56,6 +66,40 @@ class JobDiagnosisTest {
         assertThat(summary().getMessage()).contains("failed: ", "no number");
         assertThat(summary().getRemedy()).contains("--skip-records");
         assertThat(summary().getCommand()).isEqualTo("jangada jobs logs job-1 job-1/reduce/0/1");
+    }
+
+    @Test
+    void heldJobIsNotSaidToKeepWorkThatItNeverFinished() {
+        JobId id = cluster.state().nextJobId();
+        TaskId plan = new TaskId(id, TaskKind.PLAN, 0);
+        TaskId reduce = new TaskId(id, TaskKind.REDUCE, 0);
+        JobSpec spec = new JobSpec(
+                "script",
+                JobSpec.Program.builtIn("d"),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(JobSpec.Output.files("/out")),
+                new JobSpec.Options(2, 9, true, 0, 0, 0, 0, new HoldPolicy(0, 1_000)));
+        cluster.apply(
+                new Command.SubmitJob("held", spec),
+                new Command.AssignAttempt(plan, W1, "test"),
+                new Command.CommitAttempt(
+                        plan.attempt(0),
+                        W1,
+                        new AttemptResult.Planned(
+                                new PlanSummary(0, 1, true, true, Blob.EMPTY, 1, 1),
+                                Optional.empty(),
+                                CounterSet.EMPTY)),
+                new Command.AssignAttempt(reduce, W1, "test"));
+        cluster.pass(60_000);
+        cluster.apply(
+                new Command.FailAttempt(reduce.attempt(0), W1, new Failure(Failure.Kind.PERMANENT, "no number.", "")));
+
+        Problem held =
+                JobDiagnosis.failure(cluster.state().job(id).orElseThrow()).orElseThrow();
+        assertThat(held.getMessage()).contains("failed and is held").endsWith("no number.");
+        assertThat(held.getRemedy()).startsWith("It keeps no results.").doesNotContain("--jar");
     }
 
     @Test

@@ -131,9 +131,7 @@ class JobExplanationTest {
         at(5_000, commitMap(2, 0, FIRST), assign(new TaskId(JOB, TaskKind.REDUCE, 0), SECOND));
         assertThat(explain().getFindingsList())
                 .containsExactly(
-                        "Leader changed from m1 to m3 in term 5 at 1970-01-01 00:00:04 UTC: no leader for 0.93 s, next"
-                                + " task assigned 0.07 s after; 1 running attempt survived the failover; no finished task ran"
-                                + " again because of it.");
+                        "Leader changed from m1 to m3 at 00:00:04: no leader for 0.93 s; no finished task ran again because of it.");
         FailoverInfo last = FailoverView.last(coordinator.state()).orElseThrow();
         assertThat(last.getPreviousLeaderId()).isEqualTo("m1");
         assertThat(last.getOutageMillis()).isEqualTo(930);
@@ -145,12 +143,10 @@ class JobExplanationTest {
         at(10_000, new Command.FenceWorker(FIRST, "silent for 5000 ms"));
         at(10_100, assign(map(0), SECOND));
         List<String> findings = explain().getFindingsList();
-        assertThat(findings.get(0)).endsWith("finished work was lost 5.07 s later, as described below.");
+        assertThat(findings.get(0)).endsWith("finished work was lost 5.07 s later.");
         assertThat(findings)
                 .contains(
-                        "Worker w1 was lost at 1970-01-01 00:00:10 UTC (silent for 5000 ms): 1 finished map output and"
-                                + " 1 running attempt of this job were lost; these tasks ran again: map 0; these tasks"
-                                + " still have to run again: map 2.");
+                        "Worker w1 was lost at 00:00:10 (silent for 5000 ms), with 1 finished task and 1 running attempt.");
     }
 
     @Test
@@ -161,7 +157,7 @@ class JobExplanationTest {
 
         assertThat(explain().getFindingsList()).hasSize(2);
         assertThat(explain().getFindings(0)).contains("workers that did not reach the new leader were lost");
-        assertThat(explain().getFindings(1)).startsWith("Workers w1 and w2 were lost at ");
+        assertThat(explain().getFindings(1)).startsWith("Workers w1 and w2 were lost, first at ");
     }
 
     @Test
@@ -196,7 +192,7 @@ class JobExplanationTest {
         assertThat(explain(many).getFindingsList())
                 .singleElement()
                 .asString()
-                .startsWith("30 tasks failed with the same kind of error, 30 times in total, on w1 ")
+                .startsWith("30 tasks failed in the same way, 30 times, on w1.")
                 .contains("cannot write file 29");
     }
 
@@ -207,8 +203,10 @@ class JobExplanationTest {
             at(5_000 + i * 1_000, new Command.BeginTerm("m" + (2 + i % 2), 500));
         }
 
-        assertThat(explain().getFindingsList()).hasSizeLessThanOrEqualTo(4);
-        assertThat(explain().getFindings(0)).startsWith("7 earlier changes of leader");
+        assertThat(explain().getFindingsList())
+                .singleElement()
+                .asString()
+                .endsWith("The job saw 10 elections in total.");
     }
 
     @Test
@@ -244,11 +242,7 @@ class JobExplanationTest {
         for (int i = 0; i < 30; i++) {
             at(10_100, assign(new TaskId(many, TaskKind.MAP, i), SECOND));
         }
-        assertThat(explain(many).getFindingsList())
-                .anySatisfy(finding -> assertThat(finding)
-                        .contains("250 finished map outputs")
-                        .contains("map 19 and 10 more; these tasks still have to run again")
-                        .endsWith("map 49 and 200 more."));
+        assertThat(explain(many).getFindingsList()).anyMatch(finding -> finding.endsWith("with 250 finished tasks."));
     }
 
     @Test
@@ -258,8 +252,7 @@ class JobExplanationTest {
         at(5_000, assign(map(2), SECOND));
         at(6_000, commitMap(2, 1, SECOND));
         assertThat(explain().getFindingsList())
-                .containsExactly(
-                        "Task map 2 failed once, last on w1@1: no number in line 3; attempt 1 succeeded on" + " w2@1.");
+                .containsExactly("Task map 2 failed once, on w1: no number in line 3; attempt 1 succeeded on w2.");
         assertThat(explain().getTasksList()).anyMatch(task -> task.getIndex() == 2 && task.getAttemptsCount() == 2);
     }
 
@@ -268,25 +261,47 @@ class JobExplanationTest {
         at(4_000, new Command.AssignAttempt(map(2), SECOND, "it makes no progress", true));
         assertThat(explain().getFindingsList())
                 .containsExactly(
-                        "Task map 2 got a speculative attempt at 1970-01-01 00:00:04 UTC, attempt 1 on w2@1, because it makes no"
-                                + " progress; it is still running.");
+                        "Task map 2 got a speculative attempt on w2, because it makes no progress; it is still running.");
         at(5_000, commitMap(2, 1, SECOND));
         assertThat(explain().getFindingsList())
-                .containsExactly(
-                        "Task map 2 got a speculative attempt at 1970-01-01 00:00:04 UTC, attempt 1 on w2@1, because it makes no"
-                                + " progress; it won.");
+                .containsExactly("Task map 2 got a speculative attempt on w2, because it makes no progress; it won.");
         assertThat(explain().getHistoryList())
                 .anyMatch(entry -> entry.getText().contains("job-1/map/2/1 committed first"));
     }
 
     @Test
-    void taskWithSurvivingSpeculativeAttemptIsNotRetried() {
-        at(4_000, new Command.AssignAttempt(map(2), SECOND, "it makes no progress", true));
-        at(10_000, new Command.FenceWorker(FIRST, "silent for 5000 ms"));
-        assertThat(explain().getFindingsList())
-                .anyMatch(finding ->
-                        finding.endsWith("these tasks still have to run again: map 0; these tasks continued in another"
-                                + " attempt: map 2."));
+    void onlyTheThreeMostCostlyFindingsAreShown() {
+        for (int i = 0; i < 3; i++) { // Each attempt fails in its own way, after 1, 3 and 2 seconds.
+            TaskId task = i == 0 ? map(2) : map(i - 1);
+            if (i == 1) {
+                at(
+                        now,
+                        new Command.FenceWorker(FIRST, "silent"),
+                        new Command.FenceWorker(SECOND, "silent"),
+                        register("w3"));
+            }
+            WorkerRef worker = i == 0 ? FIRST : new WorkerRef(new WorkerId("w3"), 1);
+            if (i > 0) {
+                at(now, assign(task, worker));
+            }
+            at(now, new Command.StartAttempt(task.attempt(Math.min(i, 1)), worker));
+            Failure failure = new Failure(
+                    Failure.Kind.USER_CODE, List.of("short", "long", "medium").get(i), "");
+            at(
+                    now + List.of(1_000, 3_000, 2_000).get(i),
+                    new Command.FailAttempt(task.attempt(Math.min(i, 1)), worker, failure));
+        }
+
+        ClusterState state = coordinator.state();
+        var explained = JobExplanation.of(state.job(JOB).orElseThrow(), state, SoftState.none(), ZoneOffset.UTC, now);
+        assertThat(explained.getFindingsList())
+                .extracting(finding -> finding.substring(finding.lastIndexOf(' ') + 1))
+                .containsExactly("long.", "medium.", "pause.");
+        assertThat(explained.getMinorFindingsList())
+                .hasSize(2)
+                .first()
+                .asString()
+                .endsWith("short.");
     }
 
     @Test

@@ -184,8 +184,7 @@ class StepsViewTest {
         run(reduce(SECOND), spot, new AttemptResult.Intermediate(words(4), 10, 1, ShuffleSize.NONE));
         after(new Command.FenceWorker(spot, "preempted"));
         assertThat(explained().getFindingsList())
-                .anyMatch(finding ->
-                        finding.contains("1 finished map output, 1 finished reduce output and 0 running attempts"));
+                .anyMatch(finding -> finding.endsWith("(preempted), with 2 finished tasks."));
     }
 
     @Test
@@ -215,8 +214,7 @@ class StepsViewTest {
         run(reduce(AGAIN), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1, ShuffleSize.NONE));
         assertThat(coordinator.state().step(SECOND)).isEmpty();
         assertThat(shown().getAttemptsFailed()).isEqualTo(1);
-        assertThat(explained().getFindingsList())
-                .contains("Task map 0 of job-1-2 failed once, last on w1@1: no number.");
+        assertThat(explained().getFindingsList()).contains("Task map 0 of job-1-2 failed once, on w1: no number.");
         assertThat(LogView.of(job(), coordinator.state(), SoftState.none(), "", Map.of())
                         .getLogsList())
                 .anyMatch(log -> log.getText().equals("last words")
@@ -245,8 +243,7 @@ class StepsViewTest {
         assertThat(shown().getCountersMap()).containsEntry("words", 12L);
         assertThat(explained().getFindingsList())
                 .anyMatch(finding ->
-                        finding.startsWith("The job rolled back to its checkpoint in iteration 4, after step 2, at "))
-                .anyMatch(finding -> finding.startsWith("The job has written 1 checkpoint;"));
+                        finding.startsWith("The job rolled back to its checkpoint in iteration 4, after step 2, at "));
     }
 
     private void failover() {
@@ -260,23 +257,12 @@ class StepsViewTest {
         failover();
         after(new Command.FenceWorker(TWO, "it did not come to the new leader"));
 
-        assertThat(explained().getFindings(0))
-                .startsWith("Leader changed")
+        assertThat(explained().getFindingsList())
+                .filteredOn(finding -> finding.startsWith("Leader changed"))
+                .singleElement()
+                .asString()
                 .contains("finished work was lost")
                 .doesNotContain("no finished task");
-    }
-
-    @Test
-    void timeToTheNextTaskOutlastsTheStepOfThatTask() {
-        failover();
-        for (StepId step : List.of(SECOND, AGAIN)) {
-            plan(step, true);
-            run(map(step), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0));
-            run(reduce(step), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1, ShuffleSize.NONE));
-        }
-
-        assertThat(coordinator.state().step(SECOND)).isEmpty();
-        assertThat(explained().getFindings(0)).contains("next task assigned 1.00 s after");
     }
 
     @Test

@@ -41,9 +41,6 @@ public final class StepSummarizer {
     /** The maximum number of spans in the timeline of a step. */
     static final int MAX_SPANS = 128;
 
-    /** A step that has no attempt for longer than this is paused, or is waiting for a slot. */
-    private static final long MAX_GAP_MILLIS = 1_000;
-
     private static final List<String> BUILT_IN_PREFIXES =
             List.of("map.", "combine.", "spilled.", "shuffle.", "reduce.", "output.");
 
@@ -94,7 +91,7 @@ public final class StepSummarizer {
                 number,
                 step.job().position(),
                 outline.entry(),
-                label.map(StepLabel::operator).orElse(""),
+                label.map(StepLabel::call).orElse(""),
                 outline.step(),
                 label.map(StepLabel::iteration).orElse(0),
                 1,
@@ -140,18 +137,19 @@ public final class StepSummarizer {
         return records;
     }
 
+    /** Returns the time in which at least one attempt ran. An attempt that waits for a slot or for its JVM does not run. */
     private static long activeMillis(Step step, long untilMillis) {
         List<Attempt> attempts = step.attempts();
-        attempts.sort(Comparator.comparingLong(Attempt::assignedMillis));
-        long covered = step.beganMillis();
-        long idle = 0;
+        attempts.removeIf(attempt -> attempt.slotSinceMillis() == 0);
+        attempts.sort(Comparator.comparingLong(Attempt::slotSinceMillis));
+        long covered = 0;
+        long active = 0;
         for (Attempt attempt : attempts) {
-            long gap = attempt.assignedMillis() - covered;
-            idle += gap > MAX_GAP_MILLIS ? gap : 0;
-            covered = Math.max(covered, attempt.isLive() ? untilMillis : attempt.endedMillis());
+            long end = attempt.isLive() ? untilMillis : Math.min(untilMillis, attempt.endedMillis());
+            active += Math.max(0, end - Math.max(covered, attempt.slotSinceMillis()));
+            covered = Math.max(covered, end);
         }
-        idle += untilMillis - covered > MAX_GAP_MILLIS ? untilMillis - covered : 0;
-        return Math.max(0, untilMillis - step.beganMillis() - idle);
+        return active;
     }
 
     /** Returns the details of a step that is still in the state. Its live attempts end at {@code untilMillis}. */
@@ -231,7 +229,7 @@ public final class StepSummarizer {
     }
 
     private static long runMillis(Attempt ended) {
-        return ended.endedMillis() - ended.slotSinceMillis();
+        return ended.slotSinceMillis() == 0 ? 0 : ended.endedMillis() - ended.slotSinceMillis();
     }
 
     private static AttemptSpan span(Step step, Attempt attempt, AttemptState state, long untilMillis) {

@@ -12,12 +12,12 @@ import java.util.TreeMap;
  * @param lastNumber the number of its last iteration
  * @param position the number that users see, for its first iteration; a step that runs again has the same position
  * @param entry identifies its node in the job's graph; 0 if the planner has not described it
- * @param call the operator that it computes; may be empty
+ * @param call its name; may be empty
  * @param node the planner's description of its last iteration
  * @param iteration the first iteration that it covers, from 1; 0 outside a loop
  * @param iterations the number of iterations that it covers; 1 outside a loop
  * @param endedMillis when it ended; 0 while it runs
- * @param activeMillis its duration, without pauses of over a second in which it had no attempt
+ * @param activeMillis the time in which at least one of its attempts ran
  * @param attempts the number of attempts that it started
  * @param counters its counters that are not 0
  * @param branchRecords the records that the map tasks of each source read, in its last iteration

@@ -48,6 +48,11 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
                 .toList();
     }
 
+    /** Returns the inputs of one source as the user has named them. */
+    public static String display(List<String> names) {
+        return String.join(", ", names).replace(LOADED, "");
+    }
+
     private List<String> userVisibleNames() {
         return names.stream().filter(name -> !name.startsWith(LOADED)).toList();
     }

@@ -25,10 +25,17 @@ public final class NodeTable {
      */
     public static final int MAX_CHAIN = 600;
 
+    private static final int MAX_NAME = 60;
+
     private final IdentityHashMap<Node, Entry> entries = new IdentityHashMap<>();
     private final List<Node> inOrder = new ArrayList<>();
 
     private final IdentityHashMap<Node, String> sortKeys = new IdentityHashMap<>();
+    private final IdentityHashMap<Node, String> names = new IdentityHashMap<>();
+
+    /** The names of sorts that have no node yet. Each passes from node to node until it reaches the grouping. */
+    private final IdentityHashMap<Node, String> sortNames = new IdentityHashMap<>();
+
     private final Map<Integer, Resources> resources = new TreeMap<>();
     private final Set<Node> materialized = Collections.newSetFromMap(new IdentityHashMap<>());
     private Optional<CallSite.Instruction> definition = Optional.empty();
@@ -72,7 +79,30 @@ public final class NodeTable {
             entries.put(node, new Entry(inOrder.size(), chain, keyType, valueType, call, new ArrayList<>()));
             inOrder.add(node);
             node.inputs().forEach(source -> entry(source).consumers().add(node));
+            node.inputs().stream()
+                    .filter(sortNames::containsKey)
+                    .forEach(source ->
+                            (node instanceof Node.Grouping ? names : sortNames).put(node, sortNames.get(source)));
         }
+    }
+
+    /** Names a node, or with {@code isOfSort} the grouping that will sort it. A loop is computed by its body. */
+    public void setName(Node node, String name, boolean isOfSort) {
+        if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
+            throw new JobDefinitionException(
+                    CallSite.current() + " needs a name of 1 to " + MAX_NAME + " characters on one line");
+        }
+        Node named = node instanceof Node.Loop loop && !isOfSort ? loop.result() : node;
+        Node first = named;
+        while (first instanceof Node.Transformed step && callSite(step.input()).equals(callSite(named))) {
+            first = step.input(); // The transforms that complete an aggregation may run in a later step.
+        }
+        (isOfSort ? sortNames : names).put(first instanceof Node.Grouping && !isOfSort ? first : named, name);
+    }
+
+    /** Returns the name that the job has given to a node. */
+    public Optional<String> name(Node node) {
+        return Optional.ofNullable(names.get(node));
     }
 
     /** Adds a node that passes the elements of another node through unchanged. */

@@ -1,9 +1,9 @@
 package dev.jangada.planner.physical;
 
+import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -16,8 +16,6 @@ import java.util.Optional;
  * @param buildSteps the steps whose results form the hash table of a broadcast join
  */
 public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice, Fixed fixed, List<String> buildSteps) {
-    private static final double MIB = 1 << 20;
-
     /** The strategies that do not depend on sizes, with their reasons. */
     public enum Fixed {
         MERGE("merge join; both sides are already partitioned and sorted by key"),
@@ -83,11 +81,7 @@ public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice,
             case OTHER_SIDE_SORTED -> ", but the other side was already sorted";
             case TASK_FULL -> ", too much beside the earlier joins of the same tasks";
         };
-        return callSite + ": " + strategy() + "; the " + side + " side " + verb + " " + size(chosen.bytes()) + obstacle
-                + ".";
-    }
-
-    private static String size(long bytes) {
-        return bytes < MIB / 10 ? bytes + " bytes" : String.format(Locale.ROOT, "%.1f MiB", bytes / MIB);
+        return callSite + ": " + strategy() + "; the " + side + " side " + verb + " " + ByteSizes.format(chosen.bytes())
+                + obstacle + ".";
     }
 }

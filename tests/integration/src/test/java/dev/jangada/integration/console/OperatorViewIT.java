@@ -74,7 +74,7 @@ class OperatorViewIT {
             TestTerminal list = ask(group, "jobs list");
             assertThat(list.out()).contains("job-1", "SUBMITTED");
             assertThat(list.err()).contains("no leader responded, so this information may be stale");
-            TestTerminal explained = ask(group, "jobs explain job-1");
+            TestTerminal explained = ask(group, "jobs explain job-1 --details");
             assertThat(explained.out()).contains("The job is SUBMITTED");
             assertThat(explained.err()).contains("no leader responded, so this information may be stale");
         }

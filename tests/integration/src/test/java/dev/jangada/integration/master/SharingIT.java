@@ -109,7 +109,8 @@ class SharingIT {
 
             Files.writeString(gate, "");
             assertThat(hog.await(Timeouts.LONG).attempts().failed()).isZero();
-            assertThat(OPERATOR.jangada("jobs", "explain", hog.id()).out())
+            assertThat(OPERATOR.jangada("jobs", "explain", hog.id(), "--details")
+                            .out())
                     .contains(
                             "spend no retry budget",
                             "which has the priority urgent",

@@ -204,7 +204,7 @@ class AdaptiveIT {
         job.await(Timeouts.LONG);
         jangada.run(job("hot", "whole").reducers(1));
 
-        assertThat(job.explain().findings()).anyMatch(finding -> finding.contains("was split across"));
+        assertThat(job.explain().history()).anyMatch(event -> event.text().contains("was split across"));
         assertThat(parts("split").values()).allMatch(part -> part.lines().count() < PAIRS / 2);
         assertThat(lines("split").stream()
                         .sorted(Comparator.comparingLong(AdaptiveIT::key))

@@ -3,6 +3,7 @@ package dev.jangada.integration.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.cli.TestTerminal;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
@@ -64,7 +65,9 @@ class JoinFaultIT {
         JobStatus end = running.await();
 
         assertThat(end.steps().orElseThrow().restarts()).isPositive();
-        assertThat(running.explain().findings()).anyMatch(text -> text.contains(finding));
+        TestTerminal terminal = new TestTerminal();
+        terminal.run("jobs", "explain", running.id(), "--details", "--masters", CLUSTER.masterAddresses());
+        assertThat(terminal.out()).contains(finding);
         assertThat(Outputs.parts(disturbed)).isEqualTo(Outputs.parts(calm));
     }
 }

@@ -100,7 +100,7 @@ class ResumeIT {
         String id = held(ResumableJob.BUG);
         assertThat(jobs(0, "list", "--state=held")).contains(id);
         assertThat(jobs(0, "explain", id))
-                .contains("has failed and is held", "steps 1 to 2")
+                .contains("failed and is held", "steps 1 to 2")
                 .doesNotContain("waiting");
 
         String reordered = job.source(code -> code.replace("EVEN, ODD", "ODD, EVEN"));

@@ -7,6 +7,7 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.type.Type;
 import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.cli.TestTerminal;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.integration.support.Outputs;
@@ -59,7 +60,9 @@ class SmallHeapIT {
         JobHandle job = CLUSTER.client().submit(Job.of(LargestBroadcast.class).output(output));
 
         assertThat(job.await().attempts().failed()).isZero();
-        assertThat(job.explain().findings()).anyMatch(finding -> finding.contains("broadcast join"));
+        TestTerminal terminal = new TestTerminal();
+        terminal.run("jobs", "explain", job.id(), "--details", "--masters", CLUSTER.masterAddresses());
+        assertThat(terminal.out()).contains("broadcast join");
         assertThat(Outputs.counts(output)).isEqualTo(Map.of("records", RECORDS));
     }
 }

@@ -144,7 +144,7 @@ class StepsIT {
         assertThat(steps.restarts() > 0).isEqualTo(isUndone(explanation));
         assertThat(steps.restartCause().isEmpty()).isNotEqualTo(isUndone(explanation));
         assertThat(explanation.findings().stream().filter(finding -> finding.startsWith("The job restarted")))
-                .hasSize(steps.restarts());
+                .hasSize(Math.min(1, steps.restarts()));
     }
 
     @Test

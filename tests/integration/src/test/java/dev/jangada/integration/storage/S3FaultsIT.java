@@ -83,6 +83,7 @@ class S3FaultsIT extends StorageFaults {
         job.await(Timeouts.LONG);
         assertOutput("wordcount", "slow");
         assertThat(job.explain().findings())
+                .filteredOn(finding -> finding.startsWith("Finished tasks"))
                 .singleElement()
                 .asString()
                 .matches(

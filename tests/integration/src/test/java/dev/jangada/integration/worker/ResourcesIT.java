@@ -124,7 +124,7 @@ class ResourcesIT {
         JobHandle job = CLUSTER.client().submit(job("limited", 4, script).arg("tasks", "1"));
         CLUSTER.awaitThat("the limit is explained", () -> {
             TestTerminal terminal = new TestTerminal();
-            terminal.run("jobs", "explain", job.id(), "--masters", CLUSTER.masterAddresses());
+            terminal.run("jobs", "explain", job.id(), "--details", "--masters", CLUSTER.masterAddresses());
             return terminal.out().contains("allows at most 1 task at once");
         });
         Files.createFile(gate);

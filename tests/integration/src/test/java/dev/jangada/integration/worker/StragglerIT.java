@@ -181,7 +181,7 @@ class StragglerIT {
                 assertThat(job.explain().findings())
                         .as("%s", job.explain().findings())
                         .anyMatch(finding -> finding.contains("got a speculative attempt")
-                                && finding.contains("on w1@")
+                                && finding.contains("on w1")
                                 && finding.endsWith("; it won."));
                 assertThat(jangada.workers())
                         .as("nobody was suspected")
