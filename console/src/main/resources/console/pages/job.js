@@ -16,6 +16,8 @@ import { Totals } from './totals.js';
 
 const INPUTS_SHOWN = 20;
 const SCRIPT_JOB = 'dev.jangada.scripts.ScriptJob';
+/** A finding may quote only the start of a long message. */
+const FAILURE_PREFIX_LENGTH = 80;
 const NONE = [];
 const lines = (texts) => texts.length > 0 && texts.map((text) => html`<div>${text}</div>`);
 
@@ -44,7 +46,7 @@ const Definition = ({ job }) => html`
       ...programFacts(job),
       ['input', lines(job.inputs.slice(0, INPUTS_SHOWN).map(inputText))],
       ['more inputs', Math.max(0, job.inputs.length - INPUTS_SHOWN)],
-      ['read', job.inputFiles && `${bytes(job.inputBytes)} in ${count(job.inputFiles, 'file')}`],
+      ['input size', job.inputFiles && `${bytes(job.inputBytes)} in ${count(job.inputFiles, 'file')}`],
       ['output', outputText(job.output)],
       ['written', job.parts.length && `${bytes(job.parts.reduce((sum, part) => sum + part.bytes, 0))} in ${count(job.parts.length, 'part')}`],
       ['details', job.summarized && 'Only the summary of this job is kept. Its tasks, attempts and list of parts were dropped.'],
@@ -111,12 +113,17 @@ function Views({ job, view }) {
 
 const findingItems = (texts) => texts.map((text) => html`<li><${Linked} text=${text} /></li>`);
 
-const Findings = ({ of: { findings, minorFindings = NONE } }) => findings.length > 0 && html`
-  <${Card} title="Findings">
-    <ol class="findings">${findingItems(findings)}</ol>
-    ${minorFindings.length > 0 && html`
-      <details><summary class="quiet">${count(minorFindings.length, 'minor finding')}</summary><ul class="findings">${findingItems(minorFindings)}</ul></details>`}
-  <//>`;
+/** Omits the findings that only repeat the failure above them. */
+function Findings({ of: { job, findings, minorFindings = NONE } }) {
+  const failure = failureOf(job)?.message.slice(0, FAILURE_PREFIX_LENGTH);
+  const [major, minor] = [findings, minorFindings].map((texts) => texts.filter((text) => !failure || !text.includes(failure)));
+  return major.length + minor.length > 0 && html`
+    <${Card} title="Findings">
+      ${major.length > 0 && html`<ol class="findings">${findingItems(major)}</ol>`}
+      ${minor.length > 0 && html`
+        <details><summary class="quiet">${count(minor.length, 'minor finding')}</summary><ul class="findings">${findingItems(minor)}</ul></details>`}
+    <//>`;
+}
 
 /** The first screen has the failure, the totals, the timeline and the findings. The job's program follows. */
 function Overview({ job, explained, filters }) {
@@ -125,6 +132,9 @@ function Overview({ job, explained, filters }) {
   const history = useGet('history', { fromMillis: job.submittedAtMillis, toMillis: job.finishedAtMillis }, whileLive(job, 2)).data;
   const workers = useGet('workers', {}, { version: job.finishedAtMillis || job.attemptsStarted }).data?.workers ?? NONE;
   const rows = useAttempts(explained);
+  const charts = html`
+    ${summaries && graph?.loops.map((loop) => html`<${Iterations} key=${loop.loop.id} of=${loop} graph=${graph} summaries=${summaries} />`)}
+    ${history?.series.length > 0 && history.times.length > 2 && html`<${Card} title="The cluster during this job"><${MetricCharts} history=${history} kind="job" /><//>`}`;
   return html`
     <${Failure} job=${job} summary=${explained.summary} />
     <section aria-label="totals and timeline" aria-busy=${!rows || !graph}>
@@ -132,14 +142,9 @@ function Overview({ job, explained, filters }) {
       <${Timeline} rows=${rows ?? NONE} workers=${workers} explained=${explained} zoom=${filters.zoom} />
     </section>
     <${Findings} of=${explained} />
-    <${Graph} job=${job} graph=${graph}>
-      <div class="stack">
-        ${!job.finishedAtMillis && job.stages.length > 0 && html`<${Stages} job=${job} />`}
-        ${graph && summaries ? html`
-          <${StepTable} job=${job} graph=${graph} summaries=${summaries} />
-          ${graph.loops.map((loop) => html`<${Iterations} key=${loop.loop.id} of=${loop} graph=${graph} summaries=${summaries} />`)}` : null}
-        ${history?.series.length > 0 && history.times.length > 2 && html`<${Card} title="The cluster during this job"><${MetricCharts} history=${history} kind="job" /><//>`}
-      </div>
+    <${Graph} job=${job} graph=${graph} charts=${charts}>
+      ${!job.finishedAtMillis && job.stages.length > 0 && html`<${Stages} job=${job} />`}
+      ${graph && summaries && html`<${StepTable} job=${job} graph=${graph} summaries=${summaries} />`}
     <//>`;
 }
 

@@ -6,7 +6,7 @@ import { count, duration, time } from '../format.js';
 import { Card, Choice, Field, Linked, Pending, State, Table, Summary } from '../parts.js';
 
 export const Progress = ({ of }) => html`<progress value=${of} aria-label="progress" />${Math.floor(of * 100)} %`;
-const took = (job) => duration(job.finishedAtMillis ? job.durationMillis : now() - job.submittedAtMillis);
+export const elapsed = (job) => (job.finishedAtMillis ? job.durationMillis : now() - job.submittedAtMillis);
 
 /** Returns where a job with several steps is, such as "iteration 12 of at most 50". */
 function position({ steps, mayEndEarly }) {
@@ -15,7 +15,7 @@ function position({ steps, mayEndEarly }) {
 }
 
 const remaining = ({ remainingMillis, remainingIn }) =>
-  (remainingMillis === undefined ? '' : `about ${duration(1000 * Math.floor(remainingMillis / 1000 + 1)).replace('.0 s', ' s')} left in the ${remainingIn ?? 'job'}`);
+  (remainingMillis === undefined ? '' : `about ${duration(1000 * Math.floor(remainingMillis / 1000 + 1)).replace('.0 s', ' s')} left in the ${remainingIn}`);
 
 /** A job has no percentage while a stop condition can end one of its loops. */
 export const JobProgress = ({ of: job }) => html`
@@ -35,7 +35,7 @@ export const JobTable = ({ jobs, none }) => html`
     ['priority', (job) => job.priority.toLowerCase()],
     ['submitter', (job) => job.submitter || null, 'long'],
     ['submitted', (job) => time(job.submittedAtMillis)],
-    ['duration', took, 'number'],
+    ['duration', (job) => duration(elapsed(job)), 'number'],
   ]} />`;
 
 export function Jobs({ filters: { state, search, before } }) {

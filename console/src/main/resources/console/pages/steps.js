@@ -5,10 +5,15 @@ import { getGraph, useGet, useLoaded } from '../api.js';
 import { Chart, MAX_SERIES } from '../charts.js';
 import { bytes, compact, count, duration, measure, number, share, time, words } from '../format.js';
 import { Card, Choice, Counters, Facts, Gaps, Linked, State, Table, Waiting, isRuntimeJob, useWidth, whileLive } from '../parts.js';
+import { elapsed } from './jobs.js';
 import { FlameGraph } from './profile.js';
 
 const CARD_PADDING = 34;
 const MIN_SCALE = 0.6;
+/** The width of the column beside a tall graph with its gap, as in console.css, and how far the graph may shrink for it. */
+const SIDE_PIXELS = 472;
+const MIN_SCALE_BESIDE = 0.8;
+const TALL_PIXELS = 600;
 const COUNTER_CHARTS = 7;
 const BUILT_IN_COUNTER = /^(map|combine|spilled|shuffle|reduce|output|jangada)\./;
 const MEASURES = {
@@ -26,8 +31,8 @@ const toNodes = (node) => (node.nodeType === Node.TEXT_NODE
   ? node.data
   : h(node.localName, Object.fromEntries([...node.attributes].map(({ name, value }) => [name, value])), [...node.childNodes].map(toNodes)));
 
-/** Shows the graph, with `children` beside it if there is room. */
-export function Graph({ job, graph, children }) {
+/** Shows the graph, with `children` beside it if there is room. `charts` follow them beside a tall graph, and are otherwise below it. */
+export function Graph({ job, graph, charts, children }) {
   const [element, available] = useWidth();
   const width = Math.floor((available - CARD_PADDING) / 20) * 20;
   const load = async () => ({ svg: available ? await getGraph(job.id, width) : '' });
@@ -36,13 +41,16 @@ export function Graph({ job, graph, children }) {
   shown.current = data?.svg || shown.current;
   const picture = useMemo(() => shown.current && new DOMParser().parseFromString(shown.current, 'image/svg+xml').documentElement, [shown.current]);
   const size = Number(picture?.getAttribute?.('width'));
+  const isTall = picture?.getAttribute?.('height') > TALL_PIXELS;
+  const room = available - SIDE_PIXELS - CARD_PADDING - 2;
+  const shownSize = size > room && size * MIN_SCALE_BESIDE <= room && isTall ? room : size;
   return html`
     <div ref=${element} class="beside">
       <${Card} title="Graph">
         ${graph?.nodes.length === 0 && html`<p class="quiet">${job.finishedAtMillis ? 'The job was never planned.' : 'The graph appears once the job is planned.'}</p>`}
         ${!picture && html`<${Waiting} error=${error} />`}
         ${picture && graph?.nodes.length > 0 && html`
-          <div class="picture" tabindex="0" role="region" aria-label="graph of the steps"><div style=${{ maxWidth: size, minWidth: size * MIN_SCALE }}>${toNodes(picture)}</div></div>`}
+          <div class="picture" tabindex="0" role="region" aria-label="graph of the steps"><div style=${{ maxWidth: shownSize, minWidth: size * MIN_SCALE }}>${toNodes(picture)}</div></div>`}
         <div class="caption stack">
           ${graph?.nodes.some((node) => node.critical) && html`
             <div class="legend">
@@ -54,13 +62,14 @@ export function Graph({ job, graph, children }) {
           <${Gaps} of=${graph?.notes ?? []} />
         </div>
       <//>
-      ${children}
-    </div>`;
+      <div class="stack">${children}${isTall && charts}</div>
+    </div>
+    ${!isTall && charts}`;
 }
 
 export function StepTable({ job, graph, summaries }) {
   const nodes = graph.nodes.filter((node) => node.iterations);
-  const total = nodes.reduce((sum, node) => sum + node.activeMillis, 0);
+  const total = Math.max(elapsed(job), ...nodes.map((node) => node.activeMillis));
   const undone = summaries.steps.filter((step) => step.outcome === 'UNDONE').reduce((sum, step) => sum + step.iterations, 0);
   const sum = (node, value) => summaries.steps.filter((step) => step.entry === node.step.entry && step.outcome !== 'UNDONE').reduce((all, step) => all + (value(step) ?? 0), 0);
   const shuffled = (node) => sum(node, (step) => step.counters['shuffle.bytes']);
@@ -71,9 +80,9 @@ export function StepTable({ job, graph, summaries }) {
         ...(nodes.some((node) => node.state !== 'FINISHED') ? [['state', (node) => html`<${State} of=${node.state} />`, 'plain']] : []),
         ...(graph.loops.length ? [['iterations', (node) => (node.step.loop ? number(node.iterations) : null), 'number']] : []),
         ['records read', (node) => number(sum(node, (step) => step.counters['map.input.records'] ?? step.counters['reduce.input.records'])), 'number'],
-        ['shuffle', (node) => (shuffled(node) ? bytes(shuffled(node)) : null), 'number'],
+        ['shuffle', (node) => (shuffled(node) ? bytes(shuffled(node)) : null), 'number roomy'],
         ['time', (node) => duration(node.activeMillis), 'number'],
-        ['share', (node) => html`<progress class=${node.slowest ? 'hot' : ''} value=${node.activeMillis / Math.max(1, total)} aria-label="share of the time" />${share(node.activeMillis, total)}`, 'plain bar'],
+        ['share of the job', (node) => html`<progress class=${node.slowest ? 'hot' : ''} value=${node.activeMillis / Math.max(1, total)} aria-label="share of the time" />${share(node.activeMillis, total)}`, 'plain bar'],
       ]} />
       ${undone > 0 && html`<p class="quiet">${count(undone, 'finished step')} had to run again. Only the last run of each is counted here; the timeline shows all.</p>`}
       ${summaries.dropped > 0 && html`<p class="quiet">The summaries of the ${number(summaries.dropped)} shortest steps are no longer kept.</p>`}

@@ -2,6 +2,7 @@
 import { html, useMemo } from '../preact.js';
 import { now } from '../api.js';
 import { bytes, count, duration, share } from '../format.js';
+import { elapsed } from './jobs.js';
 
 const IN_VAIN = ['FAILED', 'LOST', 'OUTPUT_LOST', 'VOIDED', 'STOPPED'];
 
@@ -30,8 +31,8 @@ function input(job, graph) {
   const total = (name) => sum(inputs, (node) => Math.max(0, ...graph.edges.filter((edge) => edge.from === node.id).map((edge) => edge[name] ?? 0)));
   const size = total('bytes') || job.inputBytes;
   if (!size) return job.inputs.length ? ['–', job.finishedAtMillis ? 'nothing was read' : 'not listed yet'] : ['none', 'the job reads no files'];
-  const parts = [total('records') && `${count(total('records'), 'record')} read`, inputs.length > 1 && count(inputs.length, 'input')].filter(Boolean);
-  return [bytes(size), parts.join(' from ') || count(job.inputFiles, 'file')];
+  const parts = [total('records') && count(total('records'), 'record'), inputs.length > 1 && count(inputs.length, 'input')].filter(Boolean);
+  return [bytes(size), parts.join(', ') || count(job.inputFiles, 'file')];
 }
 
 function output(job) {
@@ -43,12 +44,12 @@ function output(job) {
 /** `rows` and `graph` are undefined while they are loading. */
 export function Totals({ explained, rows, graph }) {
   const { job, waitingMillis } = explained;
-  const elapsed = job.finishedAtMillis ? job.durationMillis : Math.max(waitingMillis ?? 0, now() - job.submittedAtMillis);
+  const millis = Math.max(waitingMillis ?? 0, elapsed(job));
   const work = useMemo(() => rows && !job.summarized && measure(explained, rows), [explained, rows]);
   const unknown = ['–', job.summarized ? 'no longer kept' : ''];
   const totals = [
-    ['Time', duration(elapsed), work ? `${work.atLeast}${duration(work.taskMillis)} in all tasks` : ''],
-    ['Waiting', ...(waitingMillis === undefined ? ['–', 'no longer kept'] : [duration(waitingMillis), `${share(waitingMillis, elapsed)} of the time`])],
+    ['Time', duration(millis), work ? `${work.atLeast}${duration(work.taskMillis)} in all tasks` : ''],
+    ['Waiting', ...(waitingMillis === undefined ? ['–', 'no longer kept'] : [duration(waitingMillis), `${share(waitingMillis, millis)} of the time`])],
     ['Input', ...input(job, graph)],
     ['Output', ...output(job)],
     ['Repeated work', ...(!work ? unknown : work.vainAttempts ? [duration(work.vainMillis), `${work.atLeast}${count(work.vainAttempts, 'attempt')} ran in vain`, 'DEGRADED'] : ['none', work.atLeast && 'in the attempts that are kept'])],

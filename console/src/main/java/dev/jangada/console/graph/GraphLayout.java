@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.eclipse.elk.alg.layered.LayeredLayoutProvider;
 import org.eclipse.elk.alg.layered.options.LayeredMetaDataProvider;
 import org.eclipse.elk.alg.layered.options.LayeredOptions;
@@ -73,9 +74,9 @@ final class GraphLayout {
             ElkNode box = ElkGraphUtil.createNode(
                     loops.getOrDefault(node.getStep().getLoop().getId(), root));
             int least = node.hasStep() ? STEP_WIDTH : node.getId().equals("output") ? OUTPUT_WIDTH : INPUT_WIDTH;
-            double text = Math.max(
-                    GraphText.title(node).length() * TITLE_CHARACTER,
-                    node.getSubtitle().length() * CHARACTER);
+            double text = Stream.concat(Stream.of(node.getSubtitle()), GraphText.joins(node).stream())
+                    .mapToDouble(line -> line.length() * CHARACTER)
+                    .reduce(GraphText.title(node).length() * TITLE_CHARACTER, Math::max);
             box.setDimensions(
                     Math.max(least, Math.min(MAX_WIDTH, Math.ceil(text) + 2.0 * PADDING)),
                     GraphText.lines(node, graph).size() * LINE + 2.0 * PADDING);

@@ -30,7 +30,7 @@ final class GraphText {
             lines.add(new Line("status", status(node)));
         }
         graph.getEdgesList().stream()
-                .filter(edge -> edge.getFrom().equals(node.getId()))
+                .filter(edge -> edge.getFrom().equals(node.getId()) && edge.getKind() != EdgeKind.GENERATED)
                 .max(Comparator.comparingLong(GraphEdge::getRecords).thenComparingLong(GraphEdge::getBytes))
                 .map(edge ->
                         String.join(" · ", lines(edge.toBuilder().clearKind().build())))

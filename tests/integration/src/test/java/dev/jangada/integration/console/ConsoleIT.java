@@ -86,7 +86,8 @@ class ConsoleIT {
         assertThat(browser.errors()).isEmpty();
 
         cluster.kill(leader);
-        browser.sees("main", "The page now uses", "Leader changed from " + leader, "no finished task ran again");
+        browser.sees("main", "The page now uses");
+        browser.seesFindings("Leader changed from " + leader, "no finished task ran again");
         IncidentJobs.release(cluster, "watched");
         browser.sees("h1", "succeeded in");
         browser.sees(".totals", "40,000 records");

@@ -164,7 +164,7 @@ class IncidentsIT {
         String key = "the key 'anonymous' alone has 18,000 values";
         wakeUp("had a hot key", key, "Filter the key out");
         browser.click(job.id());
-        browser.sees("li", "of the records of 4 finished reduce tasks", key);
+        browser.seesFindings("of the records of 4 finished reduce tasks", key);
         allAgree("hot-key", 0, key, "JangadaHotKey", Map.of());
     }
 

@@ -115,7 +115,7 @@ class JobViewsIT {
                 .id();
         Browser browser = open(OPERATOR.link(cluster.leader()));
         browser.click(id);
-        browser.sees("li", "slowest step so far is step 2, mapGroups (SlowJobs.java:");
+        browser.seesFindings("slowest step so far is", "mapGroups");
         browser.sees(".picture .slowest", "mapGroups");
         browser.clickOn(".picture .slowest");
         browser.sees("main", "Step 2: mapGroups", "askCreditService");
@@ -138,7 +138,7 @@ class JobViewsIT {
         browser.open(report.toUri().toString());
         browser.sees("main", "succeeded in", "2. mapGroups", "critical path");
         browser.inspect("report");
-        browser.click("2. mapGroups");
+        browser.clickOn(".picture .slowest");
         browser.sees("main", "median", "askCreditService");
         assertThat(
                         browser.script(
@@ -229,7 +229,7 @@ class JobViewsIT {
     @Tag("nightly")
     void hotKeyIsFound() throws IOException {
         Browser browser = run(job(IncidentJobs.Visits.class, "visits").reducers(4));
-        browser.sees("li", "anonymous");
+        browser.seesFindings("anonymous");
         browser.clickOn(".picture a");
         browser.sees("td", "'anonymous' with 18,000 values");
         assertThat(browser.clicks()).isLessThanOrEqualTo(MAX_CLICKS);
@@ -278,7 +278,7 @@ class JobViewsIT {
                             .contains("TracerPid:\t" + strace.pid()));
             IncidentJobs.release(cluster, "writes");
             Browser browser = run(IncidentJobs.holding(cluster, "writes", 12));
-            browser.sees("li", "Worker w2 took", "Its disk is slow");
+            browser.seesFindings("Worker w2 took", "Its disk is slow");
             assertThat(browser.clicks()).isLessThanOrEqualTo(MAX_CLICKS);
             browser.inspect("slow-disk");
         } finally {
@@ -310,7 +310,8 @@ class JobViewsIT {
         long killed = System.currentTimeMillis();
         cluster.kill(leader);
 
-        browser.sees("main", "The page now uses", "Time per iteration", "Leader changed from " + leader);
+        browser.sees("main", "The page now uses", "Time per iteration");
+        browser.seesFindings("Leader changed from " + leader);
         browser.click("Threads");
         browser.sees("mark", "SlowJobs");
         browser.photograph("threads", 1280, "light");
