@@ -3,23 +3,20 @@
 # console until the container stops. The options are those of "jangada cluster start".
 set -eu
 jangada=/opt/jangada/bin/jangada
-masters=/var/lib/jangada/local-masters
+masters=/tmp/jangada-masters # exists if this container runs a local cluster, and is empty until that is ready
 
 if [ "${1:-}" != local-cluster ]; then
-  # The commands of "docker exec" use the local cluster, if this container has one.
-  if [ -z "${JANGADA_MASTERS:-}" ] && [ -s "$masters" ]; then
-    read -r JANGADA_MASTERS <"$masters"
+  # The commands of "docker exec" use the local cluster.
+  if [ -z "${JANGADA_MASTERS:-}" ] && [ -e "$masters" ]; then
+    until read -r JANGADA_MASTERS <"$masters"; do sleep 1; done
     export JANGADA_MASTERS
   fi
   exec "$jangada" "$@"
 fi
 
 shift
-trap '"$jangada" cluster stop; rm -f "$masters"' EXIT
-trap 'exit 143' TERM
-trap 'exit 130' INT
 JANGADA_WAREHOUSE=${JANGADA_WAREHOUSE:-/data/home} "$jangada" cluster start "$@" >"$masters"
-# The console requires a login. Its link is not printed, because the log of a container is often collected elsewhere.
+# The link itself is not printed, because the log of a container is often collected elsewhere.
 echo "To log in to the console, run: docker exec $HOSTNAME jangada console --link"
-"$jangada" console --masters "$(<"$masters")" --http-address 0.0.0.0:7100 --allow-plaintext-beyond-loopback &
-wait $!
+# The nodes are killed when the console ends. They recover from their files when the container starts again.
+exec "$jangada" console --masters "$(<"$masters")" --http-address 0.0.0.0:7100 --allow-plaintext-beyond-loopback
