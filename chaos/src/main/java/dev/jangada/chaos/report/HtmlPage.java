@@ -23,7 +23,7 @@ record HtmlPage(RunResult result, String title, List<Section> sections) {
     private static final int SHORT_CELL = 30;
 
     private static final List<Lane> LANES = List.of(
-            new Lane(Kind.FAULT, "fault", "warn"),
+            new Lane(Kind.FAULT, "fault", "warn-fill"),
             new Lane(Kind.ELECTION, "new leader", "quiet"),
             new Lane(Kind.HEALTHY, "healthy again", "healthy"),
             new Lane(Kind.WORK_RESUMED, "new job done", "healthy"),

@@ -179,7 +179,7 @@ class ChaosReportTest {
         assertThat(found("class=\"([^\"]+)", body))
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(style).containsPattern("\\." + name + "\\b"));
-        assertThat(found("var\\((--[a-z]+)", body))
+        assertThat(found("var\\((--[a-z-]+)", body))
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(style).contains(name + ":"));
     }
