@@ -42,6 +42,7 @@ markdown_extensions:
       permalink: true
   - pymdownx.highlight
   - pymdownx.superfences:
+      preserve_tabs: true
       custom_fences:
         - name: mermaid
           # assets/diagrams.js draws these.
