@@ -4,7 +4,7 @@
 #   sh install.sh [--from DIRECTORY|URL] [--prefix DIRECTORY] [--without-runtime]
 #
 #   --from             where the files of the release are (default: beside this script, or else the project's releases)
-#   --prefix           unpacks into PREFIX/share/jangada, and links PREFIX/bin/jangada (default: ~/.local)
+#   --prefix           unpacks into PREFIX/lib/jangada, and links PREFIX/bin/jangada (default: ~/.local)
 #   --without-runtime  installs the smaller archive, which needs a JDK 17 or later
 #
 # Everything is in functions, so that a download that ends early runs nothing.
@@ -88,19 +88,19 @@ platform() {
 main() {
     parse "$@"
     command -v bash >/dev/null || die 'the jangada command needs bash: install it first'
-    mkdir -p "$prefix/bin" "$prefix/share/jangada" && [ -w "$prefix/bin" ] && [ -w "$prefix/share/jangada" ] ||
+    mkdir -p "$prefix/bin" "$prefix/lib/jangada" && [ -w "$prefix/bin" ] && [ -w "$prefix/lib/jangada" ] ||
         die "cannot write to $prefix: choose another --prefix"
     prefix=$(CDPATH='' cd "$prefix" && pwd)
-    home=$prefix/share/jangada/jangada-$version link=$prefix/bin/jangada
+    home=$prefix/lib/jangada/jangada-$version link=$prefix/bin/jangada
     if [ -e "$link" ]; then
         case $(readlink "$link") in
-            */share/jangada/jangada-*/bin/jangada) ;;
+            */lib/jangada/jangada-*/bin/jangada) ;;
             *) die "$link exists, and this script did not create it: remove it, or choose another --prefix" ;;
         esac
     fi
 
     # The working directory is beside the installation, so that one rename completes it.
-    work=$(mktemp -d "$prefix/share/jangada/.install.XXXXXX")
+    work=$(mktemp -d "$prefix/lib/jangada/.install.XXXXXX")
     trap 'rm -rf "$work"' EXIT
     trap 'exit 1' HUP INT TERM
     fetch SHA256SUMS
@@ -114,18 +114,18 @@ main() {
     fetch "$archive"
     [ "$(checksum "$work/$archive")" = "$(listed "$archive")" ] ||
         die "the checksum of $from/$archive is wrong, so nothing was installed: download the release again"
-    tar -C "$work" -xzf "$work/$archive" || die "cannot unpack $archive into $prefix/share/jangada"
+    tar -C "$work" -xzf "$work/$archive" || die "cannot unpack $archive into $prefix/lib/jangada"
 
     if [ -e "$home" ]; then mv "$home" "$work/replaced"; fi
     mv "$work/jangada-$version" "$home"
-    ln -sf "../share/jangada/jangada-$version/bin/jangada" "$link"
+    ln -sf "../lib/jangada/jangada-$version/bin/jangada" "$link"
 
     echo "Installed Jangada $version in $home."
     case :$PATH: in
         *:"$prefix/bin":*) ;;
         *) printf 'Add it to your PATH:\n\n    export PATH="%s:$PATH"\n\n' "$prefix/bin" ;;
     esac
-    echo 'To start a project, run "jangada init".'
+    echo 'To start a project, run "jangada init maven". There are also templates for gradle, kotlin and python.'
 }
 
 main "$@"

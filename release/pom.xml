@@ -155,10 +155,6 @@
                 <!-- Debian's JDK keeps its trusted certificates outside its modules. -->
                 <delete file="target/runtime/lib/security/cacerts"/>
                 <copy file="${release.jdk}/lib/security/cacerts" todir="target/runtime/lib/security"/>
-                <!-- The JDK's base class data archive, which the launcher's archive extends. -->
-                <exec executable="${project.build.directory}/runtime/bin/java" failonerror="true">
-                  <arg line="-Xshare:dump -Xmx128m"/>
-                </exec>
               </target>
             </configuration>
           </execution>

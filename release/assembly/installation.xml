@@ -47,6 +47,15 @@
       <directory>../chaos/target/dist/lib</directory>
       <outputDirectory>lib</outputDirectory>
     </fileSet>
+    <!-- For servers of other distributions. -->
+    <fileSet>
+      <directory>debian</directory>
+      <outputDirectory>debian</outputDirectory>
+      <includes>
+        <include>*.service</include>
+        <include>DEBIAN/postinst</include>
+      </includes>
+    </fileSet>
     <fileSet>
       <directory>target/licenses</directory>
       <outputDirectory>licenses</outputDirectory>

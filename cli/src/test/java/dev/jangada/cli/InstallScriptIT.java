@@ -59,7 +59,7 @@ class InstallScriptIT {
                 .contains("Installed Jangada 1.0.0", "export PATH=")
                 .endsWith("1.0.0-linux-x86_64\n");
         assertThat(shell("sh 1.0.0/install.sh --without-runtime && " + JANGADA)).endsWith("\n1.0.0\n");
-        assertThat(shell("ls -A \"$HOME/.local/share/jangada\"")).isEqualTo("jangada-1.0.0\n");
+        assertThat(shell("ls -A \"$HOME/.local/lib/jangada\"")).isEqualTo("jangada-1.0.0\n");
     }
 
     @Test
@@ -100,7 +100,7 @@ class InstallScriptIT {
         stage("1.0.1");
         assertThat(shell("sh 1.0.0/install.sh && sh 1.0.1/install.sh && " + JANGADA))
                 .endsWith("1.0.1-linux-x86_64\n");
-        assertThat(directory.resolve("my home/.local/share/jangada/jangada-1.0.0/bin/jangada"))
+        assertThat(directory.resolve("my home/.local/lib/jangada/jangada-1.0.0/bin/jangada"))
                 .exists();
     }
 
@@ -112,7 +112,7 @@ class InstallScriptIT {
         assertThat(shell("sh 1.0.1/install.sh || " + JANGADA))
                 .contains("checksum", "nothing was installed")
                 .endsWith("1.0.0-linux-x86_64\n");
-        assertThat(shell("ls -A \"$HOME/.local/share/jangada\"")).isEqualTo("jangada-1.0.0\n");
+        assertThat(shell("ls -A \"$HOME/.local/lib/jangada\"")).isEqualTo("jangada-1.0.0\n");
     }
 
     /** For example, pip puts its own command there. */
