@@ -200,7 +200,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     private static ProcessDirectory temporaryDirectory() {
         Path place = Path.of(System.getProperty("java.io.tmpdir"));
         try {
-            long free = Files.getFileStore(place).getUsableSpace();
+            long free = place.toRealPath().toFile().getUsableSpace(); // A FileStore needs the table of mounts.
             if (free < MIN_FREE_BYTES) {
                 throw new EmbeddedStartException(
                         "the embedded cluster needs " + (MIN_FREE_BYTES >> 20) + " MiB for temporary files, and "
