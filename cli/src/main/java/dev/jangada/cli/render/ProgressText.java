@@ -120,7 +120,8 @@ final class ProgressText {
                             + "/" + stage.tasks()));
         }
         if (parts.isEmpty()) {
-            parts.add(job.state().name().toLowerCase(Locale.ROOT));
+            boolean isPlanning = job.state() == JobState.RUNNING && job.steps().isPresent();
+            parts.add(isPlanning ? "planning" : job.state().name().toLowerCase(Locale.ROOT));
         }
         if (job.attempts().live() > 0) {
             parts.add(job.attempts().live() + " running");

@@ -143,10 +143,10 @@ final class StragglerDetector {
         double left = observed.remainingMillis();
         String soFar = String.format(
                 Locale.ROOT,
-                "%.0f %% after %s, about %s left, where others take %s",
+                "%.0f %% after %s, %s, where others take %s",
                 100 * observed.fraction(),
                 seconds((double) observed.watchedMillis()),
-                Double.isInfinite(left) ? "an unknown time" : seconds(left),
+                Double.isInfinite(left) ? "with no progress" : "about " + seconds(left) + " left",
                 seconds(typicalMillis));
         if (isSlow(observed) && left > typicalMillis) {
             // The cause of a slow fetch may be at either end, so the reason names no worker.
