@@ -2,7 +2,7 @@
 rem The jangada command for Windows. docs/reference/platforms.md says which commands work there.
 rem
 rem   JAVA_HOME           the JDK to use, unless the installation has a runtime (default: java on the PATH)
-rem   JANGADA_JAVA_HOME   overrides JAVA_HOME, for users whose other programs need another JDK
+rem   JANGADA_JAVA_HOME   overrides JAVA_HOME and the installation's runtime
 rem   JANGADA_JAVA_OPTS   additional JVM options, such as -Xmx2g
 rem
 rem No path is expanded inside parentheses, because "Program Files (x86)" would end the block.
@@ -16,8 +16,8 @@ if not exist "%DIST%\lib\jangada-cli.jar" goto notBuilt
 set "JAVA="
 for %%J in (java.exe) do set "JAVA=%%~$PATH:J"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java.exe"
-if defined JANGADA_JAVA_HOME set "JAVA=%JANGADA_JAVA_HOME%\bin\java.exe"
 if exist "%HOME_DIR%\runtime\bin\java.exe" set "JAVA=%HOME_DIR%\runtime\bin\java.exe"
+if defined JANGADA_JAVA_HOME set "JAVA=%JANGADA_JAVA_HOME%\bin\java.exe"
 if not defined JAVA goto noJava
 if not exist "%JAVA%" goto wrongJava
 
