@@ -224,7 +224,7 @@ class ChangingMachinesIT {
         awaitStatus("DEGRADED", "The network link of worker w2 is slow");
         awaitOutput(job, "slow", 20_000);
         assertThat(output("jobs explain --details " + job.id()))
-                .contains("on worker w2", "the network link of worker w2 is slow")
+                .contains(" on w2, first at", "the network link of worker w2 is slow")
                 .doesNotContainPattern("reduce/\\S+ on w1\\S* is slow");
         assertThat(worker("w2").reason()).doesNotContain("fenced");
     }

@@ -18,7 +18,8 @@ import org.w3c.dom.NodeList;
 
 /** Checks that the client and the embedded cluster show an application nothing but Jangada and SLF4J. */
 class PublishedArtifactsIT {
-    private static final String OWN_ENTRY = "dev/jangada/.*|META-INF/(MANIFEST.MF|NOTICE|services/dev\\.jangada\\..*)";
+    private static final String OWN_ENTRY =
+            "dev/jangada/.*|META-INF/(MANIFEST.MF|LICENSE|NOTICE|services/dev\\.jangada\\..*)";
 
     @Test
     void onlyTheApiAndSlf4jAreVisibleDependencies() throws Exception {
