@@ -90,11 +90,12 @@ public final class SessionCommand implements Callable<Integer> {
 
     /** Also ends with the parent, because a process that the parent has forked may keep the input open. */
     private int serve(MasterClient client, boolean isEmbedded) {
+        // The parent may exit as soon as it has read the next line. This process would then have another parent.
+        var orphaned =
+                ProcessHandle.current().parent().map(ProcessHandle::onExit).orElseGet(CompletableFuture::new);
         terminal.out().println("{\"ready\":true,\"embedded\":" + isEmbedded + "}");
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         Runnable read = () -> input.lines().forEach(line -> accept(line, client, isEmbedded));
-        var orphaned =
-                ProcessHandle.current().parent().map(ProcessHandle::onExit).orElseGet(CompletableFuture::new);
         CompletableFuture.anyOf(CompletableFuture.runAsync(read, task -> new Thread(task).start()), orphaned)
                 .join();
         return ExitCode.SUCCEEDED;
