@@ -119,6 +119,8 @@
                   </compositemapper>
                   <filterchain>
                     <replaceregex pattern="(?&lt;![0-9.])0\.0\.0(?![0-9.])" replace="${project.version}" flags="g"/>
+                    <!-- Kubernetes runs a Job once, so each version needs another name for it. -->
+                    <replaceregex pattern="(name: jangada-upgrade-[0-9a-f]{8})$" replace="\1-${project.version}"/>
                   </filterchain>
                 </copy>
                 <concat destfile="target/stamped/wheel/dist-info/METADATA" append="true" binary="true">

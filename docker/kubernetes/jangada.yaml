@@ -461,7 +461,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: jangada-upgrade-39295310
+  name: jangada-upgrade-56a99309
   labels: {app: jangada-upgrade}
 spec:
   activeDeadlineSeconds: 21600
