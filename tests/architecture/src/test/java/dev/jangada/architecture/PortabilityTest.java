@@ -45,7 +45,7 @@ class PortabilityTest {
         SHELL_AND_SIGNALS(
                 "\"/bin/\\w*sh\"|\"setsid\"|\"sun\\.misc\\.Signal\"|UnixDomain",
                 "new ProcessBuilder(\"/bin/sh\")",
-                "PackedEnvironments ProcessTree SecondSignalHandler"),
+                "BrowserLaunch PackedEnvironments ProcessTree SecondSignalHandler"),
         SYSTEM_LINE_ENDINGS_IN_FILES(
                 "\\.newLine\\(\\)|useDefaultPrettyPrinter|new File(Reader|Writer)\\(", "writer.newLine()", "");
 
