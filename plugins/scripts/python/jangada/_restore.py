@@ -7,11 +7,13 @@ variables then get the values that they had in the submitter, where they may hav
 from __future__ import annotations
 
 import decimal
+import dis
 import enum
 import functools
 import hashlib
 import importlib
 import io
+import linecache
 import os
 import pathlib
 import pickle
@@ -55,11 +57,14 @@ class _Pickler(cloudpickle.Pickler):
 
     def __init__(self, file: Any, singletons: dict[int, tuple]) -> None:
         super().__init__(file, PROTOCOL)
+        self.codes: list[types.CodeType] = []
         self._singletons = {**singletons, id(os.environ): ("os", "environ")}
         if "random" in sys.modules:
             self._singletons[id(sys.modules["random"].random.__self__)] = "random", "random", "__self__"
 
     def reducer_override(self, value: Any) -> Any:
+        if type(value) is types.CodeType:
+            self.codes.append(value)
         if id(value) in self._singletons:
             return _member, self._singletons[id(value)]
         if type(value).__name__ == "_lru_cache_wrapper" and (value.__module__ == "__main__" or "<" in value.__qualname__):
@@ -117,7 +122,8 @@ def _is_patch(member: Any) -> bool:
     return type(function) is types.FunctionType and function.__globals__.get("__name__") == "__main__"
 
 
-def dumps(chains: list, definitions: dict, modules: Iterable[str]) -> bytes:
+def dumps(chains: list, definitions: dict, modules: Iterable[str]) -> tuple[bytes, dict[str, dict[int, str]]]:
+    """Returns the pickle, and the source lines of the functions in it by file and number. A task cannot read those files."""
     variables, singletons = [], {}
     for module in (sys.modules[name] for name in modules if name in sys.modules):
         for path, value in _variables(module):
@@ -127,8 +133,13 @@ def dumps(chains: list, definitions: dict, modules: Iterable[str]) -> bytes:
                 singletons[id(value)] = (module.__name__, *path)
     log = sys.modules["logging"].root
     file = io.BytesIO()
-    _Pickler(file, singletons).dump(Job(chains, definitions, list(modules), variables, decimal.getcontext(), log.level if log.handlers else None))
-    return file.getvalue()
+    pickler = _Pickler(file, singletons)
+    pickler.dump(Job(chains, definitions, list(modules), variables, decimal.getcontext(), log.level if log.handlers else None))
+    sources: dict[str, dict[int, str]] = {}
+    for code in pickler.codes:
+        lines = {number: linecache.getline(code.co_filename, number) for _, number in dis.findlinestarts(code) if number}
+        sources.setdefault(code.co_filename, {}).update(lines)
+    return file.getvalue(), sources
 
 
 class _Unavailable:

@@ -62,7 +62,7 @@ class Shipment:
             _reach.check_unedited(name, path)
         self.definitions = reach.definitions
         try:
-            self.pickle = _restore.dumps(plan.chains, reach.definitions, reach.modules)
+            self.pickle, self._sources = _restore.dumps(plan.chains, reach.definitions, reach.modules)
         except Exception as error:
             if isinstance(error, DefinitionError) and not reach.problems:
                 raise
@@ -97,6 +97,7 @@ class Shipment:
         }
         _write(own, "settings.json", json.dumps(settings).encode())
         _write(own, "job.pickle", self.pickle)
+        _write(own, "sources.json", json.dumps(self._sources).encode())
         main = os.path.join(_PACKAGE if is_same else ".jangada/jangada", "_main.py")
         command = [os.path.abspath(python) if os.sep in python else python or _finder(own, words), main]
         plan = {"protocol": PROTOCOL, "name": name, "command": command, "context": {}, "nodes": self._plan.nodes, **options}

@@ -180,8 +180,13 @@ def _advice(error: BaseException) -> str:
 
 def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
     """Prints the traceback without the frames of this package, and returns the message for the engine."""
+    import linecache
     import traceback  # It takes longer to import than a small task takes to run.
 
+    with open(os.path.join(os.path.dirname(_PICKLE), "sources.json"), "rb") as file:
+        for name, lines in json.load(file).items():
+            known = {**dict(enumerate(linecache.getlines(name), 1)), **{int(number): line for number, line in lines.items()}}
+            linecache.cache[name] = 0, None, [known.get(number + 1) or "\n" for number in range(max(known, default=0))], name
     report = traceback.TracebackException.from_exception(error)
     frames: list = []
     link: Any = report

@@ -9,6 +9,7 @@ import glob
 import gzip
 import importlib.util
 import json
+import linecache
 import os
 import pathlib
 import sys
@@ -101,6 +102,13 @@ class ActionsTest(SessionTest):
             module = importlib.import_module("tables")
             sizes = session.of(range(4)).key_by(module.fill).map_groups(lambda key, values: len(module.TABLE))
             self.assertEqual(sizes.values().collect(), [0] * 4)
+
+    def test_traceback_has_the_source_of_a_file_that_tasks_cannot_read(self):
+        source, names = "def cents(line):\n    return int(line + '.')\n", {"__name__": "__main__"}
+        linecache.cache["/absent/cell.py"] = 0, None, source.splitlines(True), "/absent/cell.py"
+        exec(compile(source, "/absent/cell.py", "exec"), names)
+        with self.assertRaisesRegex(JobFailed, r"line 2, in cents[\s|]+return int\(line \+ '.'\)"):
+            session.read_text(self.file("in", "1\n")).map(names["cents"]).collect()
 
     def test_cached_function_may_call_itself(self):
         @functools.cache
