@@ -359,7 +359,7 @@ class Session(Sources):
             try:
                 self._await(handle)
             except JobFailed as failure:  # The user knows nothing of this directory.
-                failure.args = (str(failure).replace(f" This job published nothing at {result}.", ""),)
+                failure.args = (str(failure).replace(" This job published nothing.", ""),)
                 raise
             collected: list = []
             with self._lock:

@@ -193,9 +193,7 @@ public final class JobReport {
         job.output()
                 .filter(output -> job.program().kind() != JobStatus.Program.Kind.REMOVAL)
                 .filter(output -> !job.reason().contains("may have been published"))
-                .ifPresent(output -> text.append(" This job published nothing at ")
-                        .append(output)
-                        .append('.'));
+                .ifPresent(output -> text.append(" This job published nothing."));
         explain.ifPresent(command -> text.append(" For details, run: ").append(command));
         terminal.printMessage(text.toString());
         List<String> lines = Arrays.stream(job.failureLogTail().split("\r?\n"))

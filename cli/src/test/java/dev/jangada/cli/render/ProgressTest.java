@@ -204,7 +204,7 @@ class ProgressTest {
         assertThat(console.err().lines())
                 .containsExactly(
                         "jangada: job-7 (wordcount) failed: map task 3, attempt 1 on w2: no number in a.txt at offset 17."
-                                + " This job published nothing at /tmp/out."
+                                + " This job published nothing."
                                 + " For details, run: jangada jobs explain job-7",
                         "Last lines of the log:",
                         "  | reading a.txt",
