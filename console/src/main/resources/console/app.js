@@ -19,7 +19,7 @@ const PAGES = new Map([['', Cluster], ['jobs', Jobs], ['data', Data], ['events',
 
 function Page({ path, filters }) {
   const [, job, view = ''] = /^jobs\/([\w-]+)(?:\/(tasks|details|logs|profile|threads|output|steps\/\d+))?$/.exec(path) ?? [];
-  const page = job ? (view === 'logs' ? Logs : Job) : !report && PAGES.get(path);
+  const page = job ? (view === 'logs' && filters.attempt ? Logs : Job) : !report && PAGES.get(path);
   return page
     ? html`<${page} key=${job ?? path} job=${job} view=${view} filters=${filters} />`
     : html`<${Summary} of=${{ severity: 'DEGRADED', message: report ? `This report contains only the pages of ${report.job}.` : 'There is no such page.' }} />`;

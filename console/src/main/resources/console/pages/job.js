@@ -9,6 +9,7 @@ import { Attempts, useAttempts } from './attempts.js';
 import { Output } from './data.js';
 import { Failure, failureOf } from './failure.js';
 import { JobProgress, Labels, Progress } from './jobs.js';
+import { Logs } from './logs.js';
 import { Profile, Threads } from './profile.js';
 import { Graph, Iterations, Step, StepTable, WorkerShares } from './steps.js';
 import { Timeline } from './timeline.js';
@@ -132,9 +133,6 @@ function Overview({ job, explained, filters }) {
   const history = useGet('history', { fromMillis: job.submittedAtMillis, toMillis: job.finishedAtMillis }, whileLive(job, 2)).data;
   const workers = useGet('workers', {}, { version: job.finishedAtMillis || job.attemptsStarted }).data?.workers ?? NONE;
   const rows = useAttempts(explained);
-  const charts = html`
-    ${summaries && graph?.loops.map((loop) => html`<${Iterations} key=${loop.loop.id} of=${loop} graph=${graph} summaries=${summaries} />`)}
-    ${history?.series.length > 0 && history.times.length > 2 && html`<${Card} title="The cluster during this job"><${MetricCharts} history=${history} kind="job" /><//>`}`;
   return html`
     <${Failure} job=${job} summary=${explained.summary} />
     <section aria-label="totals and timeline" aria-busy=${!rows || !graph}>
@@ -142,10 +140,12 @@ function Overview({ job, explained, filters }) {
       <${Timeline} rows=${rows ?? NONE} workers=${workers} explained=${explained} zoom=${filters.zoom} />
     </section>
     <${Findings} of=${explained} />
-    <${Graph} job=${job} graph=${graph} charts=${charts}>
+    <${Graph} job=${job} graph=${graph}>
       ${!job.finishedAtMillis && job.stages.length > 0 && html`<${Stages} job=${job} />`}
       ${graph && summaries && html`<${StepTable} job=${job} graph=${graph} summaries=${summaries} />`}
-    <//>`;
+    <//>
+    ${summaries && graph?.loops.map((loop) => html`<${Iterations} key=${loop.loop.id} of=${loop} graph=${graph} summaries=${summaries} />`)}
+    ${history?.series.length > 0 && history.times.length > 2 && html`<${Card} title="The cluster during this job"><${MetricCharts} history=${history} kind="job" /><//>`}`;
 }
 
 function Tasks({ job, explained, filters }) {
@@ -154,6 +154,8 @@ function Tasks({ job, explained, filters }) {
     <${Attempts} explained=${explained} filters=${filters} />
     ${data ? html`<${WorkerShares} of=${data.workers} />` : html`<${Waiting} error=${error} />`}`;
 }
+
+const AllLogs = ({ job }) => html`<${Logs} job=${job.id} filters=${{}} />`;
 
 const Details = ({ job, explained }) => html`
   <div class="columns"><${Definition} job=${job} /><${Counters} of=${job.counters} /></div>
@@ -176,7 +178,7 @@ export function Job({ job: id, view, filters }) {
   const { job, summary } = data;
   hasEnded.current = job.finishedAtMillis > 0;
   const [name, entry] = view.split('/');
-  const page = { tasks: Tasks, details: Details, profile: Profile, threads: Threads, output: Output, steps: Step }[name] ?? Overview;
+  const page = { tasks: Tasks, details: Details, profile: Profile, threads: Threads, output: Output, logs: AllLogs, steps: Step }[name] ?? Overview;
   const isExplainedBelow = Boolean(failureOf(job));
   return html`
     <section class="summary job ${tone(job, summary)}">

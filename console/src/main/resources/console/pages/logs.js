@@ -1,9 +1,9 @@
-// The logs of a job's attempts.
+// The logs of a job's attempts. Those of one attempt are a page, and all together are a view of the job.
 import { html, useRef } from '../preact.js';
 import { to, toLog } from '../address.js';
 import { live, report, useGet } from '../api.js';
 import { count, words } from '../format.js';
-import { Card, Gaps, Pending, State, Summary } from '../parts.js';
+import { Card, Command, Gaps, Pending, State, Summary } from '../parts.js';
 
 const name = ({ attempt }) => `${attempt.job}/${words(attempt.stage)}/${attempt.index}/${attempt.number}`;
 const ENDS = { COMMITTED: 'succeeded', FAILED: 'failed', LOST: 'was lost', STOPPED: 'was stopped', RUNNING: 'is running', ASSIGNED: 'is waiting' };
@@ -34,11 +34,13 @@ export function Logs({ job, filters: { attempt } }) {
   const { data: all, error } = useGet(`jobs/${job}/logs`, { attempt }, { version: isLive, seconds: isLive && live.status.liveJobs ? 2 : 0 });
   const data = all && report && attempt ? { ...all, logs: all.logs.filter((log) => `${name(log)}/`.startsWith(`${attempt}/`)) } : all; // A report has one list of logs.
   if (!data) return html`<${Pending} error=${error} />`;
+  const about = summary(job, attempt, data);
   return html`
-    <${Summary} of=${summary(job, attempt, data)}>
-      <${Gaps} of=${data.gaps} />
-      <div class="row"><a href=${to(`jobs/${job}`)}>Back to ${job}</a>${attempt && html`<a href=${to(`jobs/${job}/logs`)}>All logs of this job</a>`}</div>
-    <//>
+    ${attempt ? html`
+      <${Summary} of=${about}>
+        <${Gaps} of=${data.gaps} />
+        <div class="row"><a href=${to(`jobs/${job}`)}>Back to ${job}</a><a href=${to(`jobs/${job}/logs`)}>All logs of this job</a></div>
+      <//>` : html`<section><p>${about.message}</p>${!report && html`<${Command} text=${about.command} />`}<${Gaps} of=${data.gaps} /></section>`}
     ${data.logs.toSorted((one, other) => !one.message - !other.message || name(one).localeCompare(name(other), 'en', { numeric: true })).map((log) => html`
       <${Card} key=${name(log)} title=${html`<a href=${toLog(name(log))}>${name(log)}</a> on ${log.worker.worker} <${State} of=${log.state} />`}>
         ${data.logs.length > 1 && log.message && html`<p>${log.message}</p>`}

@@ -31,8 +31,8 @@ const toNodes = (node) => (node.nodeType === Node.TEXT_NODE
   ? node.data
   : h(node.localName, Object.fromEntries([...node.attributes].map(({ name, value }) => [name, value])), [...node.childNodes].map(toNodes)));
 
-/** Shows the graph, with `children` beside it if there is room. `charts` follow them beside a tall graph, and are otherwise below it. */
-export function Graph({ job, graph, charts, children }) {
+/** Shows the graph, with `children` beside it if there is room. */
+export function Graph({ job, graph, children }) {
   const [element, available] = useWidth();
   const width = Math.floor((available - CARD_PADDING) / 20) * 20;
   const load = async () => ({ svg: available ? await getGraph(job.id, width) : '' });
@@ -62,9 +62,8 @@ export function Graph({ job, graph, charts, children }) {
           <${Gaps} of=${graph?.notes ?? []} />
         </div>
       <//>
-      <div class="stack">${children}${isTall && charts}</div>
-    </div>
-    ${!isTall && charts}`;
+      <div class="stack">${children}</div>
+    </div>`;
 }
 
 export function StepTable({ job, graph, summaries }) {
