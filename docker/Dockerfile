@@ -29,7 +29,7 @@ RUN ln -s /opt/jangada/docker/entrypoint.sh /usr/local/bin/jangada \
  && install -d -o 7100 -g 7100 -m 700 /etc/jangada \
  && for holder in ca m1 m2 m3 w1 w2 w3 operator prometheus; do install -d -o 7100 -g 7100 -m 700 /keys/$holder; done \
  # Create the class data archive now, because the runtime user cannot write it.
- && jangada --prepare
+ && (jangada --prepare || tail /opt/jangada/*.jsa.log)
 ARG VERSION
 LABEL org.opencontainers.image.title=Jangada \
       org.opencontainers.image.description="A fault-tolerant MapReduce engine" \

@@ -57,7 +57,7 @@ fetch() {
             fi
             ;;
         *) cp "$from/$1" "$work/$1" ;;
-    esac || die "cannot get $from/$1"
+    esac || die "cannot get $from/$1: check that address, or pass the right one with --from DIRECTORY or --from URL"
 }
 
 # Prints the checksum that the release lists for the file $1, or nothing.

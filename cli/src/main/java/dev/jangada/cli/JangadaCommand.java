@@ -32,6 +32,8 @@ import dev.jangada.cli.terminal.ResultStream;
 import dev.jangada.cli.terminal.Terminal;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -118,6 +120,11 @@ public final class JangadaCommand {
         Terminal terminal = Terminal.ofProcess(results);
         if (!LogProfile.isServer()) {
             System.setOut(System.err); // Keep the output of an embedded job out of the command's results.
+        }
+        // The JVM resolves relative paths against the decoded name, which is another directory if decoding failed.
+        if (Files.notExists(Path.of("").toAbsolutePath())) {
+            terminal.printMessage("the name of the working directory is not valid UTF-8: rename it, or use another");
+            System.exit(ExitCode.FAILED);
         }
         int code;
         try {

@@ -58,6 +58,8 @@ public final class InitCommand implements Callable<Integer> {
     public Integer call() {
         if (!template.equals(EXAMPLES) && !TEMPLATES.containsKey(template)) {
             throw CommandException.usage("there is no template '" + template + "': use " + NAMES);
+        } else if (Files.isRegularFile(directory)) {
+            throw CommandException.usage(directory + " is a file: name a directory for the project");
         }
         try {
             terminal.out().print(template.equals(EXAMPLES) ? copyExamples() : writeProject());

@@ -130,6 +130,39 @@ class LauncherIT {
                 .contains("width 123.");
     }
 
+    /** With such a locale, the JVM would write to the directory "Jos??" instead of "José". */
+    @ParameterizedTest
+    @ValueSource(strings = {"LANG=C", "LANG=xx_XX.UTF-8", "LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8", "LC_CTYPE=UTF-8"})
+    @EnabledOnOs(OS.LINUX)
+    void localeThatIsNotInstalledIsReplaced(String variables) throws Exception {
+        Files.writeString(home.resolve("jdk/bin/java"), "#!/bin/sh\nlocale charmap\n");
+        assertThat(shell("env -u LC_ALL " + variables + " JAVA_HOME=$JDK bash $L status"))
+                .isEqualTo("UTF-8\n");
+    }
+
+    @Test
+    void collectorOfTheEnvironmentIsTheOnlyOne() throws Exception {
+        Files.writeString(home.resolve("jdk/bin/java"), "#!/bin/sh\necho \"$* [$JAVA_TOOL_OPTIONS]\"\n");
+        assertThat(shell("JAVA_TOOL_OPTIONS='-XX:+UseG1GC -Da=b' JAVA_HOME=$JDK bash $L status"))
+                .containsOnlyOnce("GC")
+                .contains("-XX:+UseG1GC", "[ -Da=b]");
+    }
+
+    @Test
+    void launcherRunsUnderAnyShellAndPrintsNothingOfItsOwn() throws Exception {
+        assertThat(shell("cd ${L%/*}; JAVA_HOME=$JDK sh jangada status")).endsWith(" status\n");
+        assertThat(shell("cd ${L%/*}/..; CDPATH=/:. JAVA_HOME=$JDK bash bin/jangada status"))
+                .hasLineCount(1);
+    }
+
+    @Test
+    void preparingReportsAFailedTraining() throws Exception {
+        Files.writeString(home.resolve("jdk/bin/java"), "#!/bin/sh\necho no room\n");
+        assertThat(shell("rmdir ${L%/*}/../*.lock; JAVA_HOME=$JDK bash $L --prepare; echo exit $?"))
+                .contains(archive + ".log", "exit 1");
+        assertThat(Path.of(archive + ".log")).hasContent("no room");
+    }
+
     @Test
     void preparingMakesAnArchiveAndLeavesTheClusterOfTheUserAlone() throws Exception {
         assertThat(listJobs()).contains("-XX:SharedArchiveFile=" + archive).endsWith(" jobs list\n");
