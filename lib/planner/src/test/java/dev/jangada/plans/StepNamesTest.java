@@ -14,7 +14,7 @@ import dev.jangada.planner.PlanPrinter;
 import dev.jangada.planner.PlanPrinter.BuildSide;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,20 +30,25 @@ class StepNamesTest {
 
     /** Returns a job that gives the chosen ones of its data sets their names. */
     private static JobGraph report(String... chosen) {
-        BiFunction<DataSet<?>, String, DataSet<?>> name =
-                (data, title) -> Set.of(chosen).contains(title) ? data.named(title) : data;
+        BiConsumer<DataSet<?>, String> name = (data, title) -> {
+            if (Set.of(chosen).contains(title)) {
+                data.named(title);
+            }
+        };
         JobDefinition definition = job -> {
             DataSet<User> users = job.read(Tsv.of(User.class));
-            name.apply(users, "people");
+            name.accept(users, "people");
             DataSet<User> known = users.filter(user -> !user.country().isEmpty());
-            name.apply(known, "known");
+            name.accept(known, "known");
             DataSet<Total> totals = job.read(Tsv.of(Visit.class), "visits")
                     .join(known, Visit::user, User::name)
                     .map((visit, user) -> new Total(user.country(), visit.time()))
                     .keyBy(Total::country)
                     .aggregate(Total.class, all -> all.sum(Total::time));
-            name.apply(totals, "totals");
-            name.apply(totals.orderBy(by -> by.desc(Total::time)), "ranking").writeText();
+            name.accept(totals, "totals");
+            var ranking = totals.orderBy(by -> by.desc(Total::time));
+            name.accept(ranking, "ranking");
+            ranking.writeText();
         };
         return JobGraph.of(definition, Arguments.none());
     }

@@ -143,7 +143,7 @@ class MasterStartIT {
                 .getStorageDir()
                 .getCurrentDir()
                 .toPath();
-        for (int round = 0; new OfflineLog(log.getParent()).firstIndex() == 0; round++) {
+        for (int round = 0; new OfflineLog(log.resolveSibling("")).firstIndex() == 0; round++) {
             group.registerMany("w" + round + "-", 30);
         }
         group.close();

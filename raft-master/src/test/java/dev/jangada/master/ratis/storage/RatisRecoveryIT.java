@@ -75,7 +75,7 @@ public class RatisRecoveryIT {
             group.registerMany("many", 400);
             RatisNode leader = group.leader();
             Path log = log(leader);
-            await().atMost(Timeouts.SHORT).until(() -> new OfflineLog(log.getParent()).firstIndex() > 100);
+            await().atMost(Timeouts.SHORT).until(() -> new OfflineLog(log.resolveSibling("")).firstIndex() > 100);
             long begin = System.nanoTime();
             RatisNode restarted = group.start(behind, StartMode.RESTART);
             group.awaitEqualStates();
@@ -112,7 +112,7 @@ public class RatisRecoveryIT {
             before.put(mark, Files.readAllBytes(mark));
             group.registerMany("many", 400);
             Path leading = log(group.leader());
-            await().atMost(Timeouts.SHORT).until(() -> new OfflineLog(leading.getParent()).firstIndex() > 100);
+            await().atMost(Timeouts.SHORT).until(() -> new OfflineLog(leading.resolveSibling("")).firstIndex() > 100);
             group.start(behind, StartMode.RESTART);
             group.awaitEqualStates();
             group.crash(behind);
