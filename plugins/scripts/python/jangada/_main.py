@@ -35,8 +35,9 @@ def _jangada_start():
     version = "%d.%d" % sys.version_info[:2]
     if version != settings["python"]:
         refuse(
-            "the job was submitted with Python %s, but %s on the worker is Python %s, which cannot run its pickled functions: name an"
-            " interpreter of the same version with --python, or bring one with --environment" % (settings["python"], sys.executable, version)
+            "the job was submitted with Python %s, but %s on the worker is Python %s, which cannot run its pickled functions: start the"
+            " workers with the same version on their PATH, name another interpreter of theirs with --python, or bring one with --environment"
+            % (settings["python"], sys.executable, version)
         )
     from jangada import _worker
 

@@ -149,6 +149,7 @@ record WorkingDirectory(Path path) {
         Path file = find(program, searchPath)
                 .orElseThrow(() -> CommandException.permanent("the program " + PrintableText.quoted(program)
                         + " was not found on " + host + ": install it on every worker, or ship it with --file"
+                        + (program.startsWith("/") ? "; a sandbox hides it unless it is on the worker's PATH" : "")
                         + (program.contains(" ") ? "; pass each argument as a word of its own" : "")));
         if (!Files.isReadable(file)) {
             return file;

@@ -53,6 +53,21 @@ class PythonIT {
         assertThat(tests("test_session.ActionsTest test_session.BadDataTest")).contains("OK");
     }
 
+    /** The interpreter of a virtual environment is a link to an installation that is not on the PATH. */
+    @Test
+    @Tag("nightly")
+    void sandboxedClusterRunsThePythonOfAVirtualEnvironment() {
+        shell().succeed("""
+                python3 -m venv --without-pip --system-site-packages venv
+                export PATH=$PWD/venv/bin:$(dirname "$(command -v jangada)"):/usr/bin:/bin JANGADA_ALLOW_WRITE=
+                export JANGADA_MASTERS=$(jangada cluster start --dir cluster --master-count 1 --worker-count 1)
+                trap 'jangada cluster stop --dir cluster' EXIT
+                echo raft raft > in
+                python3 $EXAMPLES/python/wordcount.py in --output out
+                """);
+        assertThat(shell().lines("out")).containsExactly("raft\t2");
+    }
+
     @Test
     void tablesKeepTheirTypes() {
         UserShell.requirePython("pyarrow", "pandas");

@@ -271,6 +271,12 @@ final class JobScope {
                 (name, value) -> programs.addAll(PATH_VARIABLE.matcher(name).matches() ? paths(value) : List.of()));
         for (String directory : paths(environment.getOrDefault("PATH", ""))) {
             BESIDE_PROGRAMS.forEach(name -> programs.add(directory + "/../" + name));
+            // The interpreter of a virtual environment is a link into an installation of uv, pyenv or conda.
+            Path python = Path.of(directory, "python3");
+            if (Files.isSymbolicLink(python) && Files.exists(python)) {
+                programs.add(python.toString());
+                programs.add(python.toRealPath().resolveSibling("../lib").toString());
+            }
         }
         programs.add(System.getProperty("user.home") + "/.local/lib"); // The packages of pip install --user.
         programs.add("/tmp/krb5cc_" + Files.getAttribute(own.jars(), "unix:uid")); // The Kerberos ticket for HDFS.
