@@ -222,7 +222,8 @@ def csv_row(types: Mapping[str, Callable[[str], Any]]) -> Callable[[bytes], dict
             try:
                 row[name] = None if row[name] in ("", None) else convert(row[name])
             except (ArithmeticError, KeyError, ValueError) as error:
-                raise ValueError(f"the value {describe(row[name])} of the column '{name}' cannot be converted: {error}") from None
+                reason = "it is not a decimal number" if type(error).__name__ == "InvalidOperation" else error
+                raise ValueError(f"the value {describe(row[name])} of the column '{name}' cannot be converted: {reason}") from None
         return row
 
     return parse

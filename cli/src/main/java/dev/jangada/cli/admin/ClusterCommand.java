@@ -48,7 +48,7 @@ public record ClusterCommand(Terminal terminal) {
                 names = "--dir",
                 paramLabel = "DIR",
                 description = "directory of the cluster (default: ~/.jangada/cluster)",
-                defaultValue = "${sys:user.home}/.jangada/cluster")
+                defaultValue = "${env:HOME:-${sys:user.home}}/.jangada/cluster")
         private Path directory = Path.of("");
 
         @SuppressWarnings("UnusedVariable") // ErrorHandler reads the option from the parse result

@@ -57,9 +57,9 @@ public record Warehouse(String location, Storage storage, Clock clock) {
      */
     public static Warehouse forUser(Map<String, String> environment) {
         String data = environment.getOrDefault("XDG_DATA_HOME", "");
-        return fromEnvironment(environment)
-                .orElseGet(() ->
-                        at((data.isBlank() ? System.getProperty("user.home") + "/.local/share" : data) + "/jangada"));
+        String home = environment.getOrDefault("HOME", "");
+        String share = (home.isBlank() ? System.getProperty("user.home") : home) + "/.local/share";
+        return fromEnvironment(environment).orElseGet(() -> at((data.isBlank() ? share : data) + "/jangada"));
     }
 
     /**

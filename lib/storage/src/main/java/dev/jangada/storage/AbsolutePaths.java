@@ -2,6 +2,8 @@ package dev.jangada.storage;
 
 import dev.jangada.api.internal.Platform;
 import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -14,6 +16,8 @@ public final class AbsolutePaths {
     /**
      * Makes a path or glob absolute and removes its {@code .} components. Keeps {@code ..}, whose meaning depends on
      * symbolic links. A URI is returned unchanged.
+     *
+     * @throws InvalidPathException if this JVM's locale cannot represent the absolute path
      */
     public static String of(String path) {
         if (SCHEME.matcher(path).matches()) {
@@ -22,6 +26,12 @@ public final class AbsolutePaths {
         if (Platform.isWindows()) { // A Path cannot hold a wildcard there. A path such as /data may be the workers'.
             String whole = path.startsWith("/") ? path : new File(path).getAbsolutePath();
             return Platform.withSlashes(whole).replaceAll("(?<=[^:])/\\.(?=/|$)", "");
+        }
+        // The JVM resolves a relative path against the decoded name, which is another directory if decoding failed.
+        if (!path.startsWith("/") && Files.notExists(Path.of("").toAbsolutePath())) {
+            throw new InvalidPathException(
+                    path,
+                    "the working directory's name is not valid in this locale, so a relative path needs LC_ALL=C.UTF-8");
         }
         Path absolute = Path.of(path).toAbsolutePath();
         Path cleaned = absolute.getRoot();
