@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -82,7 +83,9 @@ class SentencesSimTest {
     /** An estimate is within a factor of 2 and the time of one task, unless a worker is lost after it was made. */
     private void check(TimedRun run, Estimate estimate) {
         if (estimate.atMillis >= run.lossMillis) {
-            long actual = (estimate.part.equals("loop") ? run.loopEnd : run.stageEnds.get(estimate.stage))
+            long actual = (estimate.part.equals("loop")
+                            ? run.loopEnd
+                            : Objects.requireNonNull(run.stageEnds.get(estimate.stage)))
                     - estimate.atMillis;
             long task = run.shapes.stream()
                     .mapToLong(step -> Math.max(step.mapMillis(), step.reduceMillis()))
@@ -138,7 +141,7 @@ class SentencesSimTest {
         find(findings, "The slowest step.* is (step\\d): its tasks ran for " + TIME + ".* is (\\d+) %")
                 .ifPresent(found -> {
                     count("slowest");
-                    long millis = run.stepMillis.get(found.group(1));
+                    long millis = Objects.requireNonNull(run.stepMillis.get(found.group(1)));
                     assertThat(millis).isEqualTo(Collections.max(run.stepMillis.values(), Comparator.naturalOrder()));
                     assertTime(found.group(2), millis);
                     assertThat(Double.parseDouble(found.group(3))).isCloseTo(100.0 * millis / elapsed, within(1.0));

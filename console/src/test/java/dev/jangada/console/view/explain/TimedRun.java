@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 
@@ -146,7 +147,7 @@ final class TimedRun {
         cluster.pass(TICK);
         int before = running.size();
         for (WorkerRef worker : List.copyOf(running.keySet())) {
-            if (running.get(worker).end <= cluster.now()) {
+            if (Objects.requireNonNull(running.get(worker)).end <= cluster.now()) {
                 end(worker, running.remove(worker));
             }
         }
