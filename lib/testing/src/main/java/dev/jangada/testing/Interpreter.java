@@ -278,7 +278,7 @@ final class Interpreter {
 
     /** Runs the same number of tasks in every variation, as a cluster does. */
     private void repartition(Node.Grouping grouping, RoundRobin turns, LocalPipeline out) {
-        LocalShuffle shuffle = new LocalShuffle(grouping.spec());
+        LocalShuffle shuffle = new LocalShuffle(grouping);
         var keys = turns.keys(0);
         each(grouping.inputs().get(0), LocalPipeline.into(record -> keys.map(record, shuffle.emitter(attempt))));
         List<List<LocalShuffle.EncodedPair>> records = shuffle.groups();
@@ -292,7 +292,7 @@ final class Interpreter {
     }
 
     private void group(Node.Grouping grouping, LocalPipeline out) {
-        LocalShuffle shuffle = new LocalShuffle(grouping.spec());
+        LocalShuffle shuffle = new LocalShuffle(grouping);
         for (int i = 0; i < grouping.sides().size(); i++) {
             int side = i;
             each(
@@ -324,7 +324,7 @@ final class Interpreter {
             LocalShuffle shuffle,
             List<List<LocalShuffle.EncodedPair>> partition,
             Operator<Object, Object> out) {
-        ShuffleSpec stage = grouping.spec();
+        ShuffleSpec stage = attempt.own(grouping).spec();
         Reduction.ByFunction reduction = attempt.own(grouping).reduction().asFunction(stage);
         Collector<Object> output = attempt.output(out);
         Emitter<Object, Object> emitter = reduction.emitter(output);

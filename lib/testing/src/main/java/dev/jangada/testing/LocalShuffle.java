@@ -6,6 +6,7 @@ import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.transform.Throwables;
@@ -23,12 +24,14 @@ final class LocalShuffle {
     /** More than one, so that a user partitioner is exercised. */
     private static final int PARTITIONS = 3;
 
+    private final Node.Grouping grouping;
     private final ShuffleSpec spec;
     private List<EncodedPair> pairs = new ArrayList<>();
 
-    /** Creates a shuffle. */
-    LocalShuffle(ShuffleSpec spec) {
-        this.spec = spec;
+    /** Values are encoded with a task's own copy of the grouping, because the type of an aggregate calls functions. */
+    LocalShuffle(Node.Grouping grouping) {
+        this.grouping = grouping;
+        this.spec = grouping.spec();
     }
 
     /** An encoded key and value. */
@@ -72,15 +75,16 @@ final class LocalShuffle {
             return same;
         }
         Utf8 key = same.get(0).key();
+        Type<Object> type = attempt.own(grouping).spec().valueType();
         List<EncodedPair> results = new ArrayList<>();
         attempt.call(
                 bytes -> {
-                    try (GroupValues values = new GroupValues(same, spec.valueType(), attempt)) {
+                    try (GroupValues values = new GroupValues(same, type, attempt)) {
                         function.combine(
                                 decode(spec.keyType(), key),
                                 values,
-                                attempt.output(value ->
-                                        results.add(new EncodedPair(key, Encoding.encode(spec.valueType(), value)))));
+                                attempt.output(
+                                        value -> results.add(new EncodedPair(key, Encoding.encode(type, value)))));
                     }
                 },
                 key,
@@ -178,7 +182,8 @@ final class LocalShuffle {
         @Override
         public void emit(Object key, Object value) {
             attempt.checkUse();
-            pairs.add(new EncodedPair(Encoding.encode(spec.keyType(), key), Encoding.encode(spec.valueType(), value)));
+            ShuffleSpec own = attempt.own(grouping).spec();
+            pairs.add(new EncodedPair(Encoding.encode(own.keyType(), key), Encoding.encode(own.valueType(), value)));
         }
 
         @Override

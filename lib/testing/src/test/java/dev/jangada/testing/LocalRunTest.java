@@ -75,6 +75,22 @@ class LocalRunTest {
         assertThat(new String(run.bytes(), UTF_8)).isEqualTo("BR\t/a\t1\nBR\t/b\t2\nDE\t/a\t1\n");
     }
 
+    record Share(String user, long percent) {}
+
+    @Test
+    void functionOfAnAggregateReadsABroadcastVariable() {
+        LocalRun run = LocalRun.of(job -> {
+            DataSet<Visit> visits = job.read(Tsv.of(Visit.class));
+            var total = visits.map(Visit::time).broadcastReduce(0L, Long::sum);
+            visits.keyBy(Visit::user)
+                    .aggregate(Share.class, all -> all.sum(visit -> 100 * visit.time() / total.get()))
+                    .writeText();
+        });
+
+        assertThat(run.input("ana\t/a\t1\nbob\t/a\t2\nana\t/b\t7\n").run().output())
+                .containsExactly("ana\t80", "bob\t20");
+    }
+
     @Test
     void outputsHaveTheNamesThatTheProgramGives() {
         LocalRun run = LocalRun.of(job -> job.read(Tsv.of(User.class)).write(Text.outputBy(User::country)));
