@@ -15,9 +15,6 @@
     <repository>
       <id>jangada</id>
       <url>${repository}</url>
-      <releases>
-        <enabled>false</enabled>
-      </releases>
     </repository>
   </repositories>
 

@@ -17,9 +17,6 @@
     <repository>
       <id>jangada</id>
       <url>${repository}</url>
-      <releases>
-        <enabled>false</enabled>
-      </releases>
     </repository>
   </repositories>
 
