@@ -385,7 +385,8 @@ class JobViewsIT {
                 .path("job")
                 .asText();
         browser.go("jobs/" + unconfirmed);
-        browser.sees("h1", "failed", "--overwrite");
+        browser.sees("h1", "failed");
+        browser.sees(".failure", "--overwrite");
 
         browser.open(link(person("eve/view"), id));
         browser.sees("#caller", "eve");
