@@ -6,10 +6,11 @@ export const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? '
 export const words = (constant) => constant.toLowerCase().replaceAll('_', ' ');
 export const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
+/** Rounds as Phrases.duration does, so that a figure equals the one in the sentence beside it. */
 export function duration(millis) {
-  const seconds = Math.floor(millis / 1000);
-  if (seconds < 1) return `${Math.max(0, Math.round(millis))} ms`;
-  if (seconds < 60) return `${(millis / 1000).toFixed(1)} s`;
+  const seconds = Math.round(millis / 1000);
+  if (millis < 1000) return `${Math.max(0, Math.round(millis))} ms`;
+  if (millis < 59950) return `${(Math.round(millis / 100) / 10).toFixed(1)} s`;
   if (seconds < 3600) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
   return `${Math.floor(seconds / 3600)} h ${Math.floor((seconds % 3600) / 60)} min`;
 }

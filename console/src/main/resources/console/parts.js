@@ -50,7 +50,7 @@ export function hueColor(near, hue) {
 }
 
 /** The start of the reason of a failed attempt, as FailureCause.describe writes it. */
-const FAILED_ATTEMPT = /(?:task failed (\d+) times, last as )?(job-\d\S*\/\d+ on [^\s@]+)@\d+(?: failed, and trying again can't help)?: (.*?)(\.?)$/s;
+const FAILED_ATTEMPT = /(?:task failed (\d+) times, last as )?(job-\d\S*\/\d+ on [^\s@]+)@\d+(?: failed, and trying again can't help)?: (.*?)(\.?)\.?$/s;
 
 /** Puts the cause of a failure before its attempt, and drops the epochs of workers. */
 const readable = (text) => text

@@ -61,7 +61,11 @@ final class GraphText {
             case "RUNNING" -> time + " · " + (int) (100 * node.getProgress()) + " %";
             case "FAILED" -> "failed after " + time;
             case "STOPPED" -> "stopped after " + time;
-            default -> time + (node.getShuffleBytes() > 0 ? " · shuffle " + Phrases.bytes(node.getShuffleBytes()) : "");
+            // A time with minutes leaves no room for the shuffle in the box.
+            default ->
+                node.getShuffleBytes() > 0 && !time.contains("min")
+                        ? time + " · shuffle " + Phrases.bytes(node.getShuffleBytes())
+                        : time;
         };
     }
 
