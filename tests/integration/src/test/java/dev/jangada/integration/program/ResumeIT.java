@@ -303,7 +303,7 @@ class ResumeIT {
             await().atMost(Timeouts.LONG).until(() -> jangada.job(id).status().state() == JobState.FAILED);
         }
 
-        assertThat(jobs(0, "explain", id)).contains("failed and is held");
+        assertThat(jobs(0, "explain", id, "--details")).contains("failed and is held");
         assertThat(job.directory().resolve("outputs")).isEmptyDirectory();
     }
 
