@@ -32,6 +32,7 @@ public final class AppliedCore {
     private long appliedTerm;
     private boolean broken;
     private volatile long timeMillis;
+    private volatile @Nullable StateDigest lastDigest;
 
     /** Creates an empty core that supports log formats up to {@code knownFormat}. */
     public AppliedCore(String clusterId, int knownFormat) {
@@ -164,10 +165,19 @@ public final class AppliedCore {
     /** An immutable copy of the state, with its log index. */
     public record StateCopy(long index, ClusterImage image) {}
 
-    /** Returns the hash of the state with its log index. Only copying the state holds the lock. */
+    /**
+     * Returns the hash of the state with its log index. Only copying the state holds the lock. Hashing a large state
+     * takes seconds, so the result is reused until the index changes.
+     */
     public StateDigest digest() {
+        StateDigest last = lastDigest;
+        if (last != null && last.index() == appliedIndex()) {
+            return last;
+        }
         StateCopy copy = read(state -> new StateCopy(appliedIndex, state.image()));
-        return new StateDigest(copy.index(), copy.image().hash());
+        StateDigest digest = new StateDigest(copy.index(), copy.image().hash());
+        lastDigest = digest;
+        return digest;
     }
 
     /** Returns the position of the last applied entry. The term is 0 before the first entry. */
@@ -188,6 +198,7 @@ public final class AppliedCore {
     /** Replaces the state with that of a snapshot. */
     public synchronized void restore(ClusterState state, LogPosition place) {
         coordinator = new Coordinator(state);
+        lastDigest = null;
         timeMillis = state.timeMillis();
         appliedIndex = place.index();
         appliedTerm = place.term();

@@ -99,6 +99,21 @@ class AppliedCoreTest {
     }
 
     @Test
+    void stateIsHashedOnceForEachIndex() {
+        apply(2, 1, LogBytes.entry(2, register));
+        StateDigest first = core.digest();
+        assertThat(core.digest()).isSameAs(first);
+
+        apply(2, 2, LogBytes.entry(2, TestGroup.registration("w2")));
+        long hash = core.freeze().image().hash();
+        assertThat(hash).isNotEqualTo(first.hash());
+        assertThat(core.digest()).isEqualTo(new StateDigest(2, hash));
+
+        core.passed(new AppliedCore.LogPosition(2, 3));
+        assertThat(core.digest()).isEqualTo(new StateDigest(3, hash));
+    }
+
+    @Test
     void restoredStateHasTheHashOfTheFrozenOne() {
         apply(2, 1, LogBytes.entry(2, register));
         AppliedCore.StateCopy frozen = core.freeze();
