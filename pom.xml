@@ -160,7 +160,10 @@
          only the C1 compiler, later compilation, no bytecode verification, no archive relocation, and no performance counters.
          The code cache is enlarged for the mutation tests. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:ReservedCodeCacheSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0 -XX:-UsePerfData</test.jvm>
-    <argLine>${test.jvm} -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
+    <!-- Options for every JVM that runs tests. The fuzzer loads an agent. Since JDK 21, that prints a warning unless it is allowed,
+         and Surefire fails on output from the thread that prints it. -->
+    <test.runner.jvm>-XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading</test.runner.jvm>
+    <argLine>${test.jvm} -XX:+UseSerialGC ${test.runner.jvm}</argLine>
     <!-- Options for executor JVMs in tests. -Pnightly uses the defaults that users get. -->
     <test.executor.jvm>${test.jvm}</test.executor.jvm>
     <!-- The script that starts Jangada processes in tests. If it is empty, they use the test's class path. -->

@@ -73,7 +73,7 @@
       <id>nightly</id>
       <properties>
         <!-- The randomized tests run for minutes in this profile, which is long enough for the C2 compiler to pay. -->
-        <argLine>-XX:+UseParallelGC -XX:MetaspaceSize=256m</argLine>
+        <argLine>-XX:+UseParallelGC ${test.runner.jvm}</argLine>
       </properties>
     </profile>
   </profiles>

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.random.RandomGenerator;
+import java.util.spi.ToolProvider;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -76,9 +76,10 @@ class UserClassLoaderTest {
     @Test
     void servicesOfAllModulesOfTheJdkAreFound() throws IOException {
         try (UserClassLoader loader = new UserClassLoader(List.of(), UserClassLoaderTest.class.getClassLoader())) {
-            assertThat(ServiceLoader.load(RandomGenerator.class, loader).stream()
-                            .map(provider -> provider.type().getSimpleName()))
-                    .contains("L64X128MixRandom");
+            // The application class loader defines jdk.compiler, as it defines jdk.random on JDK 17.
+            assertThat(ServiceLoader.load(ToolProvider.class, loader))
+                    .extracting(ToolProvider::name)
+                    .contains("javac");
         }
     }
 
