@@ -9,6 +9,7 @@ import dev.jangada.engine.split.ShuffleEstimate;
 import dev.jangada.planner.physical.JoinUse;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.StepLabel;
+import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.worker.task.PlanPreview;
 import dev.jangada.worker.task.PlanPreview.Step;
@@ -68,7 +69,11 @@ public record PlanReport(String job, PlanPreview forecast) {
         }
         table.print(to);
         for (Step step : forecast.steps()) {
-            printNeeds(to, "map tasks of step " + number(step), step.needs().get(0));
+            step.plan().notes().forEach(note -> to.println("Step " + number(step) + ": " + note));
+            if (!(step.plan().sink()
+                    instanceof StepSink.Blocks)) { // The stages of an operator usually have the same needs.
+                printNeeds(to, "map tasks of step " + number(step), step.needs().get(0));
+            }
             printNeeds(to, "reduce tasks of step " + number(step), step.needs().get(1));
         }
         List<JoinUse> joins = forecast.steps().stream()
@@ -78,7 +83,8 @@ public record PlanReport(String job, PlanPreview forecast) {
             to.println();
             joins.forEach(join -> to.println(join.describeEstimate()));
         }
-        if (joins.stream().anyMatch(join -> join.choice().isPresent())) {
+        if (joins.stream().anyMatch(join -> join.choice().isPresent())
+                || forecast.steps().stream().anyMatch(step -> step.plan().sink() instanceof StepSink.Blocks)) {
             to.println("A running job measures each side after its filters, and may choose differently.");
         }
         List<String> warnings = warnings();
@@ -193,6 +199,7 @@ public record PlanReport(String job, PlanPreview forecast) {
             node.put("number", number(step));
             node.put("name", step.plan().label().name().toString());
             step.plan().label().joins().stream().map(JoinUse::describeEstimate).forEach(node.putArray("joins")::add);
+            step.plan().notes().forEach(node.putArray("notes")::add);
             sources(step).forEach(node.putArray("reads")::add);
             node.put("inputBytes", step.forecast().inputBytes());
             node.put("maps", step.forecast().maps());

@@ -8,6 +8,7 @@ import dev.jangada.engine.collect.PairCollector;
 import dev.jangada.engine.collect.PairCollectors;
 import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.input.FormatReader;
+import dev.jangada.engine.input.NumberReader;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.sink.PartOutput;
@@ -26,11 +27,13 @@ import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.engine.user.LocatedTaskContext;
 import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.engine.user.Pipeline;
+import dev.jangada.engine.user.UnlocatedTaskContext;
 import dev.jangada.formats.TextFormat;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.join.InputTracker;
 import dev.jangada.planner.physical.MapBranch;
+import dev.jangada.planner.physical.StagedStep;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Shuffle;
@@ -93,6 +96,9 @@ public final class MapRunner {
     private MapResult write() throws IOException, TaskException {
         if (plan.shuffle().isPresent()) {
             return writeRun(plan.shuffle().get());
+        } else if (plan.sink() instanceof StepSink.Blocks) {
+            RunFile run = new StageRunner(plan.staged().orElseThrow(), task, environment, tally).writeBlocks();
+            return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot(), ShuffleMeasure.NONE);
         }
         Optional<StepSink.Parts> parts = plan.parts(task.split().source());
         return parts.isPresent() ? writePart(parts.get()) : writeResult();
@@ -104,7 +110,7 @@ public final class MapRunner {
             output.createNamedOutputs(plan.graph(), task.index());
             PartStage last = new PartStage(parts, output, latch, environment.cancellation());
             process(reader, last);
-            tally.add(Counter.MAP_OUTPUT_RECORDS, last.count());
+            tally.add(Counter.MAP_OUTPUT_RECORDS, plan.staged().isPresent() ? 0 : last.count());
             tally.add(Counter.MAP_OUTPUT_BYTES, last.bytes());
             environment.progress().progress(1);
             return new MapResult(Optional.empty(), output.commit(tally), tally.snapshot(), ShuffleMeasure.NONE);
@@ -150,7 +156,9 @@ public final class MapRunner {
 
     private RecordReader open() throws IOException, TaskException {
         Optional<TextSearch> search = branch.search();
-        if (search.isPresent()
+        if (plan.staged().isPresent()) {
+            return new NumberReader(task.index()); // The stage reads its input itself.
+        } else if (search.isPresent()
                 && task.split().data().isEmpty()
                 && !environment.skipMode().isOn()) {
             return FormatReader.ofTask(TextFormat.containing(search.get()), task.split(), environment, latch);
@@ -161,9 +169,27 @@ public final class MapRunner {
     /** Passes all input records through the task's operators into a sink. */
     private void process(RecordReader reader, Operator<Object, Object> sink) throws IOException, TaskException {
         try (Pipeline pipeline = new Pipeline(branch.transforms(), latch, new TaskOperators(plan.graph()::checked))) {
-            readAll(reader, pipeline, pipeline.open(sink, new LocatedTaskContext(reader, tally, latch)));
+            if (plan.staged().isPresent()) {
+                runStage(plan.staged().get(), pipeline, pipeline.open(sink, new UnlocatedTaskContext(tally, latch)));
+            } else {
+                readAll(reader, pipeline, pipeline.open(sink, new LocatedTaskContext(reader, tally, latch)));
+            }
             pipeline.finish();
         }
+    }
+
+    private void runStage(StagedStep step, Pipeline pipeline, Operator<Object, Object> first)
+            throws IOException, TaskException {
+        String source = "a record of " + plan.label().name();
+        new StageRunner(step, task, environment, tally).emitTo(record -> {
+            try {
+                first.accept(record);
+            } catch (Throwable e) {
+                latch.check();
+                pipeline.checkOperators(source);
+                throw UserCodeException.of(FAILED + " " + source, e);
+            }
+        });
     }
 
     private void readAll(RecordReader reader, Pipeline pipeline, Operator<Object, Object> first)

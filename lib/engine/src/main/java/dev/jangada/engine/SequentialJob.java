@@ -112,8 +112,10 @@ public final class SequentialJob {
             String step = "step-" + ++steps;
             BroadcastReader broadcasts = new BroadcastReader(environment);
             JobGraph graph = graphs.get();
+            Map<String, Long> counts = new HashMap<>(counted.user());
+            counts.putAll(counted.builtIn());
             PlanCursor cursor =
-                    SplitPlanner.resolve(graph, next.get().cursor(), counted.user(), broadcasts, request, environment);
+                    SplitPlanner.resolve(graph, next.get().cursor(), counts, broadcasts, request, environment);
             PhysicalStep plan = plan(graph, cursor, step, broadcasts);
             observer.accept(plan);
             counted = runStep(plan, () -> plan(graphs.get(), cursor, step, broadcasts), step);
@@ -250,7 +252,8 @@ public final class SequentialJob {
         public Opened open(List<Part> wanted) {
             List<Segment> all = new ArrayList<>();
             for (Part part : wanted) {
-                all.add(segment(all.size(), of(part.step()).get(part.index()), 0, part.partitions()));
+                all.add(segment(
+                        all.size(), of(part.step()).get(part.index()), part.firstPartition(), part.partitions()));
             }
             Iterator<Segment> segments = all.iterator();
             return new Opened() {

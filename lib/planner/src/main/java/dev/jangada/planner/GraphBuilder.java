@@ -37,6 +37,7 @@ import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.SortOrder;
+import dev.jangada.planner.staged.StagedOperator;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Literals;
 import dev.jangada.planner.transform.NamedOutputRecord;
@@ -241,7 +242,25 @@ final class GraphBuilder implements JobBuilder {
         return this;
     }
 
+    <R> DataSet<R> staged(StagedOperator operator, List<DataSet<Utf8>> inputs, Type<R> type) {
+        if (isInLoop()) {
+            throw new JobDefinitionException(
+                    CallSite.current() + " cannot be in the body of a loop: call it before or after iterate(...)");
+        }
+        noteInputs(operator.inputNames());
+        List<Node> read = inputs.stream()
+                .map(input -> ((RecordDataSet<Utf8>) input).use())
+                .toList();
+        nodes.materialized().addAll(read);
+        return register(new RecordDataSet<>(this, new Node.Staged(operator, read), LazyType.of(type)));
+    }
+
     private <T> DataSet<T> read(SourceKind kind, LazyType type, String... inputs) {
+        noteInputs(List.of(inputs));
+        return register(new RecordDataSet<>(this, new Node.Read(kind, List.of(inputs)), type));
+    }
+
+    private void noteInputs(List<String> inputs) {
         for (String name : inputs) {
             if (!INPUT_NAME.matcher(name).matches()) {
                 throw new JobDefinitionException(
@@ -250,7 +269,6 @@ final class GraphBuilder implements JobBuilder {
             }
         }
         reads = true;
-        return register(new RecordDataSet<>(this, new Node.Read(kind, List.of(inputs)), type));
     }
 
     /** Begins a loop body. The next node that is added must be the loop's {@link Node.IterationInput}. */

@@ -35,6 +35,7 @@ import dev.jangada.planner.physical.PhysicalPlan.Entry;
 import dev.jangada.planner.physical.PhysicalPlan.SortSide;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.ResultLifetimes;
+import dev.jangada.planner.physical.StagedStep;
 import dev.jangada.planner.physical.StepCompiler;
 import dev.jangada.planner.physical.StepLabel;
 import dev.jangada.planner.physical.StepName;
@@ -43,6 +44,7 @@ import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.physical.TableSink;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Shuffle;
+import dev.jangada.planner.staged.StagedOperator;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.planner.transform.Transform;
 import java.util.ArrayList;
@@ -57,6 +59,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -245,7 +248,10 @@ public final class JobGraph {
 
     /** Returns whether the job has exactly one step. */
     public boolean isOneStep() {
-        return isMapOnly() || (entries.size() == 1 && physicalPlan.lastEntryWritesOutput());
+        return isMapOnly()
+                || (entries.size() == 1
+                        && physicalPlan.lastEntryWritesOutput()
+                        && stagedOperators().isEmpty());
     }
 
     /** Returns whether the job has a loop. */
@@ -253,10 +259,11 @@ public final class JobGraph {
         return nodes.all().stream().anyMatch(Node.Loop.class::isInstance);
     }
 
-    /** Returns whether the definition sets a number of tasks, with {@code generate} or {@code repartition}. */
+    /** Returns whether the definition sets a number of tasks, with {@code generate}, {@code repartition} or a staged operator. */
     public boolean setsTasks() {
         return nodes.all().stream()
                 .anyMatch(node -> (node instanceof Node.Read read && read.source() instanceof SourceKind.Generated)
+                        || node instanceof Node.Staged
                         || (node instanceof Node.Grouping grouping
                                 && grouping.spec().partitioning() instanceof Partitioning.RoundRobin));
     }
@@ -475,8 +482,21 @@ public final class JobGraph {
                 compiled.storedSide(),
                 compiled.reduceTransforms(),
                 compiled.sink(),
-                isLast ? Optional.empty() : Optional.of(next(cursor, step)),
-                label(cursor.entry(), compiler));
+                isLast ? Optional.empty() : Optional.of(next(cursor, step, compiler.staged())),
+                label(cursor.entry(), compiler),
+                compiler.staged());
+    }
+
+    /** Returns the stage at a resolved cursor, if its entry is a staged operator. */
+    public Optional<StagedStep> staged(PlanCursor cursor) {
+        return StagedStep.at(nodes, physicalPlan, cursor);
+    }
+
+    /** Returns the operators that plan their own steps. */
+    public List<StagedOperator> stagedOperators() {
+        return nodes.all().stream()
+                .flatMap(node -> node instanceof Node.Staged staged ? Stream.of(staged.operator()) : Stream.empty())
+                .toList();
     }
 
     /** Returns the operators that the step at a {@linkplain #resolve resolved} cursor runs. */
@@ -494,7 +514,9 @@ public final class JobGraph {
     /** Returns the needs of the map tasks and of the reduce tasks of the step at a resolved cursor. */
     public List<Resources> needs(PlanCursor cursor) {
         StepOperators operators = operators(cursor);
-        return List.of(needs(operators.branches()), needs(List.of(operators.reduce())));
+        Resources ofMaps =
+                staged(cursor).map(step -> step.stage().needs()).orElseGet(() -> needs(operators.branches()));
+        return List.of(ofMaps, needs(List.of(operators.reduce())));
     }
 
     /** Returns what a task needs that runs any one of the chains. The operators of a chain share only their GPUs. */
@@ -521,11 +543,16 @@ public final class JobGraph {
         List<Entry> after = entries.subList(cursor.entry() + 1, entries.size());
         return after.stream().anyMatch(this::mayBeSkippedOrRepeated)
                 ? OptionalInt.empty()
-                : OptionalInt.of(after.size() + (physicalPlan.lastEntryWritesOutput() ? 0 : 1));
+                : OptionalInt.of(after.size()
+                        + staged(cursor)
+                                .map(step -> step.stage().outline().stagesLeft())
+                                .orElse(0)
+                        + (physicalPlan.lastEntryWritesOutput() ? 0 : 1));
     }
 
     private boolean mayBeSkippedOrRepeated(Entry entry) {
         return !(entry instanceof Compute compute)
+                || compute.node() instanceof Node.Staged
                 || (compute.node() instanceof Node.Grouping grouping
                         && compute.chain().target().isPresent()
                         && Join.valueJoin(grouping).isPresent());
@@ -542,7 +569,13 @@ public final class JobGraph {
                         nodes.number(node),
                         !node.conditions().isEmpty()))
                 .findFirst();
-        return new StepLabel(name(index, compiler.operators()), compiler.joins(), loop);
+        StepName name = name(index, compiler.operators());
+        return new StepLabel(
+                compiler.staged()
+                        .map(step -> name.ofStage(step.stage().outline().name()))
+                        .orElse(name),
+                compiler.joins(),
+                loop);
     }
 
     private StepName name(int index, StepOperators operators) {
@@ -593,18 +626,25 @@ public final class JobGraph {
         return nodes.number(((Compute) entry).chain().end().orElseThrow());
     }
 
-    private NextStep next(PlanCursor cursor, String step) {
+    private NextStep next(PlanCursor cursor, String step, Optional<StagedStep> staged) {
         SortedMap<Integer, String> producers = new TreeMap<>(cursor.results());
-        producers.put(resultKey(entries.get(cursor.entry())), step);
-        int next = cursor.entry() + 1;
-        SortedMap<Integer, JoinChoice> joins = lifetimes.pendingJoins(next, producers, cursor.joins());
-        producers.keySet().retainAll(lifetimes.needed(next, producers));
+        SortedMap<Integer, JoinChoice> joins = cursor.joins();
+        int next = cursor.entry();
+        if (staged.isPresent() && !staged.get().stage().isLast()) {
+            staged.get().finish(cursor.stages().stage(), step, producers);
+        } else {
+            producers.put(resultKey(entries.get(next++)), step);
+            joins = lifetimes.pendingJoins(next, producers, joins);
+            producers.keySet().retainAll(lifetimes.needed(next, producers));
+        }
         Set<String> retained = new LinkedHashSet<>(producers.values());
         retained.remove(step);
         cursor.loopOutputs().values().forEach(retained::addAll);
         PlanCursor after = cursor.movedTo(next, cursor.iteration(), producers, cursor.loopOutputs())
                 .withCounters(cursor.counters())
-                .withJoins(joins);
+                .withJoins(joins)
+                .withStages(
+                        staged.map(each -> cursor.stages().after(each.stage())).orElse(cursor.stages()));
         return new NextStep(after, new ArrayList<>(retained));
     }
 }

@@ -5,6 +5,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.ProbeSide;
+import dev.jangada.planner.physical.StagedStep;
 import dev.jangada.planner.physical.StepLabel;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.physical.StoredSide;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * @param sink the destination of the reduce output, or of the map output in a map-only step
  * @param next the state of the job after this step, or empty in the last step
  * @param label the description that is shown to users
+ * @param staged the stage that the map tasks run in place of a reader, if the step belongs to a staged operator
  */
 public record PhysicalStep(
         JobGraph graph,
@@ -42,7 +44,8 @@ public record PhysicalStep(
         List<Transform> reduceTransforms,
         StepSink sink,
         Optional<NextStep> next,
-        StepLabel label) {
+        StepLabel label,
+        Optional<StagedStep> staged) {
 
     /** Copies the lists. */
     public PhysicalStep {
@@ -66,6 +69,9 @@ public record PhysicalStep(
 
     /** Returns the earlier steps whose results the map tasks load into hash tables. */
     public List<String> broadcastSteps() {
+        if (staged.isPresent()) {
+            return staged.get().stepsOf(staged.get().stage().outline().broadcasts());
+        }
         return label.joins().stream()
                 .flatMap(join -> join.buildSteps().stream())
                 .toList();
@@ -73,6 +79,9 @@ public record PhysicalStep(
 
     /** Returns the earlier steps whose results this step reads. Broadcast variables do not count. */
     public List<String> readSteps() {
+        if (staged.isPresent()) {
+            return staged.get().stepsOf(staged.get().stage().outline().reads());
+        }
         Stream<String> byMaps = branches.stream().flatMap(branch -> branch.source().steps().stream());
         Stream<String> joined = storedSide.stream().map(side -> side.result().step());
         return Stream.of(byMaps, mergedSteps.stream(), joined, broadcastSteps().stream())
@@ -87,6 +96,11 @@ public record PhysicalStep(
                 .filter(join -> !join.buildSteps().isEmpty())
                 .mapToLong(join -> join.choice().orElseThrow().bytes())
                 .sum();
+    }
+
+    /** Returns what a staged operator says about its choices for this step. */
+    public List<String> notes() {
+        return staged.map(step -> step.stage().outline().notes()).orElse(List.of());
     }
 
     /** Returns whether the step reads any of the job's inputs. */

@@ -155,7 +155,7 @@ public final class PlanPrinter {
         } else if (sink instanceof StepSink.Materialized materialized) {
             return "materialized " + types(materialized.types());
         }
-        return "multiple outputs";
+        return sink instanceof StepSink.Blocks ? "blocks" : "multiple outputs";
     }
 
     private static String types(ElementTypes types) {

@@ -91,7 +91,7 @@ final class RecordDataSet<T> implements DataSet<T> {
     }
 
     /** Marks this data set as used and returns its node. */
-    private Node use() {
+    Node use() {
         job.use(this);
         return node.get();
     }
@@ -102,7 +102,7 @@ final class RecordDataSet<T> implements DataSet<T> {
         return result;
     }
 
-    private ElementTypes types() {
+    ElementTypes types() {
         return new ElementTypes(Optional.empty(), type.type());
     }
 

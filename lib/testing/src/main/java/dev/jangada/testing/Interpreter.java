@@ -111,6 +111,8 @@ final class Interpreter {
                     step.input(),
                     out.prepend(
                             program.graph().number(step), task -> task.own(step).transform()));
+        } else if (node instanceof Node.Staged staged) {
+            runStages(staged, out);
         } else if (node instanceof Node.Union union) {
             each(variation.order() ? union.second() : union.first(), out);
             each(variation.order() ? union.first() : union.second(), out);
@@ -124,6 +126,28 @@ final class Interpreter {
             throw new IllegalStateException(
                     "LocalRun does not support the node type " + node.getClass().getSimpleName());
         }
+    }
+
+    private void runStages(Node.Staged staged, LocalPipeline out) {
+        List<List<Utf8>> dataSets = staged.inputs().stream()
+                .map(input -> all(input).stream()
+                        .map(element -> element.encoded().value())
+                        .toList())
+                .toList();
+        ElementTypes types = program.graph().typesOf(staged);
+        List<MaterializedResults.Element> records = new ArrayList<>();
+        new LocalStages(
+                        inputs,
+                        dataSets,
+                        record -> records.add(
+                                new MaterializedResults.Element(MaterializedResults.encode(types, record), null)))
+                .run(staged.operator());
+        decoded(
+                records,
+                types,
+                (record, number) -> "a function failed at record " + number + " of "
+                        + program.graph().callSite(staged),
+                out);
     }
 
     /** Starts a new task, with new instances of all functions. */

@@ -136,6 +136,8 @@ final class ProgramGraph {
             if (node instanceof Node.Read read && !(read.source() instanceof SourceKind.Generated)) {
                 names.addAll(read.inputNames());
                 readsOthers |= read.inputNames().isEmpty();
+            } else if (node instanceof Node.Staged staged) {
+                names.addAll(staged.operator().inputNames());
             }
         }
         return new InputNames(names, readsOthers);

@@ -4,6 +4,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.engine.source.BroadcastReader;
 import dev.jangada.engine.task.CorruptSegmentException;
+import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -377,9 +378,9 @@ public final class AttemptRunner {
             byte[] trace = trace(reported).getBytes(StandardCharsets.UTF_8);
             log.write(trace, 0, trace.length);
         }
-        Outcome outcome = failed(
-                failureCause.kind(),
-                thrown instanceof StorageException ? failureCause.message() : explained(failureCause.message()));
+        String message = thrown instanceof InputException ? logDetails(failureCause.message()) : failureCause.message();
+        Outcome outcome =
+                failed(failureCause.kind(), thrown instanceof StorageException ? message : explained(message));
         outcome = Outcomes.withException(outcome, Throwables.readable(reported));
         return thrown instanceof UserCodeException user && user.position().isPresent()
                 ? Outcomes.at(
@@ -389,6 +390,16 @@ public final class AttemptRunner {
                                 .setWhere(Outcomes.head(PrintableText.ofLine(user.where()), Outcomes.WHERE_LENGTH))
                                 .build())
                 : outcome;
+    }
+
+    /** Returns the first paragraph of a message. The rest goes to the log, which keeps its lines. */
+    private String logDetails(String message) {
+        String[] parts = message.split("\n\n", 2);
+        if (parts.length > 1) {
+            byte[] details = (parts[1] + "\n").getBytes(StandardCharsets.UTF_8);
+            log.write(details, 0, details.length);
+        }
+        return parts[0];
     }
 
     /** Returns a failure if the attempt needs the job's staging directory, and this worker no longer sees it. */

@@ -105,8 +105,8 @@ final class AttemptSegments implements StepResultParts {
     public Opened open(List<Part> parts) {
         CompositeSegments segments = start();
         for (Part part : parts) {
-            ReduceInput whole = new ReduceInput(0, part.partitions(), 0, 1);
-            segments.add(fetcher(part.step(), whole, part.index(), 1), part.index(), 1);
+            ReduceInput range = new ReduceInput(part.firstPartition(), part.partitions(), 0, 1);
+            segments.add(fetcher(part.step(), range, part.index(), 1), part.index(), 1);
         }
         return segments;
     }

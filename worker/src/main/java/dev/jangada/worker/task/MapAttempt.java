@@ -5,9 +5,11 @@ import dev.jangada.engine.MapRunner;
 import dev.jangada.engine.MapTask;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.physical.StepSink;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -36,8 +38,15 @@ record MapAttempt(JobRuntime job, Assignment assignment, AttemptCommands command
         if (result.run().isPresent()) {
             RunFile run = result.run().get();
             job.keep(run.path(), attempt, plan.graph().traits().inMemory());
-            usage.kept(run);
-            mapped.setOutputBytes(run.bytes()).setChecksum(run.checksum());
+            mapped.setOutputBytes(run.bytes());
+            if (plan.sink()
+                    instanceof
+                    StepSink.Blocks) { // The bytes may differ between attempts, so they have no checksum to compare.
+                usage.kept(result.counters().get(Counter.MAP_OUTPUT_RECORDS));
+            } else {
+                usage.kept(run.records());
+                mapped.setChecksum(run.checksum());
+            }
         }
         result.part().ifPresent(part -> mapped.setPart(ResultMessages.part(part)));
         return ResultMessages.measured(result.counters(), result.shuffled())

@@ -101,7 +101,11 @@ final class PlanAttempt {
         }
         JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
         environment.cancellation().check();
-        SplitRequest listed = new SplitRequest(inputs.patterns(), position.partitions(), 0, slots);
+        SplitRequest listed = new SplitRequest(
+                inputs.patterns(),
+                position.partitions(),
+                JobRequests.workerOptions(job.request()).getSplitBytes(),
+                slots);
         position = SplitPlanner.resolve(graph, position, step.getCountersMap(), shared, listed, environment);
         graph.bind(position, shared);
         PhysicalStep plan = graph.step(position, job.job());

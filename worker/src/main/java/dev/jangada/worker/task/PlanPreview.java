@@ -3,6 +3,7 @@ package dev.jangada.worker.task;
 import dev.jangada.api.Resources;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.engine.source.SplitRequest;
+import dev.jangada.engine.source.StagePlanner;
 import dev.jangada.engine.split.SplitPlanner;
 import dev.jangada.engine.split.StepEstimate;
 import dev.jangada.engine.task.CancellationCheck;
@@ -86,7 +87,7 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
         List<Step> steps = new ArrayList<>();
         PlaceholderResults results = new PlaceholderResults(steps);
         TaskEnvironment environment = new TaskEnvironment(
-                        Path.of("."),
+                        Path.of(System.getProperty("java.io.tmpdir")),
                         TaskEnvironment.MIN_MEMORY,
                         inputs.storage(),
                         new NoOutput(),
@@ -101,11 +102,14 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
                 .adaptive(JobRequests.workerOptions(request).getReducers() == 0 ? Math.max(1, slots) : 0));
         while (next.isPresent()) {
             PlanCursor from = next.get();
+            SplitRequest listed = new SplitRequest(
+                    inputs.patterns(),
+                    defaultReduces,
+                    JobRequests.workerOptions(request).getSplitBytes(),
+                    slots);
             PlanCursor at = SplitPlanner.measuring(
-                    new SplitRequest(inputs.patterns(), defaultReduces, 0, slots),
-                    environment,
-                    results::bytes,
-                    sizes -> graph.resolveForPreview(from, results, sizes));
+                    listed, environment, results::bytes, sizes -> graph.resolveForPreview(from, results, sizes));
+            at = StagePlanner.plan(graph, at, Optional.empty(), listed, environment);
             PhysicalStep plan = graph.step(at, String.valueOf(steps.size() + 1));
             int reduces = plan.reduces(defaultReduces);
             StepEstimate forecast = SplitPlanner.estimate(

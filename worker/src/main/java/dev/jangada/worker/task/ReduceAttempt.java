@@ -47,7 +47,7 @@ record ReduceAttempt(JobRuntime job, Assignment assignment, AttemptSegments sour
             if (result.run().isPresent()) {
                 RunFile run = result.run().get();
                 job.keep(run.path(), attempt, plan.graph().traits().inMemory());
-                usage.kept(run);
+                usage.kept(run.records());
                 return outcome.setIntermediate(IntermediateOutcome.newBuilder()
                                 .setOutputBytes(run.bytes())
                                 .setConsumedVersion(sources.consumedVersion()))

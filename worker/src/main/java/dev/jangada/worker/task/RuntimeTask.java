@@ -107,7 +107,7 @@ final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
         } else {
             RunFile run = RunFile.open(result.runFile().orElseThrow());
             job.keep(run.path(), attempt, false);
-            usage.kept(run);
+            usage.kept(run.records());
             mapped.setOutputBytes(run.bytes()).setChecksum(run.checksum());
             part.ifPresent(mapped::setPart);
         }

@@ -99,11 +99,15 @@ final class StepOutlines {
     static StepNode.Builder describe(PhysicalStep plan, PlanCursor at, int number, Function<JoinUse, String> reason) {
         StepLabel label = plan.label();
         StepNode.Builder node = StepNode.newBuilder()
-                .setEntry(at.entry() + 1)
+                .setEntry(at.entry() + at.stages().extraSteps() + 1)
                 .setNumber(number)
                 .setOperator(label.name().title())
                 .setLine(label.name().line())
                 .addAllOperators(operators(plan.graph(), at))
+                .addAllOperators(plan.notes().stream()
+                        .limit(MAX_JOINS)
+                        .map(note -> Outcomes.head(note, MAX_TYPE_LENGTH))
+                        .toList())
                 .addAllSources(sources(plan).stream().limit(MAX_SOURCES).toList())
                 .setLast(plan.next().isEmpty());
         label.joins().stream()
@@ -155,7 +159,9 @@ final class StepOutlines {
         List<StepSource> sources = new ArrayList<>();
         for (int i = 0; i < plan.branches().size(); i++) {
             MapBranch branch = plan.branches().get(i);
-            if (branch.source().steps().isEmpty()) {
+            if (plan.staged().isPresent()
+                    ? branch.source().isInput()
+                    : branch.source().steps().isEmpty()) {
                 sources.add(StepSource.newBuilder()
                         .setKind(branch.source().isInput() ? EdgeKind.INPUT : EdgeKind.GENERATED)
                         .addAllInputNames(branch.inputNames())

@@ -1,7 +1,6 @@
 package dev.jangada.worker.task;
 
 import dev.jangada.engine.run.DiskTime;
-import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.runtime.RuntimeJob;
 import dev.jangada.engine.runtime.TaskJvms;
 import dev.jangada.protocol.v1.TaskUsage;
@@ -24,9 +23,9 @@ final class UsageMeter {
         return THREADS.isCurrentThreadCpuTimeSupported() ? THREADS.getCurrentThreadCpuTime() : 0;
     }
 
-    /** Notes the run file that the attempt keeps. */
-    void kept(RunFile run) {
-        resultRecords = run.records();
+    /** Notes the number of records in the run file that the attempt keeps. */
+    void kept(long records) {
+        resultRecords = records;
     }
 
     /** Adds the time that a plugin's processes have spent on the attempt. */

@@ -43,6 +43,7 @@ public final class ClassLocations {
             "dev/jangada/scripts/ScriptJob.class",
             "dev/jangada/security/Security.class",
             "dev/jangada/simulator/Simulation.class",
+            "dev/jangada/sql/Sql.class",
             "dev/jangada/storage/Storage.class",
             "dev/jangada/tables/Csv.class",
             "dev/jangada/worker/Worker.class");

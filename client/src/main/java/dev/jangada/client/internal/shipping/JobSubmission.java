@@ -74,6 +74,12 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
             if (plan.graph().traits().expensiveFunctions()) {
                 builder.getOptionsBuilder().setSpeculation(false); // A second attempt would repeat the calls.
             }
+            if (!builder.getOptions().hasCheckpointMillis()
+                    && !plan.graph().stagedOperators().isEmpty()) {
+                // Each exchange of a staged operator is a step, so a lost worker would otherwise undo the tasks of all
+                // workers.
+                builder.getOptionsBuilder().setCheckpointMillis(1);
+            }
             addShippedFiles(job, builder, uploads);
             JobRequest request =
                     withPlaces(builder, job, plan, warehouse, places -> places.addOutput(builder, resultLimit));

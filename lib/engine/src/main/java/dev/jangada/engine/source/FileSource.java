@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Reads the job's inputs with a format. An input is usually a set of files. The line formats and the whole-file format also
@@ -43,7 +44,7 @@ record FileSource(ReadFormat<?> format) implements RecordSource {
     @Override
     public List<SourceInput> find(int number, MapBranch branch, SplitRequest request, TaskEnvironment environment)
             throws IOException, TaskException {
-        List<InputFile> files = select(list(branch, request, environment.storage()));
+        List<InputFile> files = select(list(branch::reads, request, environment.storage()));
         List<SourceInput> inputs = new ArrayList<>();
         inputs.add(
                 format.splitting() != Splitting.NONE
@@ -79,10 +80,10 @@ record FileSource(ReadFormat<?> format) implements RecordSource {
     }
 
     /** Lists the files in the order of the inputs. A file that several inputs or links lead to is listed once. */
-    private static List<InputFile> list(MapBranch branch, SplitRequest request, Storage storage) throws IOException {
+    static List<InputFile> list(Predicate<String> isRead, SplitRequest request, Storage storage) throws IOException {
         Map<String, InputFile> files = new LinkedHashMap<>();
         for (InputPattern input : request.inputs()) {
-            if (branch.reads(input.name()) && input.dataSet().isEmpty()) {
+            if (isRead.test(input.name()) && input.dataSet().isEmpty()) {
                 for (InputFile file : storage.list(input.pattern(), input.displayName())) {
                     files.putIfAbsent(file.identity(), file);
                 }

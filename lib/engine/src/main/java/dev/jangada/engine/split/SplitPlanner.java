@@ -6,6 +6,8 @@ import dev.jangada.engine.source.BroadcastReader;
 import dev.jangada.engine.source.RecordSource;
 import dev.jangada.engine.source.SourceInput;
 import dev.jangada.engine.source.SplitRequest;
+import dev.jangada.engine.source.StagePlanner;
+import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.IoFailures;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -20,6 +22,7 @@ import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.staged.Size;
 import dev.jangada.planner.transform.Transform;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -58,10 +61,10 @@ public final class SplitPlanner {
     }
 
     /**
-     * Advances a cursor to the next step with {@link JobGraph#resolve}.
+     * Advances a cursor to the next step with {@link JobGraph#resolve}, and lets a staged operator plan that step.
      *
      * @param from the cursor after the previous step
-     * @param counted the user counters of the previous step
+     * @param counted the counters of the previous step
      * @param results the results of earlier steps
      */
     public static PlanCursor resolve(
@@ -72,8 +75,12 @@ public final class SplitPlanner {
             SplitRequest request,
             TaskEnvironment environment)
             throws TaskException {
-        return measuring(
+        PlanCursor at = measuring(
                 request, environment, results::storedBytes, sizes -> graph.resolve(from, counted, results, sizes));
+        Size written = new Size(
+                counted.getOrDefault(Counter.MAP_OUTPUT_RECORDS.label(), 0L),
+                counted.getOrDefault(Counter.MAP_OUTPUT_BYTES.label(), 0L));
+        return StagePlanner.plan(graph, at, Optional.of(written), request, environment);
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Shuffle;
+import dev.jangada.planner.staged.Stage;
 import java.util.Optional;
 
 /**
@@ -50,7 +51,10 @@ public final class SplitSizing {
      * functions are expensive.
      */
     static long choose(PhysicalStep plan, SplitRequest request, long bytes) {
-        if (request.splitBytes() > 0) {
+        Optional<Stage.Scan> scan = plan.staged().flatMap(step -> step.stage().scan());
+        if (scan.isPresent()) {
+            return scan.get().splitBytes();
+        } else if (request.splitBytes() > 0) {
             return request.splitBytes();
         }
         long slots = Math.max(1, request.slots());

@@ -27,15 +27,20 @@ public interface StepResultParts {
         return new StepCache();
     }
 
-    /** Opens parts. Each becomes one segment with all of its partitions. */
+    /** Opens parts. Each becomes one segment with the requested partitions. */
     Opened open(List<Part> parts) throws IOException;
 
     /**
      * A part of the result of a step.
      *
-     * @param partitions the number of its partitions; only shuffle output has more than one
+     * @param partitions the number of partitions to read; a materialized result has only one
      */
-    record Part(String step, int index, int partitions) {
+    record Part(String step, int index, int firstPartition, int partitions) {
+        /** Refers to all partitions of a part. */
+        public Part(String step, int index, int partitions) {
+            this(step, index, 0, partitions);
+        }
+
         /** Refers to a part of a materialized result. */
         public Part(String step, int index) {
             this(step, index, 1);

@@ -76,6 +76,12 @@ public record TaskEnvironment(
                 workDirectory, memoryBytes, storage, output, progress, cancellation, skipMode, earlier, cache);
     }
 
+    /** Returns a copy that reports its progress elsewhere. */
+    public TaskEnvironment with(ProgressSink other) {
+        return new TaskEnvironment(
+                workDirectory, memoryBytes, storage, output, other, cancellation, skipMode, steps, cache);
+    }
+
     /** Returns a copy with another cancellation check. */
     public TaskEnvironment cancelledBy(CancellationCheck other) {
         return new TaskEnvironment(

@@ -52,6 +52,14 @@ public record CallSite(String method, String line, Optional<Instruction> instruc
                 .map(Instruction::of);
     }
 
+    /** Returns the source location from which the calling method was called, for a library that adds operators. */
+    public static String lineOfCaller() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.skip(2).findFirst())
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+    }
+
     /** Attributes the API calls that {@code calls} makes to a place outside Java code, such as a line of a script. */
     public static <T> T as(String method, String line, Supplier<T> calls) {
         CallSite enclosing = FOREIGN.get();

@@ -37,6 +37,8 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
             if (node instanceof Node.Read read && read.source().isInput()) {
                 names.addAll(read.inputNames());
                 readsUnnamed |= read.inputNames().isEmpty();
+            } else if (node instanceof Node.Staged staged) {
+                names.addAll(staged.operator().inputNames());
             }
         }
         return new InputNames(names, readsUnnamed);

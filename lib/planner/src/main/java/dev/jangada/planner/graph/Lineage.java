@@ -49,6 +49,9 @@ public final class Lineage {
         } else if (origin instanceof Node.Grouping all
                 && all.spec().partitioning() instanceof Partitioning.SinglePartition) {
             return Sampler.Identity.NONE;
+        } else if (origin instanceof Node.Staged) {
+            throw new JobDefinitionException(CallSite.current()
+                    + " would lose any order of the query before it: take the sample before or in the query");
         } else if (origin instanceof Node.Grouping sort && sort.spec().partitioning() instanceof Partitioning.ByRange) {
             throw new JobDefinitionException(CallSite.current()
                     + " would lose the order of the sort before it: take the sample before you sort");

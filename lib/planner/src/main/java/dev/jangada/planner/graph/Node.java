@@ -4,6 +4,7 @@ import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.staged.StagedOperator;
 import dev.jangada.planner.transform.Transform;
 import java.util.List;
 
@@ -84,6 +85,14 @@ public sealed interface Node {
 
     /** One side of a grouping, with the function that converts its pairs into the pairs that are shuffled. */
     record GroupingInput(Node pairs, PairFlatMapFunction<Object, Object, Object> function) {}
+
+    /** The records of an operator that plans its own steps. Its inputs are materialized. */
+    record Staged(StagedOperator operator, List<Node> inputs) implements Node {
+        @Override
+        public String id() {
+            return "staged " + operator.id();
+        }
+    }
 
     /** The input of a loop body: {@code start} in the first iteration, and the previous result in later ones. */
     record IterationInput(Node start) implements Node {

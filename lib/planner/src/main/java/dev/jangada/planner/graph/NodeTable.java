@@ -63,7 +63,7 @@ public final class NodeTable {
     /** Adds a node and attributes it to the given call site. */
     public void add(Node node, Optional<LazyType> keyType, LazyType valueType, CallSite call) {
         if (!entries.containsKey(node)) {
-            int chain = node instanceof Node.Grouping
+            int chain = node instanceof Node.Grouping || node instanceof Node.Staged
                     ? 0
                     : 1
                             + node.inputs().stream()

@@ -103,6 +103,7 @@ public final class UserClassLoader extends URLClassLoader {
                 || name.startsWith("dev.jangada.pipe.")
                 || name.startsWith("dev.jangada.planner.")
                 || name.startsWith("dev.jangada.scripts.")
+                || name.startsWith("dev.jangada.sql.")
                 || name.startsWith("dev.jangada.tables.");
     }
 

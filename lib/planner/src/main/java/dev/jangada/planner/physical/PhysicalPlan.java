@@ -223,6 +223,16 @@ public final class PhysicalPlan {
                 entries.add(entry);
                 groupings.put(node, entry);
                 groupings.put(last, entry);
+            } else if (node instanceof Node.Staged) {
+                // The last stage may write the job's output. Functions get their own tasks, whose memory is not that of
+                // a stage.
+                OperatorChain toOutput = chainFrom(node);
+                OperatorChain chain =
+                        toOutput.end().isEmpty() && toOutput.transforms().isEmpty()
+                                ? toOutput
+                                : OperatorChain.endingAt(node);
+                chainEnds.add(node);
+                entries.add(new Compute(node, order(chain), chain));
             }
         }
         for (Node node : nodes.all()) {
@@ -421,6 +431,7 @@ public final class PhysicalPlan {
     boolean isOrigin(Node node) {
         return materialized.contains(node)
                 || node instanceof Node.Read
+                || node instanceof Node.Staged
                 || groupings.containsKey(node)
                 || node instanceof Node.IterationInput
                 || node instanceof Node.Loop;

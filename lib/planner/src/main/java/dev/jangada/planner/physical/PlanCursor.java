@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param loopOutputs the steps whose results each sink inside a loop will write, by sink index
  * @param counters the user counters of the current iteration, for the stop conditions
  * @param joins the strategy of each join that has not finished, by node number
+ * @param stages the progress within a staged operator
  */
 public record PlanCursor(
         int partitions,
@@ -40,7 +41,8 @@ public record PlanCursor(
         SortedMap<Integer, String> results,
         SortedMap<Integer, List<String>> loopOutputs,
         SortedMap<String, Long> counters,
-        SortedMap<Integer, JoinChoice> joins) {
+        SortedMap<Integer, JoinChoice> joins,
+        StageCursor stages) {
     /** The cursor of a job that has not started. */
     public static final PlanCursor START = new PlanCursor(
             0,
@@ -53,7 +55,8 @@ public record PlanCursor(
             Collections.emptySortedMap(),
             Collections.emptySortedMap(),
             Collections.emptySortedMap(),
-            Collections.emptySortedMap());
+            Collections.emptySortedMap(),
+            StageCursor.START);
 
     private static final byte VERSION = 1;
 
@@ -87,7 +90,18 @@ public record PlanCursor(
      */
     public PlanCursor started(int reduces, long state, int graph) {
         return new PlanCursor(
-                reduces, slots, state, versions, graph, entry, iteration, results, loopOutputs, counters, joins);
+                reduces,
+                slots,
+                state,
+                versions,
+                graph,
+                entry,
+                iteration,
+                results,
+                loopOutputs,
+                counters,
+                joins,
+                stages);
     }
 
     /** Returns a copy for an adaptive job that is planned for the given number of slots. */
@@ -150,7 +164,25 @@ public record PlanCursor(
                 results,
                 loopOutputs,
                 counters,
-                joins);
+                joins,
+                stages);
+    }
+
+    /** Returns a copy at another stage. */
+    public PlanCursor withStages(StageCursor at) {
+        return new PlanCursor(
+                partitions,
+                slots,
+                inputFingerprint,
+                versions,
+                fingerprint,
+                entry,
+                iteration,
+                results,
+                loopOutputs,
+                counters,
+                joins,
+                at);
     }
 
     /** Returns a copy with the strategy of one more join. */
@@ -174,7 +206,8 @@ public record PlanCursor(
                 results,
                 outputs,
                 Collections.emptySortedMap(),
-                joins);
+                joins,
+                stages);
     }
 
     /** Encodes this cursor. */
@@ -208,6 +241,7 @@ public record PlanCursor(
                 out.writeInt(each.getKey());
                 each.getValue().write(out);
             }
+            stages.write(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -252,6 +286,7 @@ public record PlanCursor(
             for (int left = in.readInt(); left > 0; left--) {
                 joins.put(in.readInt(), JoinChoice.read(in));
             }
+            StageCursor stages = StageCursor.read(in);
             if (in.available() > 0) {
                 throw new IllegalArgumentException("the plan cursor has " + in.available() + " bytes too many");
             }
@@ -266,7 +301,8 @@ public record PlanCursor(
                     results,
                     loopOutputs,
                     counts,
-                    joins);
+                    joins,
+                    stages);
         } catch (IOException e) {
             throw new IllegalArgumentException("the plan cursor is truncated", e);
         }

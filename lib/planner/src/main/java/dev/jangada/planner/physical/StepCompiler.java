@@ -43,6 +43,7 @@ public final class StepCompiler {
     private final PhysicalPlan plan;
     private final SortedMap<Integer, String> producers;
     private final JoinState joins;
+    private final Optional<StagedStep> staged;
     private final Supplier<StepResults> results;
     private final List<MapBranch> branches = new ArrayList<>();
     private final List<String> mergedSteps = new ArrayList<>();
@@ -89,7 +90,13 @@ public final class StepCompiler {
         this.plan = plan;
         this.producers = cursor.results();
         this.joins = new JoinState(nodes, plan, cursor);
+        this.staged = StagedStep.at(nodes, plan, cursor);
         this.results = results;
+    }
+
+    /** Returns the stage that the step runs, if it belongs to a staged operator. */
+    public Optional<StagedStep> staged() {
+        return staged;
     }
 
     /** Returns the joins that the compiled step performs, in the order of their definition. */
@@ -137,7 +144,9 @@ public final class StepCompiler {
     /** Compiles the step that computes an entry. */
     public CompiledStep compute(Compute entry, SinkNode end) {
         Optional<Node.Grouping> grouped = plan.grouping(entry.node());
-        if (grouped.isEmpty()) {
+        if (staged.isPresent()) {
+            return stage(staged.get(), entry, end);
+        } else if (grouped.isEmpty()) {
             addWithin(entry.node(), List.of(), Optional.empty());
             return new CompiledStep(branches, mergedSteps, List.of(), new StepSink.Materialized(types(entry.node())));
         }
@@ -183,6 +192,23 @@ public final class StepCompiler {
             sink = new StepSink.Parts(end.types(), direct);
         }
         return new CompiledStep(branches, mergedSteps, after, sink, probeSide, stored);
+    }
+
+    private CompiledStep stage(StagedStep step, Compute entry, SinkNode end) {
+        OperatorChain chain = step.stage().isLast() ? entry.chain() : OperatorChain.endingAt(entry.node());
+        List<Transform> after = new ArrayList<>();
+        StepSink sink;
+        if (chain.end().isEmpty()) {
+            end.naming().ifPresent(after::add);
+            sink = new StepSink.Parts(end.types(), end.output());
+        } else {
+            sink = step.stage().isLast()
+                    ? new StepSink.Materialized(types(entry.node()))
+                    : new StepSink.Blocks(step.stage().partitions());
+        }
+        downstream.addAll(operators(entry.node(), chain));
+        addBranch(step.branch(after));
+        return new CompiledStep(branches, mergedSteps, List.of(), sink);
     }
 
     private StoredSide storedSide(ReduceSideJoin join) {

@@ -34,6 +34,12 @@ public record StepName(
                 .orElseGet(() -> phrase(preparesSide ? "partition" : call.method(), inputs));
     }
 
+    /** Returns a copy for a stage, which its operator has named. */
+    public StepName ofStage(String name) {
+        return new StepName(
+                nodes, operators, new CallSite(name, call.line(), call.instruction(), call.code()), List.of(), false);
+    }
+
     /** Returns the source line of the step's main operator, or an empty string. */
     public String line() {
         return mainOfSide().map(nodes::callSite).orElse(call).line();
@@ -90,6 +96,7 @@ public record StepName(
             }
             type = type.isEmpty() ? recordName(node) : type;
             if (node instanceof Node.Union
+                    || node instanceof Node.Staged
                     || (node instanceof Node.Grouping && node.inputs().size() == 1)) {
                 return type;
             }

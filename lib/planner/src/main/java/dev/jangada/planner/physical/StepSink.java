@@ -39,4 +39,7 @@ public sealed interface StepSink {
      * @param types the encoding of the elements
      */
     record Materialized(ElementTypes types) implements StepSink {}
+
+    /** A run file on the worker, with the blocks that a stage writes for later stages of its operator. */
+    record Blocks(int partitions) implements StepSink {}
 }

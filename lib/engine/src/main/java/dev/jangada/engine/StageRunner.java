@@ -1,0 +1,104 @@
+package dev.jangada.engine;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.function.Operator;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.engine.input.FileRange;
+import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.run.RunWriter;
+import dev.jangada.engine.source.StageSources;
+import dev.jangada.engine.task.Counter;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.physical.StagedStep;
+import dev.jangada.planner.staged.Size;
+import dev.jangada.planner.staged.Stage;
+import dev.jangada.planner.staged.StageTask;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the code of a stage as the source of a map task. Owned by the task's thread. */
+final class StageRunner extends StageSources implements StageTask {
+    private final Stage stage;
+    private final MapTask task;
+    private final CounterTally tally;
+    private @Nullable Operator<Object, Object> next;
+    private @Nullable RunWriter blocks;
+    private int partition;
+
+    StageRunner(StagedStep step, MapTask task, TaskEnvironment environment, CounterTally tally) {
+        super(step.steps(), environment);
+        this.stage = step.stage();
+        this.task = task;
+        this.tally = tally;
+    }
+
+    /** Runs the last stage. */
+    void emitTo(Operator<Object, Object> first) throws TaskException {
+        next = first;
+        run();
+    }
+
+    /** Runs any other stage. */
+    RunFile writeBlocks() throws IOException, TaskException {
+        try (RunWriter out =
+                new RunWriter(environment.workDirectory().resolve("step-output.run"), stage.partitions())) {
+            blocks = out;
+            run();
+            moveTo(stage.partitions());
+            return out.finish();
+        }
+    }
+
+    private void run() throws TaskException {
+        try {
+            stage.work().run(this);
+        } catch (Exception e) {
+            throw failure(e);
+        }
+    }
+
+    private void moveTo(int later) throws IOException {
+        if (later < partition) {
+            throw new IllegalStateException("partition " + later + " is written after partition " + partition);
+        }
+        for (; partition < later; partition++) {
+            requireNonNull(blocks).endPartition();
+        }
+    }
+
+    @Override
+    public int index() {
+        return task.index();
+    }
+
+    @Override
+    public void scan(Visitor<InputRange> visitor) throws IOException, TaskException {
+        for (FileRange range : task.split().ranges()) {
+            open(range, stage.scan().orElseThrow().format(), Long.MAX_VALUE, visitor);
+        }
+    }
+
+    @Override
+    public void write(int target, Utf8 block) throws IOException {
+        moveTo(target);
+        requireNonNull(blocks).append(block.bytes(), 0, 0, block.bytes(), block.offset(), block.length());
+    }
+
+    @Override
+    public void emit(Object record) throws Exception {
+        requireNonNull(next).accept(record);
+        environment.cancellation().check();
+    }
+
+    @Override
+    public void count(Size input, Size output) {
+        tally.add(Counter.MAP_INPUT_RECORDS, input.rows());
+        tally.add(Counter.MAP_INPUT_BYTES, input.bytes());
+        tally.add(Counter.MAP_OUTPUT_RECORDS, output.rows());
+        tally.add(Counter.MAP_OUTPUT_BYTES, output.bytes());
+    }
+}

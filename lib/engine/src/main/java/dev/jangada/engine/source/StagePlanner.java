@@ -1,0 +1,127 @@
+package dev.jangada.engine.source;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ListedFile;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.engine.input.FileRange;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.planner.physical.StagedStep;
+import dev.jangada.planner.staged.Size;
+import dev.jangada.planner.staged.StagePlanning;
+import dev.jangada.planner.staged.StagedOperator;
+import dev.jangada.storage.InputFile;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Lets a staged operator plan its next stage. Owned by the thread of the planning attempt. */
+public final class StagePlanner extends StageSources implements StagePlanning {
+    private final PlanCursor cursor;
+    private final Optional<Size> measured;
+    private final SplitRequest request;
+    private final Map<String, List<InputFile>> listed = new HashMap<>();
+
+    private StagePlanner(
+            Map<Integer, String> steps,
+            PlanCursor cursor,
+            Optional<Size> measured,
+            SplitRequest request,
+            TaskEnvironment environment) {
+        super(steps, environment);
+        this.cursor = cursor;
+        this.measured = measured;
+        this.request = request;
+    }
+
+    /**
+     * Returns a resolved cursor with the plan of its stage, if it has one. Before the first step, it checks all later operators too.
+     *
+     * @param measured the output of the previous step, or empty in a preview
+     */
+    public static PlanCursor plan(
+            JobGraph graph, PlanCursor at, Optional<Size> measured, SplitRequest request, TaskEnvironment environment)
+            throws TaskException {
+        Optional<StagedStep> step = graph.staged(at);
+        StagePlanner checker = new StagePlanner(Map.of(), at, Optional.empty(), request, environment);
+        try {
+            for (StagedOperator operator : graph.stagedOperators()) {
+                if (at.results().isEmpty()
+                        && step.filter(first -> first.operator().equals(operator))
+                                .isEmpty()) {
+                    operator.check(checker);
+                }
+            }
+            if (step.isEmpty()) {
+                return at;
+            }
+            StagePlanner planner = new StagePlanner(step.get().steps(), at, measured, request, environment);
+            return at.withStages(at.stages()
+                    .planned(step.get().operator().plan(at.stages().bytes().toByteArray(), planner)));
+        } catch (Exception e) {
+            throw checker.failure(e);
+        }
+    }
+
+    private List<InputFile> list(String input) throws IOException {
+        List<InputFile> files = listed.get(input);
+        if (files == null) {
+            if (request.inputs().stream()
+                    .anyMatch(
+                            each -> each.name().equals(input) && each.dataSet().isPresent())) {
+                throw new FormatException(
+                        "the input '" + input + "' must consist of files: read a named data set with load(...)");
+            }
+            files = FileSource.list(input::equals, request, environment.storage());
+            listed.put(input, files);
+        }
+        return files;
+    }
+
+    @Override
+    public List<ListedFile> files(String input) throws IOException {
+        return list(input).stream()
+                .map(file -> new ListedFile(file.displayName(), file.length()))
+                .toList();
+    }
+
+    @Override
+    public void open(String input, int index, ReadFormat<?> format, Visitor<InputRange> visitor)
+            throws IOException, TaskException {
+        InputFile file = list(input).get(index);
+        open(FileRange.of(file, 0, file.length()), format, Probe.MAX_BYTES, visitor);
+    }
+
+    @Override
+    public OptionalLong bytes(int result) throws IOException, TaskException {
+        return measured.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(new SortedSideReader(environment).storedBytes(List.of(step(result)), 1));
+    }
+
+    @Override
+    public Optional<Size> measured() {
+        return measured;
+    }
+
+    @Override
+    public int parallelism() {
+        return cursor.parallelism();
+    }
+
+    @Override
+    public int fixedPartitions() {
+        return cursor.isAdaptive() ? 0 : cursor.partitions();
+    }
+
+    @Override
+    public long fixedSplitBytes() {
+        return request.splitBytes();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.jangada.planner.physical;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.graph.NodeTable;
+import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.staged.Stage;
+import dev.jangada.planner.staged.StagedOperator;
+import dev.jangada.planner.transform.Transform;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The stage of a staged operator at which a cursor stands. Owned by one attempt.
+ *
+ * @param stage the planned stage, or a stand-in for all remaining ones
+ * @param steps the id of the step that has written each result, by the operator's number for that result
+ */
+public record StagedStep(StagedOperator operator, Stage stage, SortedMap<Integer, String> steps) {
+
+    /** Returns the stage at a cursor, or empty if its entry is of another kind. */
+    public static Optional<StagedStep> at(NodeTable nodes, PhysicalPlan plan, PlanCursor cursor) {
+        if (cursor.entry() == plan.entries().size()
+                || !(plan.entries().get(cursor.entry()).node() instanceof Node.Staged node)) {
+            return Optional.empty();
+        }
+        SortedMap<Integer, String> steps = new TreeMap<>();
+        for (int i = 0; i < node.inputs().size(); i++) {
+            steps.put(
+                    StagedOperator.resultOfInput(i),
+                    cursor.results().get(nodes.number(node.inputs().get(i))));
+        }
+        StageCursor at = cursor.stages();
+        cursor.results()
+                .headMap(StageCursor.resultKey(at.stage()))
+                .forEach((key, step) -> steps.put(key - StageCursor.resultKey(0), step));
+        String name =
+                (at.stage() == 0 ? "" : "the rest of ") + nodes.callSite(node).method();
+        Stage stage = at.isPlanned()
+                ? node.operator().stage(at.bytes().toByteArray())
+                : Stage.unplanned(name, List.copyOf(steps.keySet()));
+        return Optional.of(new StagedStep(node.operator(), stage, steps));
+    }
+
+    /** Returns the ids of the steps that have written some results. */
+    public List<String> stepsOf(List<Integer> results) {
+        return results.stream()
+                .map(result -> requireNonNull(steps.get(result), "the result was not kept"))
+                .toList();
+    }
+
+    MapBranch branch(List<Transform> transforms) {
+        return new MapBranch(
+                stage.scan()
+                        .<SourceKind>map(scan -> new SourceKind.Files(scan.format()))
+                        .orElseGet(() -> new SourceKind.Generated(stage.tasks())),
+                stage.scan().map(Stage.Scan::input).stream().toList(),
+                transforms,
+                Optional.empty());
+    }
+
+    /** Replaces the results that no later stage reads by the result of this one, which is not the last. */
+    public void finish(int number, String step, Map<Integer, String> results) {
+        steps.keySet().stream()
+                .filter(result -> result >= 0 && !stage.keeps().contains(result))
+                .map(StageCursor::resultKey)
+                .forEach(results::remove);
+        results.put(StageCursor.resultKey(number), step);
+    }
+}
