@@ -58,6 +58,7 @@ nav:
       - tutorials/python-corpus.md
       - tutorials/python-inference.md
       - tutorials/csv-to-parquet.md
+      - tutorials/sql.md
       - tutorials/joins-and-iteration.md
       - tutorials/failover.md
       - tutorials/replace-everything.md
@@ -73,6 +74,8 @@ nav:
           - guides/debugging.md
           - guides/schedulers.md
           - guides/tables.md
+          - guides/sql.md
+          - guides/sql-or-duckdb.md
           - guides/joins.md
           - guides/iteration.md
       - Hadoop programs and other languages:
@@ -156,6 +159,7 @@ nav:
       - internals/master.md
       - internals/worker.md
       - internals/hadoop.md
+      - internals/sql.md
       - internals/planner.md
       - internals/engine.md
       - internals/simulator.md

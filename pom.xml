@@ -50,6 +50,7 @@
     <module>worker</module>
     <module>client</module>
     <module>examples</module>
+    <module>plugins/sql</module>
     <module>plugins/embedded</module>
     <module>cli</module>
     <module>release/bom</module>
@@ -84,6 +85,7 @@
     <asm.version>9.11.1</asm.version>
     <awssdk.version>2.61.7</awssdk.version>
     <hadoop.version>3.5.0</hadoop.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <grpc.version>1.86.0</grpc.version>
     <jackson.version>2.23.1</jackson.version>
@@ -328,6 +330,11 @@
       <dependency>
         <groupId>dev.jangada</groupId>
         <artifactId>jangada-tables</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-sql</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -739,7 +746,18 @@
       <dependency>
         <groupId>org.duckdb</groupId>
         <artifactId>duckdb_jdbc</artifactId>
-        <version>2.0.0.1</version>
+        <version>${duckdb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.duckdb</groupId>
+        <artifactId>duckdb_jdbc</artifactId>
+        <version>${duckdb.version}</version>
+        <classifier>nolib</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.trino.tpcds</groupId>
+        <artifactId>tpcds</artifactId>
+        <version>1.4</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

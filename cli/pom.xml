@@ -17,6 +17,7 @@
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
     <!-- This order leaves the short tests for the end, when fewer tests can run in parallel. -->
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
+    <duckdb.system>linux</duckdb.system>
   </properties>
 
   <dependencies>
@@ -85,6 +86,24 @@
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-storage-hadoop</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- The full driver would unpack its native library in every process. This one loads it from its own directory. -->
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-sql</artifactId>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.duckdb</groupId>
+          <artifactId>duckdb_jdbc</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.duckdb</groupId>
+      <artifactId>duckdb_jdbc</artifactId>
+      <classifier>nolib</classifier>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -173,6 +192,24 @@
               <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>duckdb-library</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.duckdb</groupId>
+                  <artifactId>duckdb_jdbc</artifactId>
+                  <version>${duckdb.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <includes>libduckdb_java.so_${duckdb.system}_*</includes>
+              <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -236,6 +273,18 @@
       </activation>
       <properties>
         <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada.cmd</test.launcher>
+        <duckdb.system>windows</duckdb.system>
+      </properties>
+    </profile>
+    <profile>
+      <id>macos</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+      </activation>
+      <properties>
+        <duckdb.system>macos</duckdb.system>
       </properties>
     </profile>
   </profiles>

@@ -281,6 +281,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>sql</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>assembly/sql.xml</descriptors>
+              <finalName>jangada-sql-${project.version}-${os.detected.name}</finalName>
+            </configuration>
+          </execution>
+          <execution>
             <id>npm</id>
             <phase>package</phase>
             <goals>

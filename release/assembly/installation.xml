@@ -70,6 +70,7 @@
         <include>dev/jangada/jangada-formats/**</include>
         <include>dev/jangada/jangada-pipe/**</include>
         <include>dev/jangada/jangada-planner/**</include>
+        <include>dev/jangada/jangada-sql/**</include>
         <include>dev/jangada/jangada-tables/**</include>
         <include>dev/jangada/jangada-testing/**</include>
       </includes>

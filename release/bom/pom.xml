@@ -43,6 +43,11 @@
       </dependency>
       <dependency>
         <groupId>dev.jangada</groupId>
+        <artifactId>jangada-sql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
         <artifactId>jangada-exec</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -418,6 +418,16 @@ def write(compression: str, tables: Iterator[Any], directory: str = "") -> Itera
         yield from pieces(count)
 
 
+def query_input(tables: Iterator[Any]) -> Iterator[bytes]:
+    """Encodes tables as one file for a query. The first byte of a piece says whether it starts the file."""
+    for index, piece in enumerate(write("snappy", (table for table in tables if table.num_columns))):
+        yield bytes([index == 0]) + _values.split(piece)[1]
+
+
+def query_result(pieces: Iterator[bytes]) -> Iterator[Any]:
+    return read(None, None, None, False, pieces)
+
+
 def write_groups(compression: str, groups: Iterator[tuple]) -> Iterator[bytes]:
     for directory, tables in groups:
         yield from write(compression, (table for table in tables), directory)

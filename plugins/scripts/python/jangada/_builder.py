@@ -164,6 +164,39 @@ class Sources:
         schemas.is_optional = schemas.inputs[0].is_optional = True
         return DataSet._of_batches(self, tables(False), _tables.Origin((schemas,), True))
 
+    def sql(self, query: str, /, *, options: Mapping[str, Any] | None = None, **tables: DataSet[Any] | Input) -> DataSet[dict[str, Any]]:
+        """Returns the rows of a query in the SQL dialect of DuckDB as dicts. It needs pyarrow, and is experimental.
+
+        Args:
+            tables: Each table by its name. It is a data set that `write_parquet` could write, or Parquet, CSV or JSON files
+                as the read methods take them. Files are much faster, because their rows do not pass through Python.
+            options: The options of ``jangada sql``, such as ``{"memory": "2GiB", "sales.nullstr": "NA"}``.
+        """
+        _tables.uses_pyarrow(True)
+        from . import _arrow
+
+        files, pieces = {}, {}
+        for name, table in tables.items():
+            if isinstance(table, DataSet) and table._job is self:
+                pieces[name] = self._call(self._call(*_tables.conformed(table, None)), Function(_arrow.query_input, bytes), "bytes")
+            elif all(isinstance(path, (str, os.PathLike)) for path in (table if isinstance(table, (list, tuple)) else [table])):
+                files[name] = self._inputs([table])
+            else:
+                raise DefinitionError(
+                    f"the table '{name}' of {_plan.label()} is a {type(table).__name__}: pass files, or a data set of dicts from the same"
+                    " session, such as of(frame.to_dict('records'))"
+                )
+        result = self._add(
+            "query", *pieces.values(), form="bytes", language="sql", text=query, tables=list(pieces),
+            files={name: given["names"][0] for name, given in files.items()},
+            paths=[path for given in files.values() for path in given.get("paths", ())],
+            options={name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in (options or {}).items()},
+        )
+        batches = self._call(result, Function(_arrow.query_result, _values.pack))
+        schemas = self._call(batches, Function(_arrow.schemas, _values.pack))
+        schemas.is_optional = True
+        return DataSet._of_batches(self, batches, _tables.Origin((schemas,), True))
+
     def read_avro(self, *inputs: Input, **options: Unpack[TableOptions]) -> DataSet[dict[str, Any]]:
         """Reads each row of Avro files as a dict, with the same types as `read_parquet`."""
         return self._parsed("avro", inputs, _text.loads, options)

@@ -306,7 +306,8 @@ class Session(Sources):
             raise DefinitionError(f"{_plan.label()} needs the path of its input")
         name = re.sub(r"[^A-Za-z0-9]+", "-", os.path.basename(paths[0]))[:20].strip("-")
         title = "".join(filter(str.isprintable, os.path.basename(paths[0]))).strip()[:30] or None
-        return {"names": [f"in-{name}-{hashlib.sha256(ascii(paths).encode()).hexdigest()[:8]}"], "paths": paths, "title": title}
+        name = f"in-{name}-{hashlib.sha256(ascii(paths).encode()).hexdigest()[:8]}"
+        return {"names": [name], "paths": [f"{name}={path}" for path in paths], "title": title}
 
     def _start(self, sink: Node, words: list[str]) -> tuple[JobHandle, dict]:
         import shutil
@@ -317,7 +318,7 @@ class Session(Sources):
         if self._loop:
             raise DefinitionError(f"{sink.label} runs a job, so it cannot be in the body of iterate: call it on the result of the loop")
         plan = _plan.Plan([sink], not self._options.get("non_deterministic"))
-        inputs = dict.fromkeys(f"{node['names'][0]}={path}" for node in plan.nodes for path in node.pop("paths", ()))
+        inputs = dict.fromkeys(path for node in plan.nodes for path in node.pop("paths", ()))
         words = [*self._job_options, *words]
         shipment = Shipment(plan, take(words, "--file", removes=False))
         directory = tempfile.mkdtemp(dir=self._directory.name)

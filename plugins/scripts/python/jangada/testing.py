@@ -199,6 +199,8 @@ class _Interpreter:
         records = [record for part in first for record in part]
         if op == "read":
             return [part for name in node["names"] or [""] for part in self._read(name, node)]
+        if op == "query":
+            raise DefinitionError(f"{node['method']} ({node['line']}) needs the engine: test this job with jangada.connect()")
         if op == "load":
             return _divide(self._load(node["name"], node["keys"]))
         if op == "generate":

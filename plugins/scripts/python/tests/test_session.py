@@ -326,3 +326,26 @@ class CorpusTest(SessionTest):
                 refused.append(f"{os.path.basename(path)}: {str(error)[:300]}")
         print(len(paths), "files")
         self.assertEqual(refused, [])
+
+
+@needs_pyarrow
+class SqlTest(SessionTest):
+    def test_queries_read_files_data_sets_and_each_other(self):
+        sales = self.file("sales.csv", "name,cents\nana,5\nrui,NA\nana,7\nbo,1\n")
+        words = session.read_text(self.file("notes", "ana\nrui\n")).map(lambda word: {"name": word})
+        query = "SELECT name, sum(cents) AS cents FROM sales JOIN words USING (name) GROUP BY ALL"
+        totals = session.sql(query, sales=sales, words=words, options={"sales.nullstr": "NA"})
+        rows = session.sql("FROM totals ORDER BY name DESC", totals=totals).collect()
+        self.assertEqual(repr(rows), repr([{"name": "rui", "cents": None}, {"name": "ana", "cents": 12}]))
+
+    def test_empty_result_keeps_its_columns(self):
+        none = session.sql("SELECT 1 AS n").filter(lambda row: False)
+        self.assertEqual(session.sql("SELECT count(n) AS n FROM t", t=none).collect(), [{"n": 0}])
+        session.sql("SELECT 1 AS n WHERE false").write_parquet(self.root / "out")
+        self.assertEqual(list(session.sql("FROM t", t=self.root / "out").to_pandas().columns), ["n"])
+
+    def test_mistakes_are_reported(self):
+        with self.assertRaisesRegex(JobFailed, 'column "nope"'):
+            session.sql("SELECT nope FROM range(1)").collect()
+        with self.assertRaisesRegex(DefinitionError, "the table 't' .* is a dict"):
+            session.sql("FROM t", t={"a": [1]})

@@ -1,5 +1,6 @@
 package dev.jangada.cli;
 
+import dev.jangada.api.internal.plugin.JobCommand;
 import dev.jangada.cli.logging.LogProfile;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.master.FreePorts;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /**
@@ -58,7 +60,18 @@ final class ArchiveTraining {
                 && (client.isEmpty()
                         || succeeds(client, text, directory.resolve("apart").toString(), masters))
                 && commands.succeeds("run", "wordcount", text, "--output=" + directory.resolve("here"))
-                && commands.runsTablePrograms(directory.resolve("tables"));
+                && commands.runsTablePrograms(directory.resolve("tables"))
+                && runPlugins(directory.resolve("tables/from-json"));
+    }
+
+    /** Always returns true, because a plugin may lack an optional library. */
+    private boolean runPlugins(Path table) {
+        for (JobCommand plugin : ServiceLoader.load(JobCommand.class)) {
+            commands.succeeds(plugin.example(
+                            table.toString(), directory.resolve(plugin.name()).toString())
+                    .toArray(String[]::new));
+        }
+        return true;
     }
 
     private static boolean succeeds(List<String> program, String... words) throws IOException, InterruptedException {

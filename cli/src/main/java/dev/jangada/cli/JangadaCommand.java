@@ -1,6 +1,7 @@
 package dev.jangada.cli;
 
 import dev.jangada.api.internal.Platform;
+import dev.jangada.api.internal.plugin.JobCommand;
 import dev.jangada.cli.admin.ClusterCommand;
 import dev.jangada.cli.admin.DoctorCommand;
 import dev.jangada.cli.admin.EventsCommand;
@@ -19,6 +20,7 @@ import dev.jangada.cli.job.HadoopCommand;
 import dev.jangada.cli.job.JobsCommand;
 import dev.jangada.cli.job.OutputCommand;
 import dev.jangada.cli.job.PlanCommand;
+import dev.jangada.cli.job.PluginCommandLine;
 import dev.jangada.cli.job.RunCommand;
 import dev.jangada.cli.job.StreamCommand;
 import dev.jangada.cli.logging.LogProfile;
@@ -157,16 +159,28 @@ public final class JangadaCommand {
      */
     static CommandLine root(Terminal terminal, String first, String verb) {
         CommandLine root = new CommandLine(new JangadaCommand());
-        COMMANDS.forEach((name, command) -> {
-            if (name.equals(first) || !COMMANDS.containsKey(first)) {
+        Map<String, Function<Terminal, Object>> commands = new LinkedHashMap<>(COMMANDS);
+        if (first.equals("plan") || !COMMANDS.containsKey(first)) {
+            for (JobCommand plugin : ServiceLoader.load(JobCommand.class)) {
+                commands.put(plugin.name(), each -> PluginCommandLine.run(each, plugin));
+                if (first.equals("plan") && verb.equals(plugin.name())) {
+                    commands.put(
+                            "plan",
+                            each -> new CommandLine(CommandLine.Model.CommandSpec.create())
+                                    .addSubcommand(PluginCommandLine.plan(each, plugin)));
+                }
+            }
+        }
+        commands.forEach((name, command) -> {
+            if (name.equals(first) || !commands.containsKey(first)) {
                 CommandLine line = LazySubcommands.complete(command.apply(terminal), verb);
-                if (ShortHelp.COMMANDS.contains(name)) {
+                if (ShortHelp.COMMANDS.contains(name) || !COMMANDS.containsKey(name)) {
                     ShortHelp.install(line);
                 }
                 root.addSubcommand(name, line);
             }
         });
-        if (!COMMANDS.containsKey(first)) {
+        if (!commands.containsKey(first)) {
             ServiceLoader.load(CommandExtension.class)
                     .forEach(extension -> root.addSubcommand(extension.name(), extension.command(terminal)));
         }

@@ -1,5 +1,6 @@
 package dev.jangada.cli;
 
+import dev.jangada.cli.job.PluginCommandLine;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
@@ -41,8 +42,10 @@ final class ShortHelp {
         List<OptionSpec> all = help.commandSpec().options().stream()
                 .filter(option -> !option.hidden())
                 .toList();
+        var plugin = help.commandSpec().mixins().get(PluginCommandLine.MIXIN);
         List<OptionSpec> common = all.stream()
-                .filter(option -> COMMON.contains(option.longestName()))
+                .filter(option -> COMMON.contains(option.longestName())
+                        || (plugin != null && plugin.findOption(option.longestName()) != null))
                 .toList();
         StringBuilder text = new StringBuilder(help.optionListExcludingGroups(common));
         text.append("\nMore options, which --help --verbose describes:");

@@ -42,7 +42,7 @@ public final class PlanCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
-    private JobCommandLine jobCommandLine = new JobCommandLine.OfPlan();
+    private JobCommandLine jobCommandLine;
 
     @Option(
             names = "--total-slots",
@@ -72,7 +72,12 @@ public final class PlanCommand implements Callable<Integer> {
     private WarehouseOption warehouse = new WarehouseOption();
 
     public PlanCommand(Terminal terminal) {
+        this(terminal, new JobCommandLine.OfPlan());
+    }
+
+    PlanCommand(Terminal terminal, JobCommandLine jobCommandLine) {
         this.terminal = terminal;
+        this.jobCommandLine = jobCommandLine;
     }
 
     @Override

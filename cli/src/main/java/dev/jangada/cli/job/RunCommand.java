@@ -351,7 +351,12 @@ public class RunCommand implements Callable<Integer> {
         return waiter.reportingSuccess(end -> {
             long wanted = SHOWN_RECORDS * (types.keyType().isPresent() ? 2L : 1L);
             List<Utf8> first = returned.fetch(client, end, wanted);
-            if (jobCommandLine.isScript() && Type.TEXT.equals(types.valueType())) { // A script has formatted its lines.
+            if (jobCommandLine instanceof PluginCommandLine) { // Its job has written the whole text.
+                first.forEach(text -> terminal.out().println(text.toString(StandardCharsets.UTF_8)));
+                JobReport.notes(end, terminal.err());
+                return;
+            } else if (jobCommandLine.isScript()
+                    && Type.TEXT.equals(types.valueType())) { // A script has formatted its lines.
                 first.stream()
                         .limit(SHOWN_RECORDS)
                         .forEach(line -> terminal.out().println(line.toString(StandardCharsets.UTF_8)));

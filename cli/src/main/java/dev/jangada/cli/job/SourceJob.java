@@ -1,6 +1,7 @@
 package dev.jangada.cli.job;
 
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.internal.plugin.QueryEngine;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Jangada;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,7 +40,10 @@ final class SourceJob {
         if (!Files.isRegularFile(source)) {
             throw CommandException.usage("the source file " + source + " does not exist");
         }
-        String classPath = Stream.concat(VISIBLE.stream().map(ClassLocations::locationOf), libraries.stream())
+        Stream<Class<?>> plugins =
+                ServiceLoader.load(QueryEngine.class).stream().map(ServiceLoader.Provider::type);
+        String classPath = Stream.concat(
+                        Stream.concat(VISIBLE.stream(), plugins).map(ClassLocations::locationOf), libraries.stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         Path jar = SourceFileCompiler.compile(source, classPath);

@@ -6,14 +6,19 @@ import dev.jangada.api.DataSet;
 import dev.jangada.api.Iteration;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.plugin.QueryEngine;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
+import dev.jangada.tables.parquet.ParquetPieces;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +102,7 @@ final class PlanInterpreter {
             case "generate" ->
                 new Elements.Records(job.generate(tasks(node))
                         .flatMap(Type.TEXT, (task, out) -> out.emit(Utf8.of(task.toString()))));
+            case "query" -> query(node);
             case "call" -> call(node);
             case "select" -> input(node, 0).select(PlanNode.integer(node.get("tag")));
             case "repartition" -> new Elements.Records(input(node, 0).records().repartition(tasks(node)));
@@ -115,6 +121,26 @@ final class PlanInterpreter {
             default ->
                 throw new IllegalArgumentException("node " + node.id() + " has the unknown op '" + node.op() + "'");
         };
+    }
+
+    private Elements query(PlanNode node) {
+        String language = node.get("language").text();
+        QueryEngine engine = ServiceLoader.load(QueryEngine.class, getClass().getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(each -> each.name().equals(language))
+                .findFirst()
+                .orElseThrow(
+                        () -> new JobDefinitionException(node + " needs the plugin '" + language + "': install it"));
+        SortedMap<String, DataSet<Utf8>> dataSets = new TreeMap<>();
+        node.strings("tables")
+                .forEach(name -> dataSets.put(name, input(node, dataSets.size()).records()));
+        return new Elements.Records(engine.query(
+                job,
+                node.get("text").text(),
+                node.texts("files"),
+                dataSets,
+                node.texts("options"),
+                new ParquetPieces(Optional.empty(), false)));
     }
 
     private static int tasks(PlanNode node) {

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -102,5 +104,12 @@ record PlanNode(int id, Map<String, JsonValue> members) {
     @Override
     public String toString() {
         return line().isEmpty() ? method() : method() + " (" + line() + ")";
+    }
+
+    /** Returns the members of an object of strings. */
+    SortedMap<String, String> texts(String name) {
+        SortedMap<String, String> texts = new TreeMap<>();
+        get(name).members().forEach((key, value) -> texts.put(key, value.text()));
+        return texts;
     }
 }

@@ -33,6 +33,7 @@ final class ArchitectureRules {
             tables:     api formats
             exec:       api
             scripts:    api formats pipe planner tables
+            sql:        api planner tables
             security:
             protocol:   api security
             core:       api

@@ -63,6 +63,7 @@ class ArchitectureTest {
                     tables uses only its dependencies     | tables.KnowsTheEngine
                     pipe uses only its dependencies       | pipe.KnowsTheEngine
                     exec uses only its dependencies       | exec.KnowsTheEngine
+                    sql uses only its dependencies        | sql.KnowsTheEngine
                     scripts uses only its dependencies    | scripts.KnowsTheEngine
                     hadoop uses only its dependencies     | hadoop.KnowsTheMaster
                     planner uses only its dependencies    | planner.KnowsTheEngine

@@ -45,6 +45,7 @@ class PublicApiTest {
         // Applications start the cluster through the client.
         EMBEDDED("embedded.EmbeddedStartException", "embedded\\.EmbeddedStartException"),
         EXEC("exec.Exec", "exec\\.[^.]*"),
+        SQL("sql.Sql", "sql\\.[^.]*"),
         TABLES("tables.Csv", "tables\\.[^.]*"),
         TESTING("testing.LocalRun", "testing\\.[^.]*");
 

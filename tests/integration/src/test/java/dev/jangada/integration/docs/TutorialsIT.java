@@ -23,6 +23,11 @@ class TutorialsIT {
     }
 
     @Test
+    void sqlTutorialPrintsTheOutputThatItShows() throws Exception {
+        new PageScript().follow("docs/tutorials/sql.md").run(directory, Map.of());
+    }
+
+    @Test
     @Tag("nightly")
     void debuggingGuideShowsAFailureWithItsSourceLineAndRecord() throws Exception {
         new PageScript()

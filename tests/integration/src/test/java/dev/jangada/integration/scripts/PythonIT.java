@@ -53,6 +53,12 @@ class PythonIT {
         assertThat(tests("test_session.ActionsTest test_session.BadDataTest")).contains("OK");
     }
 
+    @Test
+    void sessionRunsQueries() {
+        UserShell.requirePython("pyarrow", "pandas");
+        assertThat(tests("test_session.SqlTest")).contains("OK");
+    }
+
     /** The interpreter of a virtual environment is a link to an installation that is not on the PATH. */
     @Test
     @Tag("nightly")

@@ -77,6 +77,19 @@ class TablesOnStorageIT {
         // Each format has the 50,000 multiples of 3. The files must have kept their extensions to be recognized.
         assertThat(commands.succeed("run", read, output))
                 .containsIgnoringWhitespaces("200000 " + 4 * 3 * (50_000L * 49_999 / 2));
+        String query =
+                "SELECT count(*) AS n FROM c JOIN j USING (id, text) JOIN p USING (id, text) WHERE p.kind = 'k:0'";
+        commands.succeed(
+                "sql",
+                query,
+                "c=" + output + "/csv",
+                "j=" + output + "/json",
+                "p=" + output + "/parquet",
+                "--split-size",
+                "2MiB",
+                "--output",
+                output + "-sql");
+        assertThat(commands.succeed("cat", output + "-sql")).isEqualTo("{\"n\":50000}");
         assertThat(commands.succeed("cat", output + "/parquet/*/parity=1/*.parquet", "--limit", "1"))
                 .startsWith("{\"id\":3,")
                 .endsWith("\"kind\":\"k:0\",\"parity\":\"1\"}");

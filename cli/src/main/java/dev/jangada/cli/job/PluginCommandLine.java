@@ -1,0 +1,73 @@
+package dev.jangada.cli.job;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.jangada.api.internal.plugin.JobCommand;
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.Job;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The arguments of a command that a plugin adds. The plugin parses its own options, and the job runs as with {@code run}. */
+public final class PluginCommandLine extends JobCommandLine {
+    /** The name of the mixin with the plugin's options. */
+    public static final String MIXIN = "plugin";
+
+    /** These options concern a user's own code. */
+    private static final List<String> UNUSED = List.of(
+            "--arg",
+            "--file",
+            "--env",
+            "--environment",
+            "--skip-records",
+            "--require-convergence",
+            "--collect",
+            "--append");
+
+    private final JobCommand plugin;
+    private final CommandLine line;
+
+    private PluginCommandLine(JobCommand plugin, Function<JobCommandLine, Object> command) {
+        this.plugin = plugin;
+        this.line = new CommandLine(command.apply(this));
+        CommandSpec spec = line.getCommandSpec();
+        UNUSED.stream().map(spec::findOption).filter(Objects::nonNull).forEach(spec::remove);
+        line.addMixin(MIXIN, plugin).setCommandName(plugin.name());
+        var own = requireNonNull(spec.mixins().get(MIXIN)).usageMessage();
+        spec.usageMessage()
+                .description(own.description())
+                .customSynopsis(own.customSynopsis())
+                .footer(own.footer());
+    }
+
+    /** Returns the command that runs the plugin's job. */
+    public static CommandLine run(Terminal terminal, JobCommand plugin) {
+        return new PluginCommandLine(plugin, arguments -> new RunCommand(terminal, arguments)).line;
+    }
+
+    /** Returns the subcommand of {@code plan} that previews it. */
+    public static CommandLine plan(Terminal terminal, JobCommand plugin) {
+        return new PluginCommandLine(plugin, arguments -> new PlanCommand(terminal, arguments)).line;
+    }
+
+    @Override
+    boolean isScript() {
+        return false;
+    }
+
+    @Override
+    Job job(String command, Terminal terminal, Function<String, Optional<List<String>>> schemas) {
+        Optional<String> output = Optional.ofNullable(line.getCommandSpec().findOption("--output"))
+                .flatMap(option -> option.stringValues().stream().findFirst());
+        Job job = Job.of(plugin.definition()).named(plugin.name());
+        for (var argument : plugin.arguments(command.equals("run") && output.isEmpty(), output.orElse(""))
+                .entrySet()) {
+            job = job.arg(argument.getKey(), argument.getValue());
+        }
+        return complete(job, plugin.inputs(), List.of(), terminal);
+    }
+}

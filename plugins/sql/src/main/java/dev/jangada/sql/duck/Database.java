@@ -1,0 +1,129 @@
+package dev.jangada.sql.duck;
+
+import static dev.jangada.sql.duck.SqlText.literal;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.internal.Causes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBDriver;
+
+/**
+ * A confined instance of DuckDB, for one user at a time. Starting one takes 25 ms, which is more than most tasks of {@code
+ * LocalRun} need, so the last one of each mode is kept. Users must create only temporary objects.
+ *
+ * @param directory the only directory that it can reach; it exists only during a use
+ */
+record Database(Key key, Path directory, DuckDBConnection root) {
+    /** These optimizers add operators that change the order of rows, or that pass on aggregate states. */
+    private static final String NEVER =
+            "late_materialization,partial_aggregate_pushdown,grouping_sets,aggregate_reuse,window_self_join,in_clause";
+
+    /** These rely on statistics, which planning does not have, or hide an operator that is easier to distribute. */
+    private static final String NOT_IN_PLANS =
+            ",statistics_propagation,compressed_materialization,top_n_window_elimination,type_pushdown,scalar_fn_pushdown,window_rewriter,sampling_pushdown,row_group_pruner";
+
+    private static final String SPILLS = "spills";
+    private static final Map<Duck.Mode, Database> IDLE = new ConcurrentHashMap<>();
+
+    /** What cannot be changed after the start. */
+    record Key(Path scratch, Duck.Settings settings, Duck.Mode mode) {}
+
+    static Database open(Key key) throws IOException {
+        Database idle = IDLE.get(key.mode());
+        if (idle != null && idle.key.equals(key) && IDLE.remove(key.mode(), idle)) {
+            Files.move(Files.createTempDirectory(key.scratch(), "sql"), idle.directory); // Only its owner can read it.
+            return idle;
+        }
+        Path directory = Files.createTempDirectory(key.scratch(), "sql").toRealPath();
+        try {
+            return new Database(key, directory, start(key, directory));
+        } catch (SQLException e) {
+            Files.delete(directory);
+            throw new FormatException(String.valueOf(e.getMessage()), e);
+        } catch (LinkageError e) {
+            Files.delete(directory);
+            throw new FormatException(
+                    "DuckDB's library cannot be loaded: unpack the release's jangada-sql archive into the installation of every worker, or of this command if there is no cluster ("
+                            + Causes.of(e)
+                                    .reduce((outer, inner) -> inner)
+                                    .orElse(e)
+                                    .getMessage() + ")",
+                    e);
+        }
+    }
+
+    private static DuckDBConnection start(Key key, Path directory) throws SQLException {
+        Properties options = new Properties();
+        options.putAll(Map.of(
+                "threads", "1",
+                "async_threads",
+                        key.mode() == Duck.Mode.RUN_IN_MEMORY
+                                ? "1"
+                                : "0", // A recursive query waits forever for a read without one.
+                "memory_limit", key.settings().memoryBytes() / 5 * 4 + "B", // DuckDB does not count all of its memory.
+                "temp_directory",
+                        key.mode() == Duck.Mode.RUN ? directory.resolve(SPILLS).toString() : "",
+                "disabled_optimizers", NEVER + (key.mode() == Duck.Mode.PLAN ? NOT_IN_PLANS : ""),
+                "autoload_known_extensions", "false",
+                "autoinstall_known_extensions", "false",
+                "allow_persistent_secrets", "false",
+                "enable_external_file_cache", "false"));
+        Connection root = new DuckDBDriver().connect("jdbc:duckdb:", options);
+        try (Statement statement = root.createStatement()) {
+            statement.execute("""
+                    SELECT error('SQL needs DuckDB %1$s, but this process has loaded ' || version()) WHERE version() <> '%1$s';
+                    SET GLOBAL TimeZone = %2$s; SET GLOBAL Calendar = 'gregorian';
+                    SET allowed_directories = [%3$s]; SET allowed_configs = ['enable_progress_bar', 'enable_progress_bar_print'];
+                    SET enable_external_access = false; SET lock_configuration = true""".formatted(Duck.VERSION, literal(key.settings().timeZone()), literal(directory)));
+            return (DuckDBConnection) root;
+        } catch (SQLException e) {
+            root.close();
+            throw e;
+        }
+    }
+
+    Connection connect() throws IOException {
+        try {
+            Connection connection = root.duplicate();
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("SET enable_progress_bar_print = false; SET enable_progress_bar = true");
+            }
+            return connection;
+        } catch (SQLException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Ends a use and deletes its files. Only an instance that has done little work is kept, because it holds on to its memory. */
+    void release(Connection connection, boolean mayBeKept) throws IOException {
+        boolean isKept = mayBeKept && Files.notExists(directory.resolve(SPILLS));
+        try {
+            connection.close();
+            if (!isKept) {
+                root.close();
+            }
+            try (Stream<Path> all = Files.walk(directory)) {
+                for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+            Database replaced = isKept ? IDLE.put(key.mode(), this) : null;
+            if (replaced != null) {
+                replaced.root.close();
+            }
+        } catch (SQLException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.jangada.sql.job;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.text.ByteSizes;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.planner.staged.StagePlanning;
+import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.physical.Sizing;
+import dev.jangada.sql.table.TableSurvey;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TimeZone;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * A query with its tables and options, as the user has given them. Immutable.
+ *
+ * @param inputs the name of the job's input for each table of files
+ * @param dataSets for each table that the job computes, an empty Parquet file with its columns if they are known
+ * @param options {@code memory}, {@code broadcast-limit}, {@code time-zone}, and {@code TABLE.OPTION} for the readers
+ */
+public record Query(
+        String text,
+        SortedMap<String, String> inputs,
+        SortedMap<String, Optional<Utf8>> dataSets,
+        SortedMap<String, String> options) {
+    /** DuckDB needs about this much for its buffers alone. */
+    private static final long MIN_MEMORY_BYTES = 128 << 20;
+
+    /** Refuses unknown options, and tables whose names differ only in case. */
+    public Query {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        Stream.concat(inputs.keySet().stream(), dataSets.keySet().stream())
+                .filter(name -> !names.add(name))
+                .forEach(name -> {
+                    throw new JobDefinitionException(
+                            "two tables are named " + name + ", and SQL ignores case: rename one");
+                });
+        for (String option : options.keySet()) {
+            String[] parts = option.split("\\.", 2);
+            if (parts.length == 1
+                    ? !option.matches("memory|broadcast-limit|time-zone")
+                    : !inputs.containsKey(parts[0])
+                            || !TableSurvey.optionNames().contains(parts[1])) {
+                throw new JobDefinitionException(
+                        "unknown option '" + option + "': write TABLE.OPTION with one of the tables " + inputs.keySet()
+                                + " and one of " + TableSurvey.optionNames());
+            }
+        }
+        bytes(options, "broadcast-limit", 0);
+        if (bytes(options, "memory", MIN_MEMORY_BYTES) < MIN_MEMORY_BYTES) {
+            throw new JobDefinitionException(
+                    "the memory of a task must be at least 128MiB, not " + options.get("memory"));
+        }
+    }
+
+    private static long bytes(Map<String, String> options, String name, long otherwise) {
+        String text = options.get(name);
+        try {
+            return text == null ? otherwise : text.equals("0") ? 0 : ByteSizes.parse(name, text);
+        } catch (IllegalArgumentException e) {
+            throw new JobDefinitionException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Returns the settings. An executor has the time zone of the submitter. */
+    Duck.Settings settings() {
+        return new Duck.Settings(
+                bytes(options, "memory", 1L << 30),
+                options.getOrDefault("time-zone", TimeZone.getDefault().getID()));
+    }
+
+    Sizing sizing(StagePlanning planning) {
+        long memory = settings().memoryBytes();
+        return new Sizing(
+                memory,
+                bytes(options, "broadcast-limit", memory / 16),
+                planning.parallelism(),
+                planning.fixedPartitions(),
+                planning.fixedSplitBytes());
+    }
+
+    String inputOf(String table) {
+        return requireNonNull(inputs.get(table));
+    }
+
+    Map<String, String> optionsOf(String table) {
+        Map<String, String> own = new TreeMap<>();
+        options.subMap(table + ".", table + "/")
+                .forEach((name, value) -> own.put(name.substring(table.length() + 1), value));
+        return own;
+    }
+}

@@ -1,0 +1,309 @@
+package dev.jangada.sql.job;
+
+import static dev.jangada.sql.duck.SqlText.identifier;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.jangada.api.Resources;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.internal.Checksums;
+import dev.jangada.api.internal.text.ByteSizes;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.planner.staged.Size;
+import dev.jangada.planner.staged.Stage;
+import dev.jangada.planner.staged.StagePlanning;
+import dev.jangada.planner.staged.StagedOperator;
+import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.logical.BoundQuery;
+import dev.jangada.sql.logical.Plan;
+import dev.jangada.sql.logical.Syntax;
+import dev.jangada.sql.logical.Translator;
+import dev.jangada.sql.physical.Branch;
+import dev.jangada.sql.physical.Channel;
+import dev.jangada.sql.physical.Distributor;
+import dev.jangada.sql.physical.Fragment;
+import dev.jangada.sql.physical.Sizing;
+import dev.jangada.sql.table.PathColumns;
+import dev.jangada.sql.table.Scan;
+import dev.jangada.sql.table.Table;
+import dev.jangada.sql.table.TableSplitting;
+import dev.jangada.sql.table.TableSurvey;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Plans the stages of a query. The first planning attempt surveys the tables and binds the query. Immutable. */
+public record QueryOperator(Query query, ResultSink sink) implements StagedOperator {
+    /** Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could alter them. */
+    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 1";
+
+    /** The masters accept 64 KiB between two steps, and the engine needs some of that. */
+    private static final int MAX_STATE_BYTES = 52 << 10;
+
+    /** A guess for the size of Parquet data after decoding. */
+    private static final int COMPRESSION_RATIO = 4;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The last translation in this JVM, which the next step of the same query needs again. */
+    private static final AtomicReference<Map.@Nullable Entry<BoundQuery, Plan.Output>> TRANSLATED =
+            new AtomicReference<>();
+
+    /** What a planning attempt passes to the next. The last of the results is only expected. */
+    record State(Duck.Settings settings, Sizing sizing, BoundQuery query, List<Distributor.Measurement> results) {}
+
+    /** What it passes to its tasks. The state and the bits of the excluded files are in Base64. */
+    record Planned(
+            Duck.Settings settings,
+            Sizing sizing,
+            Fragment fragment,
+            Set<Integer> keeps,
+            int stagesLeft,
+            String excluded,
+            String state) {}
+
+    @Override
+    public String id() {
+        return HexFormat.of()
+                .formatHex(Checksums.sha256()
+                        .digest((query.text()
+                                        + query.inputs()
+                                        + query.dataSets().keySet()
+                                        + query.options())
+                                .getBytes(UTF_8)));
+    }
+
+    @Override
+    public List<String> inputNames() {
+        return List.copyOf(query.inputs().values());
+    }
+
+    @Override
+    public void check(StagePlanning planning) throws Exception {
+        try (Duck duck = new Duck(planning, query.settings(), Duck.Mode.PLAN)) {
+            bind(duck, planning);
+        }
+    }
+
+    /** Returns the bound query, or empty if it reads a data set whose columns are not known yet. */
+    private Optional<BoundQuery> bind(Duck duck, StagePlanning planning) throws Exception {
+        Set<String> named = new Syntax(duck).checkQuery(query.text());
+        Map<Table, Map<String, Long>> tables = new LinkedHashMap<>();
+        for (String name : query.inputs().keySet()) {
+            if (named.contains(name.toLowerCase(Locale.ROOT))) {
+                TableSurvey survey = new TableSurvey(duck, planning, name, query.inputOf(name), query.optionsOf(name));
+                Table table = survey.run();
+                tables.put(table, survey.distinctValues(table));
+            } else { // DuckDB can then suggest the name.
+                duck.rows("CREATE TEMP VIEW " + identifier(name) + " AS SELECT error('the table was not surveyed')");
+            }
+        }
+        for (var dataSet : query.dataSets().entrySet()) {
+            int result = StagedOperator.resultOfInput(
+                    query.dataSets().headMap(dataSet.getKey()).size());
+            OptionalLong bytes = planning.bytes(result);
+            int parts = bytes.isPresent() ? planning.parts(result) : 1;
+            List<Path> files = new ArrayList<>();
+            if (dataSet.getValue().isPresent()) {
+                files.add(Files.write(duck.newFile(), dataSet.getValue().get().toByteArray()));
+            } else if (bytes.isEmpty()) {
+                return Optional.empty();
+            }
+            for (int part = 0; part < parts && files.isEmpty(); part++) {
+                planning.read(result, part, 0, 1, Blocks.joining(duck, files));
+            }
+            if (files.isEmpty()) {
+                throw new FormatException("the table " + dataSet.getKey()
+                        + " has no rows, so its columns are unknown: read it from Parquet, or filter it in the query");
+            }
+            List<Column> columns = duck.describe("FROM " + Blocks.reader(files));
+            Size size = new Size(bytes.orElse(0) * COMPRESSION_RATIO / Column.width(columns), bytes.orElse(0));
+            tables.put(
+                    new Table(
+                            dataSet.getKey(),
+                            Table.Kind.DATA_SET,
+                            columns,
+                            List.of(),
+                            size,
+                            parts,
+                            new TreeMap<>(),
+                            ""),
+                    Map.of());
+        }
+        BoundQuery bound = BoundQuery.of(duck, query.text(), tables);
+        sink.check(duck, bound.result());
+        return Optional.of(bound);
+    }
+
+    @Override
+    public byte[] plan(byte[] previous, StagePlanning planning) throws Exception {
+        if (previous.length == 0) {
+            try (Duck duck = new Duck(planning, query.settings(), Duck.Mode.PLAN)) {
+                Optional<BoundQuery> bound = bind(duck, planning);
+                return bound.isEmpty()
+                        ? previous
+                        : next(new State(query.settings(), query.sizing(planning), bound.get(), List.of()), planning);
+            }
+        }
+        State state = decode(previous, State.class);
+        List<Distributor.Measurement> results = new ArrayList<>(state.results());
+        int last = results.size() - 1;
+        results.set(
+                last,
+                new Distributor.Measurement(
+                        planning.measured().orElse(results.get(last).size()), planning.parts(last)));
+        return next(new State(state.settings(), state.sizing(), state.query(), results), planning);
+    }
+
+    private byte[] next(State state, StagePlanning planning) throws Exception {
+        Plan.Output output = translate(state, planning);
+        Distributor.Schedule schedule = new Distributor(
+                        state.sizing(), List.copyOf(query.dataSets().keySet()), state.results())
+                .cut(
+                        new Plan.Output(sink.wanted(output.plan()), output.columns()),
+                        state.query().result());
+        int stage = state.results().size();
+        Fragment fragment = schedule.fragments().get(stage);
+        // Other sizes can change the later fragments, but not which of the stored results they need.
+        List<Fragment> later =
+                schedule.fragments().subList(stage + 1, schedule.fragments().size());
+        Set<Integer> keeps = later.stream()
+                .flatMap(each -> each.reads(Channel.Share.values()).stream())
+                .collect(Collectors.toSet());
+        byte[] carried = later.isEmpty()
+                ? new byte[0]
+                : encode(new State(
+                        state.settings(),
+                        state.sizing(),
+                        state.query(),
+                        schedule.results().subList(0, stage + 1)));
+        if (carried.length > MAX_STATE_BYTES) {
+            throw new FormatException(
+                    "the query and the schemas of its tables take more than " + ByteSizes.format(MAX_STATE_BYTES)
+                            + " after compression: move long lists of values into a table, or divide the query");
+        }
+        BitSet excluded = new BitSet();
+        for (Scan scan : fragment.branch().scans()) {
+            if (!scan.pathFilters().isEmpty()) {
+                try (Duck duck = new Duck(planning, state.settings(), Duck.Mode.PLAN)) {
+                    excluded = PathColumns.excluded(
+                            duck,
+                            scan,
+                            planning.files(query.inputOf(scan.table().name())));
+                }
+            }
+        }
+        Base64.Encoder text = Base64.getEncoder();
+        return encode(new Planned(
+                state.settings(),
+                state.sizing(),
+                fragment,
+                keeps,
+                later.size(),
+                text.encodeToString(excluded.toByteArray()),
+                text.encodeToString(carried)));
+    }
+
+    private static Plan.Output translate(State state, StagePlanning planning) throws IOException {
+        Map.Entry<BoundQuery, Plan.Output> known = TRANSLATED.get();
+        if (known == null || !known.getKey().equals(state.query())) {
+            try (Duck duck = new Duck(planning, state.settings(), Duck.Mode.PLAN)) {
+                known = Map.entry(state.query(), Translator.translate(duck, state.query()));
+            }
+            TRANSLATED.set(known);
+        }
+        return known.getValue();
+    }
+
+    @Override
+    public Stage stage(byte[] plan) {
+        if (plan.length == 0) { // Only a preview can lack the columns of a data set.
+            return Stage.unplanned(
+                    "query",
+                    IntStream.range(0, query.dataSets().size())
+                            .mapToObj(StagedOperator::resultOfInput)
+                            .toList());
+        }
+        Planned planned = decode(plan, Planned.class);
+        Fragment fragment = planned.fragment();
+        Branch branch = fragment.branch();
+        boolean isLast = planned.stagesLeft() == 0;
+        String name =
+                branch.actions().isEmpty() ? (isLast ? "write" : "exchange") : String.join(", ", branch.actions());
+        BitSet excluded = BitSet.valueOf(Base64.getDecoder().decode(planned.excluded()));
+        return new Stage(
+                new Stage.Outline(
+                        name,
+                        branch.notes(),
+                        fragment.reads(Channel.Share.values()),
+                        fragment.reads(Channel.Share.ALL),
+                        planned.stagesLeft()),
+                branch.scans().stream()
+                        .findFirst()
+                        .map(Scan::table)
+                        .map(table -> new Stage.Scan(
+                                query.inputOf(table.name()),
+                                new TableSplitting(Optional.of(table), excluded),
+                                planned.sizing().splitBytes(table))),
+                fragment.tasks(),
+                isLast ? 0 : fragment.exchange().buckets(),
+                planned.keeps(),
+                Resources.NONE.memory(planned.settings().memoryBytes()),
+                Utf8.wrap(Base64.getDecoder().decode(planned.state())),
+                task -> {
+                    if (fragment.tasks() == 1 && task.index() > 0) {
+                        throw new IllegalStateException("a fragment that needs all rows has several tasks");
+                    }
+                    try (Duck duck = new Duck(
+                            task, planned.settings(), branch.spills() ? Duck.Mode.RUN : Duck.Mode.RUN_IN_MEMORY)) {
+                        new FragmentRunner(fragment, task, duck)
+                                .run(Optional.of(sink).filter(each -> isLast));
+                    }
+                });
+    }
+
+    private static byte[] encode(Object value) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        new DataOutputStream(bytes).writeUTF(VERSION);
+        JSON.writeValue(new DeflaterOutputStream(bytes), value);
+        return bytes.toByteArray();
+    }
+
+    private static <T> T decode(byte[] bytes, Class<T> type) {
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+            String version = in.readUTF();
+            if (!version.equals(VERSION)) {
+                throw new JobDefinitionException("the query was planned by " + version + ", but this worker has "
+                        + VERSION + ": run it again when all workers have the same release");
+            }
+            return JSON.readValue(new InflaterInputStream(in), type);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.jangada.sql.logical;
+
+import static dev.jangada.sql.duck.SqlText.identifier;
+import static dev.jangada.sql.duck.SqlText.list;
+import static dev.jangada.sql.duck.SqlText.literal;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.table.Table;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.Util;
+
+/**
+ * A query that DuckDB has checked and optimized. A job does this once, because the result contains the current time. Immutable.
+ *
+ * @param text the user's query
+ * @param exported the optimized plan as SQL, or an empty string if DuckDB cannot export it
+ * @param result the columns of the result
+ */
+public record BoundQuery(String text, String exported, List<Table> tables, List<Column> result) {
+    /** The exported plan reads table N from a file with this name, and with the extension N. */
+    static final String STUB = "table.";
+
+    /**
+     * Binds a query to files that only claim the schemas and the sizes of its tables. They have no statistics from which DuckDB could conclude anything.
+     *
+     * @param tables the tables, with the estimated distinct values of some columns
+     * @throws FormatException if the query has a mistake
+     */
+    public static BoundQuery of(Duck duck, String text, Map<Table, Map<String, Long>> tables) throws IOException {
+        Path stubs = Files.createDirectory(duck.newFile());
+        int number = 0;
+        for (var each : tables.entrySet()) {
+            Table table = each.getKey();
+            String stub = literal(writeStub(
+                    duck,
+                    stubs.resolve(STUB + number++),
+                    Math.max(2, table.size().rows())));
+            String distinct = list(
+                    each.getValue().entrySet(),
+                    column -> literal(identifier(column.getKey())) + ": MAP {'distinct_count': '" + column.getValue()
+                            + "'}");
+            duck.rows("CREATE TEMP VIEW " + identifier(table.name()) + " AS FROM read_parquet(" + stub
+                    + ", hive_partitioning = false, bound_schema = " + Column.schema(table.columns())
+                    + (distinct.isEmpty() ? "" : ", column_statistics = MAP {" + distinct + "}") + ")");
+        }
+        duck.check(text);
+        List<Column> result = duck.describe("FROM query(" + literal(text) + ")");
+        String exported;
+        try {
+            exported = duck.rows("EXPLAIN (SQL) " + text)
+                    .get(0)
+                    .get(1)
+                    .replace("\0", "' || chr(0) || '"); // It would end the text.
+        } catch (FormatException notExportable) {
+            exported = "";
+        }
+        return new BoundQuery(text, exported, List.copyOf(tables.keySet()), result);
+    }
+
+    /** Writes a file whose footer claims a number of rows. DuckDB 2.0 ignores the option {@code explicit_cardinality}. */
+    private static Path writeStub(Duck duck, Path file, long rows) throws IOException {
+        duck.rows("COPY (SELECT true AS __row) TO " + literal(file) + " (FORMAT parquet)");
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
+        int tail = bytes.limit() - 2 * Integer.BYTES; // The length of the footer, and the magic number.
+        int start = tail - bytes.getInt(tail);
+        FileMetaData footer = Util.readFileMetaData(new ByteArrayInputStream(bytes.array(), start, tail - start));
+        footer.setNum_rows(rows).getRow_groups().get(0).setNum_rows(rows);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(bytes.array(), 0, start);
+        Util.writeFileMetaData(footer, out);
+        out.write(bytes.putInt(tail, out.size() - start).array(), tail, 2 * Integer.BYTES);
+        return Files.write(file, out.toByteArray());
+    }
+}

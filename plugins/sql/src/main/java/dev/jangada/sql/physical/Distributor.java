@@ -1,0 +1,357 @@
+package dev.jangada.sql.physical;
+
+import static dev.jangada.sql.duck.SqlText.list;
+import static java.util.Objects.requireNonNull;
+
+import dev.jangada.planner.staged.Size;
+import dev.jangada.planner.staged.StagedOperator;
+import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.logical.Expression;
+import dev.jangada.sql.logical.Plan;
+import dev.jangada.sql.table.Scan;
+import dev.jangada.sql.table.Table;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides where each operator runs. Each method returns a relation with exactly the wanted columns. Used once, by one thread. */
+public final class Distributor {
+    /** A guess for constants and generated rows. They are measured before anything depends on it. */
+    private static final Size UNKNOWN = new Size(1, 1);
+
+    private final Sizing sizing;
+    private final List<String> dataSets;
+    private final Exchanges exchanges;
+    private final IdentityHashMap<Plan, Relation> shared = new IdentityHashMap<>();
+
+    /** The result of a fragment, and the number of tasks that wrote it. */
+    public record Measurement(Size size, int parts) {}
+
+    /** The fragments in the order in which they run, with the measured or expected result of all but the last. */
+    public record Schedule(List<Fragment> fragments, List<Measurement> results) {}
+
+    /**
+     * Creates a distributor.
+     *
+     * @param dataSets the names of the tables that are inputs of the staged operator, in its order
+     * @param measured the results of the fragments that have run
+     */
+    public Distributor(Sizing sizing, List<String> dataSets, List<Measurement> measured) {
+        this.sizing = sizing;
+        this.dataSets = dataSets;
+        this.exchanges = new Exchanges(sizing, measured);
+    }
+
+    /** Cuts a query into fragments. The last one returns the columns of the output under the given names. */
+    public Schedule cut(Plan.Output output, List<Column> names) {
+        Relation rows = place(output).ordered();
+        Map<Column, String> values = new HashMap<>();
+        for (int i = 0; i < names.size(); i++) {
+            values.put(names.get(i), output.columns().get(i).sql());
+        }
+        return exchanges.finish((rows.branches().size() > 1 ? exchanges.store(rows) : rows).select(names, values, ""));
+    }
+
+    private Relation place(Plan.Output output) {
+        return place(output.plan(), output.columns().stream().distinct().toList());
+    }
+
+    private Relation place(Plan plan, List<Column> wanted) {
+        return place(plan, wanted, List.of(), Plan.Limit.NONE);
+    }
+
+    /** Places an operator. Its consumer will apply the filters, or will take only some rows; a scan can make use of that. */
+    private Relation place(Plan plan, List<Column> wanted, List<Plan.Filter> filters, long maxRows) {
+        if (plan instanceof Plan.Read read) {
+            return read(read, wanted, filters, maxRows);
+        } else if (plan instanceof Plan.Compute compute) {
+            return compute(compute, wanted, filters, compute.unnests() ? Plan.Limit.NONE : maxRows);
+        } else if (plan instanceof Plan.Filter filter) {
+            List<Plan.Filter> all =
+                    Stream.concat(filters.stream(), Stream.of(filter)).toList();
+            return place(
+                            filter.input(),
+                            Branch.concat(wanted, filter.condition().columns()),
+                            all,
+                            Plan.Limit.NONE)
+                    .select(wanted, Map.of(), "WHERE " + filter.condition().sql());
+        } else if (plan instanceof Plan.Join join) {
+            return join(join, wanted);
+        } else if (plan instanceof Plan.Aggregate aggregate) {
+            return aggregate(aggregate).select(wanted);
+        } else if (plan instanceof Plan.Window window) {
+            return window(window, wanted);
+        } else if (plan instanceof Plan.Sort sort) {
+            return exchanges
+                    .sort(unsorted(sort, wanted), sort.keys())
+                    .map(each -> each.doing("sort"))
+                    .select(wanted);
+        } else if (plan instanceof Plan.Limit limit) {
+            return limit(limit, wanted).select(wanted);
+        } else if (plan instanceof Plan.Union union) {
+            return union(union, wanted);
+        } else if (plan instanceof Plan.SetOperation operation) {
+            return setOperation(operation).select(wanted);
+        } else if (plan instanceof Plan.Shared once) {
+            if (!shared.containsKey(once)) {
+                Relation rows = place(once.output());
+                shared.put(once, exchanges.store(rows.hasOrder() ? rows.ordered() : rows));
+            }
+            return requireNonNull(shared.get(once)).select(wanted);
+        }
+        return opaque((Plan.Opaque) plan).select(wanted);
+    }
+
+    private Relation read(Plan.Read read, List<Column> wanted, List<Plan.Filter> filters, long maxRows) {
+        Table table = read.table();
+        List<Column> own = table.columns();
+        Map<Column, Column> sources = new LinkedHashMap<>();
+        wanted.forEach(column -> sources.put(column, own.get(read.columns().indexOf(column))));
+        Function<Column, Column> source = column -> requireNonNull(sources.get(column));
+        Size size = new Size(table.size().rows(), table.size().rows() * Column.width(wanted));
+        if (table.kind() == Table.Kind.DATA_SET) {
+            int index = dataSets.indexOf(table.name());
+            Channel channel = new Channel(
+                    "__data" + index,
+                    List.of(StagedOperator.resultOfInput(index)),
+                    1,
+                    Channel.Share.PARTS,
+                    own,
+                    table.size().rows() * Column.width(own));
+            String sql = "SELECT "
+                    + Column.select(wanted, column -> source.apply(column).sql()) + " FROM " + channel.view();
+            return Relation.of(
+                    Branch.of(sql, List.of(), List.of(channel), table.pieces(), true)
+                            .doing("scan " + table.name()),
+                    wanted,
+                    size);
+        }
+        List<String> pathFilters = filters.stream()
+                .flatMap(filter -> filter.implied().stream())
+                .filter(each -> !each.columns().isEmpty()
+                        && each.columns().stream()
+                                .allMatch(column -> sources.containsKey(column)
+                                        && table.comesFromPath(
+                                                source.apply(column).name())))
+                .map(Expression::sql)
+                .toList();
+        List<Scan.Bound> bounds = filters.stream()
+                .flatMap(filter -> filter.bounds().stream())
+                .filter(bound -> sources.containsKey(bound.column())
+                        && !table.comesFromPath(source.apply(bound.column()).name()))
+                .map(bound -> new Scan.Bound(source.apply(bound.column()), bound.lower(), bound.constant()))
+                .toList();
+        Map<String, Column> byName = new LinkedHashMap<>();
+        sources.forEach((column, original) -> byName.put(original.name(), column));
+        Scan scan = new Scan(table, byName, pathFilters, bounds, maxRows);
+        return Relation.of(
+                Branch.of("FROM " + Scan.VIEW, List.of(scan), List.of(), Integer.MAX_VALUE, true), wanted, size);
+    }
+
+    private Relation compute(Plan.Compute compute, List<Column> wanted, List<Plan.Filter> filters, long maxRows) {
+        List<Column> result =
+                compute.unnests() ? Branch.concat(wanted, compute.values().keySet()) : wanted;
+        Set<Column> read = new LinkedHashSet<>();
+        Map<Column, String> values = new HashMap<>();
+        for (Column column : result) {
+            Optional<Expression> value = Optional.ofNullable(compute.values().get(column));
+            value.ifPresent(expression -> values.put(column, expression.sql()));
+            read.addAll(value.map(Expression::columns).orElse(List.of(column)));
+        }
+        Relation input = place(compute.input(), List.copyOf(read), filters, maxRows);
+        List<Set<Column>> keys = input.keys().stream()
+                .map(key -> result.stream()
+                        .filter(column -> key.stream()
+                                .anyMatch(equal -> equal.sql().equals(values.getOrDefault(column, column.sql()))))
+                        .collect(Collectors.toSet()))
+                .toList();
+        return input.select(result, values, "").withKeys(keys).select(wanted);
+    }
+
+    private Relation join(Plan.Join join, List<Column> wanted) {
+        List<Column> read = Branch.concat(wanted, join.condition().columns()).stream()
+                .filter(column -> !column.equals(join.mark()))
+                .toList();
+        Relation right = place(
+                join.right(),
+                read.stream()
+                        .filter(column -> !join.leftColumns().contains(column))
+                        .toList());
+        Relation left = place(
+                join.left(), read.stream().filter(join.leftColumns()::contains).toList());
+        return new JoinPlacement(join, left, right, wanted, exchanges, sizing).place();
+    }
+
+    private static List<Column> withArguments(List<Column> columns, List<Plan.Call> calls) {
+        return Branch.concat(
+                columns,
+                calls.stream()
+                        .flatMap(call -> call.expression().columns().stream())
+                        .toList());
+    }
+
+    private static Map<Column, String> values(List<Plan.Call> calls, Function<Plan.Call, String> value) {
+        return calls.stream().collect(Collectors.toMap(Plan.Call::result, value));
+    }
+
+    private Relation aggregate(Plan.Aggregate aggregate) {
+        List<Column> keys = aggregate.keys();
+        List<Plan.Call> calls = aggregate.calls();
+        List<Column> result =
+                Branch.concat(keys, calls.stream().map(Plan.Call::result).toList());
+        String grouping = "GROUP BY " + (keys.isEmpty() ? "()" : list(keys, Column::sql));
+        boolean needsOrder =
+                keys.stream().anyMatch(Column::hasEqualForms) || calls.stream().anyMatch(Plan.Call::dependsOnOrder);
+        Map<Column, String> values = values(calls, call -> call.expression().sql());
+        Relation rows = place(aggregate.input(), withArguments(keys, calls));
+        if (!exchanges.isGrouped(rows, keys)
+                && calls.stream().allMatch(call -> call.merge().isPresent())) {
+            rows = (needsOrder ? rows.ordered() : rows)
+                    .select(result, values, grouping)
+                    .unordered()
+                    .map(each -> each.doing("partial aggregate"));
+            rows = keys.isEmpty() ? rows.withRows(1) : rows;
+            values = values(
+                    calls,
+                    call -> call.result()
+                            .cast(call.merge().orElseThrow() + "("
+                                    + call.result().sql() + ")"));
+        } else if (keys.isEmpty()) {
+            rows = exchanges.gather(
+                    rows.hasOrder() && needsOrder ? rows.ordered() : rows,
+                    "aggregate",
+                    "An aggregate without keys whose partial results cannot be merged");
+        }
+        rows = exchanges
+                .group(rows, keys, needsOrder)
+                .select(result, values, grouping)
+                .unordered()
+                .map(each -> each.doing("aggregate"));
+        return keys.isEmpty() ? rows.withRows(1).map(oneRow -> oneRow.with(oneRow.sql(), true)) : rows;
+    }
+
+    private Relation window(Plan.Window window, List<Column> wanted) {
+        Map<Column, String> values =
+                values(window.calls(), call -> call.expression().sql());
+        List<Column> passed =
+                wanted.stream().filter(column -> !values.containsKey(column)).toList();
+        Relation rows = place(window.input(), withArguments(Branch.concat(passed, window.keys()), window.calls()));
+        if (window.keys().isEmpty()) {
+            rows = exchanges.gather(rows.hasOrder() ? rows.ordered() : rows, "window", "A window without PARTITION BY");
+        }
+        rows = exchanges
+                .group(rows, window.keys(), window.calls().stream().anyMatch(Plan.Call::dependsOnOrder))
+                .select(wanted, values, "")
+                .map(each -> each.doing("window"));
+        return window.keepsOrder() ? rows : rows.unordered();
+    }
+
+    private Relation unsorted(Plan.Sort sort, List<Column> wanted) {
+        return place(
+                sort.input(),
+                Branch.concat(
+                        wanted, sort.keys().stream().map(Plan.SortKey::column).toList()));
+    }
+
+    /** Takes the first rows in each task, and then in one. Rows without an order are taken in ascending order. */
+    private Relation limit(Plan.Limit limit, List<Column> wanted) {
+        long end = limit.count() + limit.offset();
+        List<Plan.SortKey> keys = limit.input() instanceof Plan.Sort sort ? sort.keys() : List.of();
+        Relation rows = limit.input() instanceof Plan.Sort sort
+                ? unsorted(sort, wanted)
+                : place(limit.input(), wanted, List.of(), end);
+        boolean sorts = !keys.isEmpty() || !rows.hasOrder();
+        BiFunction<Relation, String, Relation> first = (all, clause) -> (sorts
+                        ? all.sorted(keys, clause)
+                        : all.ordered().select(all.columns(), Map.of(), clause))
+                .withRows(Math.min(end, all.size().rows()))
+                .map(each -> each.doing("limit"));
+        rows = exchanges.gather(exchanges.isInOneTask(rows) ? rows : first.apply(rows, " LIMIT " + end));
+        return first.apply(rows, " LIMIT " + limit.count() + " OFFSET " + limit.offset());
+    }
+
+    private Relation union(Plan.Union union, List<Column> wanted) {
+        List<Relation> inputs =
+                union.inputs().stream().map(input -> place(input, wanted)).toList();
+        Size size = inputs.stream().map(Relation::size).reduce(Size.ZERO, Size::plus);
+        Relation all = new Relation(
+                inputs.stream().flatMap(input -> input.branches().stream()).toList(), wanted, List.of(), size, false);
+        if (!inputs.stream().allMatch(exchanges::isInOneTask)
+                || all.branches().stream()
+                                .filter(branch -> !branch.scans().isEmpty())
+                                .count()
+                        > 1) {
+            return all;
+        }
+        List<Branch> small = all.ordered().branches();
+        String sql = String.join(
+                " UNION ALL ",
+                small.stream().map(branch -> "(" + branch.sql() + ")").toList());
+        return Relation.of(
+                small.stream()
+                        .reduce((first, next) -> first.with(next, sql, true))
+                        .orElseThrow()
+                        .inOneTask(),
+                wanted,
+                size);
+    }
+
+    private Relation setOperation(Plan.SetOperation operation) {
+        List<Column> columns = operation.columns();
+        Relation left = place(operation.left(), columns);
+        Relation right = exchanges.hash(
+                place(operation.right(), columns), columns, left.size().bytes());
+        left = exchanges.hash(left, columns, right.size().bytes());
+        left = columns.stream().anyMatch(Column::hasEqualForms) ? left.ordered() : left;
+        Branch second = exchanges.hash(right, columns, left.size().bytes()).only();
+        return left.withRows(left.size().rows())
+                .map(first -> first.with(
+                                second,
+                                "(" + first.sql() + ") " + operation.operator() + " (" + second.sql() + ")",
+                                false)
+                        .doing(operation.operator().toLowerCase(Locale.ROOT)));
+    }
+
+    /** With ordered inputs and without spilling, one DuckDB thread repeats its result exactly. */
+    private Relation opaque(Plan.Opaque opaque) {
+        Branch branch = Branch.of("", List.of(), List.of(), 1, true);
+        List<String> inputs = new ArrayList<>();
+        Size size = UNKNOWN;
+        for (var input : opaque.inputs().entrySet()) {
+            Relation rows = exchanges.store(place(input.getValue()).ordered());
+            inputs.add(input.getKey() + " AS NOT MATERIALIZED (SELECT "
+                    + list(input.getValue().columns(), Column::sql) + " FROM ("
+                    + rows.only().sql() + "))");
+            branch = branch.with(rows.only(), "", true);
+            size = size.plus(rows.size());
+        }
+        branch = branch.with(
+                (inputs.isEmpty() ? "" : "WITH " + String.join(", ", inputs)) + " FROM (" + opaque.sql() + ") __rows("
+                        + list(opaque.columns(), Column::sql) + ")",
+                true);
+        if (opaque.reason().isEmpty()) {
+            return Relation.of(branch, opaque.columns(), size);
+        }
+        Relation result = Relation.of(
+                branch.inMemory()
+                        .doing(
+                                "compute in one task",
+                                "This part runs in one task and in memory, because " + opaque.reason()
+                                        + " cannot be distributed."),
+                opaque.columns(),
+                size);
+        // Later operators may spill again. Only the user's whole query can have a result that cannot be stored.
+        return opaque.columns().stream().allMatch(Column::canBeStored) ? exchanges.store(result) : result;
+    }
+}

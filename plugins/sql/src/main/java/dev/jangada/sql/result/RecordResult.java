@@ -1,0 +1,85 @@
+package dev.jangada.sql.result;
+
+import dev.jangada.api.format.BadRecordException;
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.planner.staged.StageTask;
+import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.job.ResultSink;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Emits the records that a format reads from a Parquet file with the rows of a task. */
+public record RecordResult(ReadFormat<?> format) implements ResultSink {
+    @Override
+    public void check(Duck duck, List<Column> columns) throws IOException {
+        Column.checkExport(columns);
+        Path file = duck.newFile();
+        copy(duck, Column.noRows(columns), columns, file);
+        try (FileChannel in = FileChannel.open(file);
+                ReadFormat.Reader<?> reader = format.open(new LocalFile(in, in.size()))) {
+            reader.next();
+        }
+    }
+
+    @Override
+    public long write(Duck duck, String query, List<Column> columns, StageTask task) throws Exception {
+        Path file = duck.newFile();
+        long rows = copy(duck, query, columns, file);
+        try (FileChannel in = FileChannel.open(file);
+                ReadFormat.Reader<?> reader = format.open(new LocalFile(in, in.size()))) {
+            while (reader.next()) {
+                task.emit(reader.record());
+            }
+        } catch (BadRecordException e) {
+            throw new FormatException("a row of the query does not fit its record: " + e.getMessage(), e);
+        }
+        return rows;
+    }
+
+    /** A program expects a sum of integers to be an integer. DuckDB refuses one that does not fit. */
+    private static long copy(Duck duck, String query, List<Column> columns, Path file) throws IOException {
+        return duck.copyToParquet(
+                "SELECT " + Column.select(columns, column -> column.exported("BIGINT")) + " FROM (" + query + ")",
+                file,
+                "COMPRESSION uncompressed");
+    }
+
+    private record LocalFile(FileChannel channel, long fileLength) implements InputRange {
+        @Override
+        public String fileName() {
+            return "with the query's result";
+        }
+
+        @Override
+        public long start() {
+            return 0;
+        }
+
+        @Override
+        public long end() {
+            return fileLength;
+        }
+
+        @Override
+        public long firstLineNumber() {
+            return 0;
+        }
+
+        @Override
+        public InputStream openStream(long position) throws IOException {
+            return Channels.newInputStream(channel.position(position));
+        }
+
+        @Override
+        public int read(long position, byte[] buffer, int offset, int length) throws IOException {
+            return openStream(position).readNBytes(buffer, offset, length);
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package dev.jangada.sql.table;
+
+import dev.jangada.sql.duck.Column;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a fragment needs of a table. The conditions and the limit only avoid copying; the fragment applies them again.
+ *
+ * @param columns the fragment's columns, by their names in the table
+ * @param pathFilters conditions on the columns that come from paths
+ * @param maxRows the number of rows after which a task may stop
+ */
+public record Scan(
+        Table table, Map<String, Column> columns, List<String> pathFilters, List<Bound> bounds, long maxRows) {
+    /** The name under which a fragment reads its split. */
+    public static final String VIEW = "__scan";
+
+    /** Says that wanted values are at least, or at most, a constant. */
+    public record Bound(Column column, boolean lower, String constant) {}
+}

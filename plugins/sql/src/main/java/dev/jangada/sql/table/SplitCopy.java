@@ -1,0 +1,274 @@
+package dev.jangada.sql.table;
+
+import static dev.jangada.sql.duck.SqlText.identifier;
+import static dev.jangada.sql.duck.SqlText.list;
+import static dev.jangada.sql.duck.SqlText.literal;
+import static java.util.Objects.requireNonNull;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.planner.staged.Size;
+import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.Duck;
+import dev.jangada.tables.parquet.ParquetExcerpt;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Copies the ranges of a task's split to local files, and presents them to DuckDB as one table. Owned by the task's thread. */
+public final class SplitCopy {
+    private final Duck duck;
+    private final Scan scan;
+    private final Table table;
+    private final List<Copy> copies = new ArrayList<>();
+    private final Map<String, List<Column>> columnsByHeader = new HashMap<>();
+    private Size size = Size.ZERO;
+
+    /** A local file, the name of its original, and the columns to read it with. */
+    private record Copy(Path file, String original, List<Column> columns) {}
+
+    public SplitCopy(Duck duck, Scan scan) {
+        this.duck = duck;
+        this.scan = scan;
+        this.table = scan.table();
+        columnsByHeader.put(table.header(), table.stored());
+    }
+
+    /** Returns the bytes that were copied, and their rows. For text, these are lines. */
+    public Size size() {
+        return size;
+    }
+
+    /** Copies the rows that start in a range. */
+    public void add(InputRange range) throws IOException {
+        if (table.kind() == Table.Kind.PARQUET) {
+            addParquet(range);
+            return;
+        }
+        long start = recordStart(range, range.start());
+        long end = recordStart(range, range.end());
+        Path file =
+                duck.newFile(range.fileName() + (start == 0 ? "" : " (lines count from byte offset " + start + ")"));
+        boolean hasHeader = "true".equals(table.options().get("header"));
+        long lines = 0;
+        try (OutputStream out = Files.newOutputStream(file)) {
+            if (start < end) {
+                lines += start > 0 && hasHeader ? copy(range, 0, recordStart(range, 1), out) : 0;
+                lines += copy(range, start, end, out);
+            }
+        }
+        if (Files.size(file) > 0) {
+            size = size.plus(new Size(lines - (hasHeader ? 1 : 0), Files.size(file)));
+            copies.add(
+                    new Copy(file, range.fileName(), hasHeader ? columnsOf(file, range.fileName()) : table.stored()));
+        }
+    }
+
+    private long recordStart(InputRange range, long offset) throws IOException {
+        if (offset == 0 || offset >= range.fileLength()) {
+            return offset;
+        } else if (table.kind() == Table.Kind.CSV) {
+            return table.dialect().orElseThrow().recordStart(range, offset);
+        }
+        InputStream in = new BufferedInputStream(range.openStream(offset - 1));
+        long start = offset;
+        for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
+            start++;
+        }
+        return Math.min(start, range.fileLength());
+    }
+
+    /** Copies some bytes, and returns the number of their lines. */
+    private static long copy(InputRange range, long from, long to, OutputStream out) throws IOException {
+        InputStream in = range.openStream(from);
+        byte[] buffer = new byte[256 << 10];
+        long lines = 0;
+        byte last = '\n';
+        int length;
+        for (long at = from;
+                at < to && (length = in.read(buffer, 0, (int) Math.min(buffer.length, to - at))) > 0;
+                at += length) {
+            out.write(buffer, 0, length);
+            for (int i = 0; i < length; i++) {
+                lines += buffer[i] == '\n' ? 1 : 0;
+            }
+            last = buffer[length - 1];
+        }
+        return lines + (last == '\n' ? 0 : 1);
+    }
+
+    /** Returns the first line of a file with a character for each byte, and with a line feed, so that it is never empty. */
+    static String firstLine(Path file) throws IOException {
+        StringBuilder line = new StringBuilder();
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            for (int next = in.read();
+                    next >= 0 && next != '\n' && next != '\r' && line.length() < TableSurvey.MAX_LINE_BYTES;
+                    next = in.read()) {
+                line.append((char) next);
+            }
+        }
+        return line + "\n";
+    }
+
+    /** Matches the header of a CSV file with the table's columns by name. */
+    private List<Column> columnsOf(Path file, String original) throws IOException {
+        String header = firstLine(file);
+        List<Column> columns = columnsByHeader.get(header);
+        if (columns == null) {
+            columns = duck.describe("FROM " + Table.reader(Table.Kind.CSV, List.of(file), table.options())).stream()
+                    .map(own -> table.stored().stream()
+                            .filter(known -> known.name().equalsIgnoreCase(own.name()))
+                            .findFirst()
+                            .orElse(new Column(own.name(), "VARCHAR")))
+                    .toList();
+            if (!columns.containsAll(table.stored()) && !isUnion()) {
+                throw new FormatException(
+                        "file " + original + " has the columns " + list(columns, Column::name) + ", but its table has "
+                                + list(table.stored(), Column::name) + ": remove the file, or give the option "
+                                + table.name() + ".union_by_name=true (--read on the command line)");
+            } else if ("0".equals(table.options().get("skip"))) {
+                columnsByHeader.put(header, columns);
+            }
+        }
+        return columns;
+    }
+
+    private boolean isUnion() {
+        return "true".equals(table.options().get("union_by_name"));
+    }
+
+    private void addParquet(InputRange range) throws IOException {
+        Path file = duck.newFile(range.fileName());
+        ParquetExcerpt excerpt = new ParquetExcerpt(range);
+        List<Column> own = List.of();
+        if (isUnion() || !scan.bounds().isEmpty()) {
+            excerpt.write(file, column -> false);
+            own = duck.describe("FROM " + Table.reader(Table.Kind.PARQUET, List.of(file), Map.of()));
+        }
+        excerpt.drop(excludedGroups(file, own), scan.maxRows() - size.rows());
+        if (excerpt.rows() > 0) {
+            // DuckDB renames a column that has no name, or the name of another one.
+            Predicate<String> isRead = name -> name.isEmpty()
+                    || scan.columns().keySet().stream()
+                            .anyMatch(read -> read.equalsIgnoreCase(name)
+                                    || read.replaceFirst("_\\d+$", "").equalsIgnoreCase(name));
+            size = size.plus(new Size(excerpt.rows(), excerpt.write(file, isRead)));
+            List<String> names = own.stream().map(Column::name).toList();
+            copies.add(new Copy(
+                    file,
+                    range.fileName(),
+                    table.stored().stream()
+                            .filter(column -> !isUnion() || names.stream().anyMatch(column.name()::equalsIgnoreCase))
+                            .toList()));
+        }
+    }
+
+    /** Returns the row groups whose statistics show that they have no wanted row. */
+    private Set<Integer> excludedGroups(Path footer, List<Column> own) throws IOException {
+        List<String> tests = scan.bounds().stream()
+                .filter(bound -> own.contains(bound.column()))
+                .map(bound -> "path_in_schema = %s AND TRY_CAST(stats_%s_value AS %s) %s %s"
+                        .formatted(
+                                literal(bound.column().name()),
+                                bound.lower() ? "max" : "min",
+                                bound.column().type(),
+                                bound.lower() ? "<" : ">",
+                                bound.constant()))
+                .toList();
+        return tests.isEmpty()
+                ? Set.of()
+                : duck
+                        .rows("SELECT row_group_id FROM parquet_metadata(" + literal(footer)
+                                + ") WHERE type <> 'INT96' AND (" + String.join(" OR ", tests) + ")")
+                        .stream()
+                        .map(row -> Integer.valueOf(row.get(0)))
+                        .collect(Collectors.toSet());
+    }
+
+    /** Returns a query for the rows of all copies, in input order. */
+    public String query() throws IOException {
+        List<String> runs = new ArrayList<>();
+        for (int from = 0, to = 1; to <= copies.size(); to++) {
+            if (to == copies.size()
+                    || !copies.get(to).columns().equals(copies.get(from).columns())) {
+                runs.add(query(copies.subList(from, to)));
+                from = to;
+            }
+        }
+        if (table.kind() == Table.Kind.JSON) {
+            checkKeys();
+        }
+        return runs.isEmpty() ? Column.noRows(scan.columns().values()) : String.join(" UNION ALL ", runs);
+    }
+
+    private String query(List<Copy> alike) throws IOException {
+        List<Column> present = alike.get(0).columns();
+        Map<String, String> options = new TreeMap<>(table.options());
+        options.remove("union_by_name");
+        options.put(table.kind() == Table.Kind.PARQUET ? "bound_schema" : "columns", Column.schema(present));
+        if (table.kind() == Table.Kind.CSV) {
+            options.put("auto_detect", "false");
+        }
+        Map<Column, String> values = new LinkedHashMap<>();
+        PathColumns paths =
+                new PathColumns(duck, alike.stream().map(Copy::original).toList());
+        for (var column : scan.columns().entrySet()) {
+            String name = column.getKey();
+            String stored = present.stream().anyMatch(each -> each.name().equals(name))
+                    ? identifier(name)
+                    : column.getValue().cast("NULL");
+            values.put(column.getValue(), table.comesFromPath(name) ? paths.lookUp(table, name) : stored);
+        }
+        return "SELECT " + Column.select(values.keySet(), column -> requireNonNull(values.get(column))) + " FROM "
+                + Table.reader(table.kind(), alike.stream().map(Copy::file).toList(), options);
+    }
+
+    /** Refuses a key that the sample did not have if the query reads whole rows, as DuckDB does. Its values would be lost. */
+    private void checkKeys() throws IOException {
+        if (table.options().containsKey("auto_detect")
+                || "true".equals(table.options().get("ignore_errors"))
+                || !table.stored().stream().allMatch(column -> scan.columns().containsKey(column.name()))) {
+            return;
+        }
+        String type = "STRUCT(" + list(table.stored(), column -> column.sql() + " " + column.type()) + ")";
+        for (Copy copy : copies) {
+            // The merged structure is a row with every key. Reading it with the table's type drops the unknown ones.
+            List<List<String>> lost = duck.rows("""
+                    WITH merged(j) AS (SELECT json_group_structure(json) FROM read_json_objects(%s, hive_partitioning = false))
+                    SELECT fullkey FROM merged, json_tree(j)
+                    EXCEPT SELECT fullkey FROM merged, json_tree(to_json(json_transform(j, to_json(%s)))) ORDER BY 1 LIMIT 1""".formatted(literal(copy.file()), literal(type)));
+            if (!lost.isEmpty()) {
+                throw new FormatException("file " + copy.original() + " has the key "
+                        + lost.get(0).get(0) + ", which the sampled rows lack: give the option " + table.name()
+                        + ".sample_size=-1, or name the columns (--read on the command line)");
+            }
+        }
+    }
+
+    /** Reads each copy on its own after a failure, because DuckDB's messages do not always name a damaged file. */
+    public void findDamage() throws IOException {
+        for (Copy copy : copies) {
+            try {
+                duck.rows("SELECT max(hash(*COLUMNS(*))) FROM (" + query(List.of(copy)) + ")");
+            } catch (FormatException e) {
+                String advice = table.kind() == Table.Kind.PARQUET
+                        ? ""
+                        : " (DuckDB's options are given as --read " + table.name() + ".OPTION=VALUE)";
+                throw new FormatException(
+                        "file " + copy.original() + " cannot be read" + advice + ": " + e.getMessage(), e);
+            }
+        }
+    }
+}

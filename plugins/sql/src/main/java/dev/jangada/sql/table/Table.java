@@ -1,0 +1,96 @@
+package dev.jangada.sql.table;
+
+import static dev.jangada.sql.duck.SqlText.list;
+import static dev.jangada.sql.duck.SqlText.literal;
+
+import dev.jangada.planner.staged.Size;
+import dev.jangada.sql.duck.Column;
+import dev.jangada.tables.csv.CsvDialect;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What planning has found out about a table. Immutable.
+ *
+ * @param stored the columns in the files
+ * @param fromPaths the columns whose values come from the paths of the files
+ * @param size the estimated rows, and the stored bytes
+ * @param pieces the number of files, or of parts of a data set
+ * @param options the arguments of DuckDB's reader, as SQL by name
+ * @param header the first line of a CSV file whose columns are {@code stored}, or an empty string
+ */
+public record Table(
+        String name,
+        Kind kind,
+        List<Column> stored,
+        List<Column> fromPaths,
+        Size size,
+        int pieces,
+        SortedMap<String, String> options,
+        String header) {
+
+    /** Where the rows are. */
+    public enum Kind {
+        PARQUET,
+        CSV,
+        JSON,
+        /** In Parquet files that an earlier step has written as blocks. */
+        DATA_SET
+    }
+
+    /** Returns all columns. As in DuckDB, a directory replaces a stored column of the same name. */
+    public List<Column> columns() {
+        Map<String, Column> all = new LinkedHashMap<>();
+        Stream.concat(stored.stream(), fromPaths.stream())
+                .forEach(column -> all.merge(
+                        column.name().toLowerCase(Locale.ROOT),
+                        column,
+                        (first, path) -> new Column(first.name(), path.type())));
+        return List.copyOf(all.values());
+    }
+
+    /** Returns whether a column is the same for all rows of a file. */
+    public boolean comesFromPath(String column) {
+        return fromPaths.stream().anyMatch(each -> each.name().equalsIgnoreCase(column));
+    }
+
+    /** Returns the dialect with which records can be found in the middle of a CSV file, if there is one. */
+    Optional<CsvDialect> dialect() {
+        String separator = options.getOrDefault("delim", "");
+        boolean isPlain = separator.matches("'[,;|\t]'")
+                && "0".equals(options.get("skip"))
+                && "''".equals(options.get("comment"))
+                && !options.containsKey("encoding");
+        return Optional.ofNullable(
+                        switch (options.get("quote") + options.get("escape")) {
+                            case "'\"''\"'" -> CsvDialect.Quoting.DOUBLED;
+                            case "'\"''\\'" -> CsvDialect.Quoting.BACKSLASH;
+                            case "''''" -> CsvDialect.Quoting.NONE;
+                            default -> null;
+                        })
+                .filter(quoting -> isPlain)
+                .map(quoting -> CsvDialect.DEFAULT
+                        .withSeparator(separator.charAt(1))
+                        .with(quoting)
+                        .withMaxRecordBytes(TableSurvey.MAX_LINE_BYTES));
+    }
+
+    /** Returns a call of DuckDB's reader for local files. */
+    static String reader(Kind kind, List<Path> files, Map<String, String> options) {
+        return "read_" + kind.name().toLowerCase(Locale.ROOT) + "([" + list(files, file -> literal(file))
+                + "], hive_partitioning = false" + arguments(options) + ")";
+    }
+
+    static String arguments(Map<String, String> options) {
+        return options.entrySet().stream()
+                .map(option -> ", " + option.getKey() + " = " + option.getValue())
+                .collect(Collectors.joining());
+    }
+}

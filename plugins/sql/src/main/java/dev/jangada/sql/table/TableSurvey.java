@@ -1,0 +1,330 @@
+package dev.jangada.sql.table;
+
+import static dev.jangada.sql.duck.SqlText.list;
+import static dev.jangada.sql.duck.SqlText.literal;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ListedFile;
+import dev.jangada.planner.staged.Size;
+import dev.jangada.planner.staged.StagePlanning;
+import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.Duck;
+import dev.jangada.tables.csv.CsvDialect;
+import dev.jangada.tables.detect.DetectedFormat;
+import dev.jangada.tables.json.JsonFormat;
+import dev.jangada.tables.model.FileFormat;
+import dev.jangada.tables.parquet.ParquetExcerpt;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Lets DuckDB detect the schema of a table from copies of the parts that it would sample itself. Used once, by one thread. */
+public final class TableSurvey {
+    static final int MAX_LINE_BYTES = 16 << 20;
+
+    /** The options that only affect the schema. */
+    private static final Set<String> DETECTION =
+            Set.of("types", "names", "columns", "all_varchar", "normalize_names", "sample_size", "maximum_depth");
+
+    /** The options that tasks need too. Each means the same for a split as for a whole file. */
+    private static final Set<String> READING = Set.of(
+            "delim",
+            "quote",
+            "escape",
+            "header",
+            "skip",
+            "comment",
+            "nullstr",
+            "dateformat",
+            "timestampformat",
+            "decimal_separator",
+            "thousands",
+            "encoding",
+            "ignore_errors",
+            "null_padding",
+            "union_by_name",
+            "binary_as_string");
+
+    private static final Set<String> OWN = Set.of("format", "filename", "hive_partitioning", "hive_types");
+
+    private static final List<String> DIALECT =
+            List.of("delim", "quote", "escape", "comment", "skip", "header", "dateformat", "timestampformat");
+
+    /** DuckDB samples at most this many files, and this many rows of each. */
+    private static final int SAMPLED_FILES = 32;
+
+    private static final int SAMPLED_ROWS = 20_480;
+    private static final TableSplitting FORMAT = new TableSplitting(Optional.empty(), new BitSet());
+
+    private final Duck duck;
+    private final StagePlanning planning;
+    private final String name;
+    private final String input;
+    private final Map<String, String> given;
+    private final SortedMap<String, String> options = new TreeMap<>();
+    private final List<Path> samples = new ArrayList<>();
+    private Table.Kind kind = Table.Kind.PARQUET;
+    private Size sampled = Size.ZERO;
+    private boolean hasQuotes;
+
+    /** Prepares the survey of an input, with the user's options for it. */
+    public TableSurvey(Duck duck, StagePlanning planning, String name, String input, Map<String, String> given) {
+        this.input = input;
+        this.duck = duck;
+        this.planning = planning;
+        this.name = name;
+        this.given = given;
+        given.forEach((option, value) -> options.put(
+                option,
+                value.matches("(?s)\\{.*}|\\[.*]|'.*'|true|false") || option.matches("skip|sample_size")
+                        ? value
+                        : literal(value)));
+        options.keySet().removeAll(OWN);
+    }
+
+    /** Returns the names of the options that a table can have. */
+    public static SortedSet<String> optionNames() {
+        return Stream.of(DETECTION, READING, OWN).flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Reads the samples and returns the table. */
+    public Table run() throws Exception {
+        List<ListedFile> files = planning.files(input);
+        int[] filled = IntStream.range(0, files.size())
+                .filter(i -> files.get(i).length() > 0)
+                .toArray();
+        if (filled.length == 0) {
+            throw new FormatException(
+                    "the table " + name + " has no file with any content, so its columns are unknown: check its path");
+        }
+        planning.open(input, filled[0], FORMAT, file -> kind = kindOf(file));
+        for (ListedFile file : files) {
+            if (kind == Table.Kind.PARQUET && file.length() == 0) {
+                throw new FormatException(
+                        "file " + file.name()
+                                + " is empty, so it is truncated or is still being written: restore it, or remove it from the input");
+            }
+        }
+        boolean readsAll = "true".equals(given.get("union_by_name")) || "-1".equals(given.get("sample_size"));
+        int count = readsAll ? filled.length : Math.min(filled.length, SAMPLED_FILES);
+        for (int i = 0;
+                i < count;
+                i++) { // Only the first Parquet file decides the schema. The others are for estimates.
+            planning.open(
+                    input,
+                    filled[kind == Table.Kind.PARQUET ? (int) ((long) i * filled.length / count) : i],
+                    FORMAT,
+                    this::sample);
+        }
+        String detected = Table.reader(kind, samples, options);
+        List<Column> stored = duck.describe("FROM " + detected);
+        String header = kind == Table.Kind.CSV ? fixDialect(stored) : "";
+        options.keySet().removeAll(DETECTION);
+        if (kind == Table.Kind.JSON) {
+            checkJson(detected, stored);
+        }
+        List<Column> fromPaths =
+                new ArrayList<>("true".equals(given.get("filename")) ? List.of(PathColumns.FILE_NAME) : List.of());
+        fromPaths.addAll(
+                "false".equals(given.get("hive_partitioning"))
+                        ? List.of()
+                        : new PathColumns(
+                                        duck,
+                                        files.stream().map(ListedFile::name).toList())
+                                .detect(Optional.ofNullable(given.get("hive_types"))));
+        long bytes = files.stream().mapToLong(ListedFile::length).sum();
+        Size size = new Size((long) ((double) sampled.rows() * bytes / Math.max(1, sampled.bytes())), bytes);
+        return new Table(name, kind, stored, fromPaths, size, files.size(), options, header);
+    }
+
+    private Table.Kind kindOf(InputRange file) throws IOException {
+        String format = given.containsKey("format")
+                ? given.get("format")
+                : new DetectedFormat(CsvDialect.DEFAULT)
+                        .detect(file)
+                        .map(FileFormat::id)
+                        .orElse("");
+        if (!format.matches("parquet|csv|json")) {
+            throw new FormatException("file " + file.fileName()
+                    + " is not known to be Parquet, CSV or JSON: remove it from the table, or give the option " + name
+                    + ".format=parquet, csv or json (--read on the command line)");
+        }
+        return Table.Kind.valueOf(format.toUpperCase(Locale.ROOT));
+    }
+
+    private void sample(InputRange file) throws IOException {
+        if (kindOf(file) != kind) {
+            throw new FormatException("the table " + name + " begins with a " + kind + " file, but " + file.fileName()
+                    + " is none: select the files with a glob pattern");
+        }
+        Path copy = duck.newFile(file.fileName());
+        samples.add(copy);
+        if (kind == Table.Kind.PARQUET) {
+            ParquetExcerpt excerpt = new ParquetExcerpt(file);
+            excerpt.write(copy, column -> false);
+            sampled = sampled.plus(new Size(excerpt.rows(), file.fileLength()));
+            return;
+        }
+        String asked = given.getOrDefault("sample_size", "");
+        // DuckDB reads ahead of its sample. A JSON document cannot be cut at all.
+        long rows = SAMPLED_ROWS / 2 + (asked.matches("\\d{1,15}") ? Long.parseLong(asked) : SAMPLED_ROWS);
+        boolean isWhole = asked.equals("-1")
+                || given.containsKey("encoding")
+                || (kind == Table.Kind.JSON && !JsonFormat.INSTANCE.canSplit(file));
+        try (OutputStream out = Files.newOutputStream(copy)) {
+            long lines = copyLines(file.openStream(0), out, isWhole ? Integer.MAX_VALUE : rows);
+            sampled = sampled.plus(new Size(lines, Math.min(file.fileLength(), Files.size(copy))));
+        }
+    }
+
+    /** Copies the first lines, and returns their number. Line breaks in CSV quotes do not count, up to a limit that a stray quote needs. */
+    private long copyLines(InputStream in, OutputStream out, long wanted) throws IOException {
+        byte[] buffer = new byte[64 << 10];
+        long lines = 0;
+        long quotedLines = 0;
+        boolean isQuoted = false;
+        for (int length; (length = in.read(buffer)) > 0; out.write(buffer, 0, length)) {
+            for (int i = 0; i < length; i++) {
+                if (buffer[i] == '"' && kind == Table.Kind.CSV) {
+                    hasQuotes = true;
+                    isQuoted = !isQuoted;
+                    quotedLines = 0;
+                } else if (buffer[i] == '\n' && (isQuoted ? ++quotedLines : ++lines) >= wanted) {
+                    out.write(buffer, 0, i + 1);
+                    return wanted;
+                }
+            }
+        }
+        return lines;
+    }
+
+    /** Adds the dialect of the first CSV file with rows to the options, and returns the {@link Table#header}. */
+    private String fixDialect(List<Column> stored) throws IOException {
+        Path first = samples.get(0);
+        for (int i = 1;
+                i < samples.size()
+                        && Files.size(first) <= SplitCopy.firstLine(first).length() + 2;
+                i++) {
+            first = samples.get(i);
+        }
+        if ("true".equals(given.get("union_by_name"))) {
+            requireOneDialect();
+        }
+
+        List<String> found = sniff(first);
+        for (int i = 0; i < DIALECT.size(); i++) {
+            if (!found.get(i).isEmpty()) {
+                options.put(
+                        DIALECT.get(i),
+                        DIALECT.get(i).matches("skip|header")
+                                ? found.get(i)
+                                : literal(found.get(i).replace("(empty)", "")));
+            }
+        }
+        // Most writers quote only where they must, which may first happen after the sample or in another file.
+        if ("''".equals(options.get("quote"))
+                && !given.containsKey("quote")
+                && !(hasQuotes
+                        && Files.readString(first, StandardCharsets.ISO_8859_1).contains("\""))) {
+            options.put("quote", "'\"'");
+        }
+        if ("''".equals(options.get("escape"))) {
+            options.put("escape", options.get("quote"));
+        }
+        boolean isRenamed = given.containsKey("names") || given.containsKey("columns");
+        return found.get(DIALECT.size()).equals(list(stored, Column::name))
+                        && (isRenamed || "0".equals(options.get("skip")))
+                ? SplitCopy.firstLine(first)
+                : "";
+    }
+
+    /** Returns the options of {@link #DIALECT} for a file, followed by the names of its columns. */
+    private List<String> sniff(Path file) throws IOException {
+        Map<String, String> known = new TreeMap<>(options);
+        if (known.remove("union_by_name") != null) {
+            known.remove("types");
+        }
+        return duck.rows("SELECT Delimiter, Quote, Escape, Comment, SkipRows, HasHeader, DateFormat, TimestampFormat,"
+                        + " array_to_string(list_transform(Columns, lambda c: c.name), ', ') FROM sniff_csv("
+                        + literal(file) + Table.arguments(known) + ")")
+                .get(0);
+    }
+
+    /** With {@code union_by_name}, DuckDB reads each file in its own dialect. In another dialect, its columns would silently be missing. */
+    private void requireOneDialect() throws IOException {
+        Map<String, String> seen = new TreeMap<>();
+        for (Path file : samples) {
+            List<String> found = sniff(file);
+            for (int i = 0; i < DIALECT.size(); i++) {
+                String value = found.get(i);
+                String other =
+                        value.matches("|\\(empty\\)") ? value : seen.computeIfAbsent(DIALECT.get(i), option -> value);
+                if (!other.equals(value)) {
+                    throw new FormatException(
+                            "the files of the table %s differ in '%s' (%s and %s): give them as two tables, and use UNION ALL BY NAME"
+                                    .formatted(name, DIALECT.get(i), other, value));
+                }
+            }
+        }
+        seen.keySet().removeAll(List.of("skip", "header"));
+        seen.forEach((option, value) -> options.put(option, literal(value)));
+    }
+
+    /** DuckDB does not tell which formats of dates it has detected in JSON, so the tasks could read other values. */
+    private void checkJson(String detected, List<Column> stored) throws IOException {
+        if (given.containsKey("columns")) {
+            options.put("auto_detect", "false"); // The user wants no other keys.
+        }
+        if (stored.stream()
+                .noneMatch(column -> column.type().contains("DATE")
+                        || column.type().contains("TIME")
+                        || column.name().equals("json"))) {
+            return;
+        }
+        Map<String, String> fixed = new TreeMap<>(options);
+        fixed.putAll(Map.of("columns", Column.schema(stored), "ignore_errors", "true"));
+        String digest = "SELECT sum(hash(*COLUMNS(*))) FROM (FROM %s LIMIT 2048)";
+        if (!duck.value(digest.formatted(detected))
+                .equals(duck.value(digest.formatted(Table.reader(kind, samples, fixed))))) {
+            throw new FormatException("the table " + name
+                    + " has dates that are not in ISO format, or rows that are not uniform JSON objects: give the option "
+                    + name + ".dateformat, timestampformat or columns (--read on the command line)");
+        }
+    }
+
+    /** Estimates the distinct values of integer columns from the sampled footers. They guide only the order of joins. */
+    public Map<String, Long> distinctValues(Table table) throws IOException {
+        Map<String, Long> distinct = new TreeMap<>();
+        if (kind == Table.Kind.PARQUET) {
+            duck.rows("SELECT path_in_schema, least(" + table.size().rows()
+                            + ", 1 + max(TRY_CAST(stats_max_value AS HUGEINT)) - min(TRY_CAST(stats_min_value AS HUGEINT)))"
+                            + " FROM parquet_metadata([" + list(samples, file -> literal(file))
+                            + "]) WHERE type LIKE 'INT%' GROUP BY ALL")
+                    .forEach(row -> distinct.put(row.get(0), Math.max(1, Long.parseLong(row.get(1)))));
+        }
+        distinct.keySet()
+                .retainAll(table.stored().stream()
+                        .filter(column -> column.type().matches("[A-Z]*INT(EGER)?"))
+                        .map(Column::name)
+                        .toList());
+        return distinct;
+    }
+}

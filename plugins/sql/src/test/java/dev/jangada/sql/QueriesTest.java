@@ -1,0 +1,183 @@
+package dev.jangada.sql;
+
+import static dev.jangada.sql.duck.SqlText.identifier;
+import static dev.jangada.sql.duck.SqlText.list;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The order of rows, types, fallbacks, sizes and mistakes. */
+class QueriesTest {
+    private static final QueryRun SPLIT = QueryRun.hashing(600);
+
+    @TempDir
+    private Path directory;
+
+    private Oracle oracle;
+
+    @BeforeEach
+    void start() throws Exception {
+        oracle = new Oracle(directory)
+                .table("t", "SELECT (range * 37 % 60)::INTEGER AS n, range % 4 AS k FROM range(60)", 3);
+    }
+
+    @AfterEach
+    void stop() throws SQLException {
+        oracle.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "FROM t WHERE n IN (1, 5, 9, 20, 33, 47, 58)",
+                "FROM t LIMIT 5 OFFSET 18",
+                "FROM (FROM t UNION ALL SELECT -n, k FROM t) ORDER BY n LIMIT 3",
+                "SELECT unnest([max(n), min(n)]) FROM t",
+                "FROM t ORDER BY n DESC",
+                "SELECT n, row_number() OVER (), lag(n) OVER () FROM t",
+                "SELECT k, first(n), last(n), list(n) FROM t GROUP BY k ORDER BY k",
+                "SELECT DISTINCT ON (k) * FROM t ORDER BY k",
+                "SELECT k, string_agg(n) FROM (FROM t ORDER BY n DESC) GROUP BY k ORDER BY k",
+                "WITH s AS MATERIALIZED (FROM t ORDER BY -n) SELECT list(n) FROM s",
+                "SELECT max(n) FROM t UNION ALL SELECT min(n) FROM t UNION ALL SELECT n FROM t LIMIT 4",
+                "SELECT k, count(*), list(n) FROM t WHERE n < 0 GROUP BY ROLLUP (k)"
+            })
+    void rowsHaveTheOrderThatDuckDbGivesThem(String query) throws Exception {
+        oracle.check(SPLIT, query, true);
+        oracle.check(QueryRun.DEFAULTS, query, true);
+    }
+
+    @Test
+    void everyTypeSurvivesAnExchangeAlsoWhenNested() throws Exception {
+        List<String> fellBack = new ArrayList<>();
+        for (List<String> column : oracle.execute("DESCRIBE FROM test_all_types()")) {
+            // The text is all that may reach the plan, because test_all_types() also has types that cannot be stored.
+            String values = list(
+                    oracle.answer("SELECT " + identifier(column.get(0)) + " FROM test_all_types()"),
+                    row -> "decode(unhex('"
+                            + HexFormat.of().formatHex(row.get(0).getBytes(UTF_8)) + "'))");
+            String value = "CAST(nullif([" + values + "][k], '<null>') AS " + column.get(1) + ")";
+            String query = "WITH v AS MATERIALIZED (SELECT " + value
+                    + " AS v, [{\"a HUGEINT,\": v}] AS nested FROM t) SELECT DISTINCT * FROM v";
+            if (oracle.check(SPLIT, query, false).fellBack()) {
+                fellBack.add(column.get(0));
+            }
+        }
+        assertThat(fellBack).containsExactly("empty_struct", "geometry");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "WITH RECURSIVE r(n) AS (SELECT 1 UNION SELECT t.n FROM r JOIN t ON t.n = 2 * r.n) FROM r",
+                "SELECT count(*) FROM t USING SAMPLE 7",
+                "FROM t POSITIONAL JOIN (FROM t ORDER BY n)",
+                "SELECT chr(65 + n) COLLATE nocase FROM t WHERE n < 26 INTERSECT SELECT chr(97 + n) FROM t",
+                "SELECT n::VARIANT, k FROM t ORDER BY n LIMIT 3"
+            })
+    void otherPartsRunInOneTaskAndSaySo(String query) throws Exception {
+        assertThat(oracle.check(SPLIT, query, false).fellBack()).isTrue();
+    }
+
+    @Test
+    void randomValuesAreDrawnOnceAndAllTasksHaveTheSameTime() throws Exception {
+        oracle.check(
+                SPLIT,
+                "WITH r AS MATERIALIZED (SELECT n, random() AS x, now() AS moment FROM t) SELECT count(*), count(DISTINCT a.moment) FROM r a JOIN r b USING (x)",
+                true);
+        assertThat(SPLIT.run("SELECT random() AS x FROM t ORDER BY x", oracle).rows().stream()
+                        .map(row -> Double.valueOf(row.get(0)))
+                        .toList())
+                .isSorted();
+    }
+
+    @Test
+    void sideThatIsFarLargerThanItsEstimateIsNotBroadcast() throws Exception {
+        oracle.table("big", "SELECT range AS id FROM range(50000)", 2);
+        QueryRun run = new QueryRun(0, 100_000, Map.of("broadcast-limit", "20KiB"));
+        String query = "SELECT count(*) FROM big JOIN (SELECT unnest(range(n, n + %d)) AS id FROM t) USING (id)";
+        assertThat(oracle.check(run, query.formatted(1), true).names().toString())
+                .contains("broadcast join");
+        assertThat(oracle.check(run, query.formatted(100), true).names().toString())
+                .contains("hash join")
+                .doesNotContain("broadcast");
+    }
+
+    @Test
+    @Tag("nightly")
+    void joinAndSortOfTenTimesTheMemoryFinish() throws Exception {
+        oracle.table("wide", "SELECT range AS id, md5(range::VARCHAR) AS text FROM range(5500000)", 4);
+        QueryRun run = QueryRun.DEFAULTS.with("memory", "128MiB");
+        String wide = "WITH w AS MATERIALIZED (SELECT id, repeat(text, 8) AS text FROM wide) "; // 1,390 MiB
+        assertThat(run.run(wide + "SELECT count(*) FROM w a JOIN w b ON a.id = b.id + 1 AND a.text <> b.text", oracle)
+                        .rows())
+                .containsExactly(List.of("5499999"));
+        assertThat(run.run(
+                                wide
+                                        + "SELECT count(*), count_if(text < before) FROM (SELECT text, lag(text) OVER () AS before FROM (FROM w ORDER BY text))",
+                                oracle)
+                        .rows())
+                .containsExactly(List.of("5500000", "0"));
+    }
+
+    @Test
+    void deepExpressionDoesNotOverflowTheNativeStack() throws Exception {
+        assertThat(QueryRun.DEFAULTS
+                        .run("SELECT max(k" + "+k".repeat(699) + ") FROM t", oracle)
+                        .rows())
+                .containsExactly(List.of("2100"));
+    }
+
+    @Test
+    void longRowsPassThroughAnExchangeThatIsLargerThanTheMemory() throws Exception {
+        String query =
+                "WITH w AS MATERIALIZED (SELECT repeat(md5(range::VARCHAR), 100) AS text FROM range(60000)) SELECT sum(length(text)) FROM w";
+        assertThat(SPLIT.with("memory", "128MiB").run(query, oracle).rows()).containsExactly(List.of("192000000"));
+    }
+
+    @Test
+    void partThatCannotSpillNamesTheOption() {
+        oracle.assertRefused(
+                QueryRun.DEFAULTS.with("memory", "128MiB"),
+                "SELECT list(range) FROM range(100000000)",
+                "does not fit",
+                "--memory");
+    }
+
+    @Test
+    void mistakeHasDuckDbsMessageAndPosition() {
+        oracle.assertRefused(SPLIT, "SELECT n,\n nope FROM t", "Binder Error", "LINE 2:  nope FROM t", "^");
+        oracle.assertRefused(SPLIT, "SELECT n FROM t WHERE WHERE", "Parser Error", "LINE 1:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "SET threads = 4",
+                "COPY t TO 'x.csv'",
+                "SELECT 1; SELECT 2",
+                "INSTALL httpfs",
+                "WITH d AS (DELETE FROM t RETURNING *) FROM d",
+                "FROM read_text('/etc/passwd')",
+                "FROM 'sales.csv'",
+                "FROM query('SELECT 1')",
+                "SELECT setseed(0.5)"
+            })
+    void anythingButOneQueryOfTheTablesIsRefused(String text) {
+        oracle.assertRefused(SPLIT, text, "cannot");
+    }
+}

@@ -1,0 +1,122 @@
+package dev.jangada.tables.parquet;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.RowGroup;
+import org.apache.parquet.format.Util;
+
+/** Copies some row groups and columns of a Parquet file into a sparse local file, for a library that reads only those. Not thread-safe. */
+public final class ParquetExcerpt {
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    /** Old writers understate the size of a column by up to this many bytes (PARQUET-816). */
+    private static final int PADDING_BYTES = 100;
+
+    private final InputRange file;
+    private final Footer footer;
+    private List<RowGroup> groups;
+
+    /** Reads the footer, and selects the row groups that start in the range. */
+    public ParquetExcerpt(InputRange file) throws IOException {
+        this.file = file;
+        this.footer = Footer.read(file);
+        this.groups = footer.metadata().getRow_groups().stream()
+                .filter(group -> group.getNum_rows() > 0 && start(group) >= file.start() && start(group) < file.end())
+                .toList();
+    }
+
+    private static long start(RowGroup group) {
+        return group.getColumns().stream()
+                .mapToLong(chunk -> Footer.start(chunk.getMeta_data()))
+                .min()
+                .orElse(0);
+    }
+
+    /** Returns the number of rows in the selected groups. */
+    public long rows() {
+        return groups.stream().mapToLong(RowGroup::getNum_rows).sum();
+    }
+
+    /** Drops the selected groups with these indexes, and those that follow the first {@code maxRows} remaining rows. */
+    public void drop(Set<Integer> indexes, long maxRows) {
+        List<RowGroup> kept = new ArrayList<>();
+        long rows = 0;
+        for (int i = 0; i < groups.size() && rows < maxRows; i++) {
+            if (!indexes.contains(i)) {
+                kept.add(groups.get(i));
+                rows += groups.get(i).getNum_rows();
+            }
+        }
+        groups = kept;
+    }
+
+    /** Replaces a file by one with the selected groups, and returns the copied bytes. Other columns than the named ones cannot be read from it. */
+    public long write(Path target, Predicate<String> columns) throws IOException {
+        Files.deleteIfExists(target);
+        long copied = 0;
+        byte[] buffer = new byte[BUFFER_BYTES];
+        long footerStart = file.fileLength() - footer.length();
+        try (FileChannel channel = FileChannel.open(
+                target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE)) {
+            OutputStream out = Channels.newOutputStream(channel);
+            out.write(ParquetFormat.MAGIC.getBytes(UTF_8));
+            for (ColumnChunk chunk : groups.stream()
+                    .flatMap(group -> group.getColumns().stream())
+                    .toList()) {
+                ColumnMetaData column = chunk.getMeta_data();
+                column.unsetBloom_filter_offset(); // These are not copied.
+                chunk.unsetColumn_index_offset();
+                chunk.unsetOffset_index_offset();
+                if (columns.test(column.getPath_in_schema().get(0))) {
+                    long start = Footer.start(column);
+                    long end = Math.min(footerStart, start + column.getTotal_compressed_size() + PADDING_BYTES);
+                    file.willRead(start, end);
+                    channel.position(start);
+                    for (long at = start; at < end; at += buffer.length) {
+                        out.write(buffer, 0, file.read(at, buffer, 0, (int) Math.min(buffer.length, end - at)));
+                    }
+                    copied += column.getTotal_compressed_size();
+                }
+            }
+            channel.position(footerStart);
+            out.write(tail());
+        }
+        return copied;
+    }
+
+    private byte[] tail() throws IOException {
+        ByteArrayOutputStream tail = new ByteArrayOutputStream();
+        try {
+            Util.writeFileMetaData(footer.metadata().setRow_groups(groups).setNum_rows(rows()), tail);
+        } catch (IOException e) {
+            throw new FormatException(
+                    "file " + file.fileName()
+                            + " uses a newer type or sort order of Parquet than this release knows: write it again without that",
+                    e);
+        }
+        tail.write(ByteBuffer.allocate(Integer.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(tail.size())
+                .array());
+        tail.write(ParquetFormat.MAGIC.getBytes(UTF_8));
+        return tail.toByteArray();
+    }
+}

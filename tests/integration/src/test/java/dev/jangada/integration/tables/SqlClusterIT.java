@@ -1,0 +1,175 @@
+package dev.jangada.integration.tables;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobState;
+import dev.jangada.client.JobStatus;
+import dev.jangada.integration.support.Outputs;
+import dev.jangada.sql.plugin.SqlJob;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Queries on a cluster with certificates and the sandbox give the same bytes after faults, and keep their finished work. */
+@Tag("nightly")
+@Tag("processes")
+class SqlClusterIT {
+    @RegisterExtension
+    static final JangadaCluster CLUSTER = JangadaCluster.of(3, 2).slots(1).secured();
+
+    private static final List<String> TABLES =
+            List.of("region", "nation", "supplier", "customer", "part", "partsupp", "orders", "lineitem");
+
+    /** Each of two buckets has 150 MiB of text on either side, so the join spills. */
+    private static final String SPILLING = """
+            WITH wide AS MATERIALIZED (SELECT l_orderkey * 8 + l_linenumber AS id, l_suppkey, l_extendedprice / 7 AS price, l_comment || repeat('x', 500) AS text FROM lineitem),
+            joined AS MATERIALIZED (SELECT a.id, a.l_suppkey % 50 AS k, a.price * b.price AS price FROM wide a JOIN wide b ON a.id = b.id + 1 AND a.text <> b.text)
+            SELECT k, sum(price), first(id), hash(list(id)), sum(n * id) FROM (SELECT *, row_number() OVER (PARTITION BY k) AS n FROM joined) GROUP BY k
+            UNION ALL SELECT 0, sum(price), 0, 0, 0 FROM joined
+            UNION ALL (SELECT k, price, id, 0, 0 FROM joined LIMIT 1000)""";
+
+    private static Job query(String text) {
+        Path data = CLUSTER.data().resolve("tpch");
+        if (!Files.exists(data)) {
+            CLUSTER.client()
+                    .run(Job.builtIn("tpch-data")
+                            .arg("scale", "0.1")
+                            .arg("format", "parquet")
+                            .output(data));
+        }
+        Job job = Job.of(SqlJob.class)
+                .arg("query", text)
+                .arg("tables", String.join(",", TABLES))
+                .withoutSpeculation();
+        for (String table : TABLES) {
+            job = job.input(table + "=" + data.resolve(table));
+        }
+        return job;
+    }
+
+    private static void awaitStep(JobHandle job, int number) {
+        CLUSTER.awaitThat(
+                "the query is in step " + number,
+                () -> job.status().steps().map(JobStatus.Steps::number).orElse(0) >= number);
+    }
+
+    private static void assertNoScratchFiles() {
+        CLUSTER.awaitThat(
+                "no scratch file remains",
+                () -> CLUSTER.workers().stream()
+                        .filter(worker -> CLUSTER.cluster().pid(worker).isPresent())
+                        .noneMatch(worker -> has(CLUSTER.cluster().home(worker).toFile(), "sql\\d+")));
+    }
+
+    private static boolean has(File file, String name) {
+        return file.getName().matches(name)
+                || Stream.ofNullable(file.listFiles()).flatMap(Stream::of).anyMatch(child -> has(child, name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 9, 18, 21})
+    void killsRepeatOnlyTheTasksOfTheLostWorker(int number) throws IOException {
+        Job job;
+        try (InputStream in =
+                requireNonNull(getClass().getResourceAsStream("/io/trino/tpch/queries/q" + number + ".sql"))) {
+            job = query(new String(in.readAllBytes(), UTF_8))
+                    .arg("broadcast-limit", "0")
+                    .reducers(4)
+                    .splitSize(4 << 20);
+        }
+        Path calm = CLUSTER.data().resolve("calm-" + number);
+        Path disturbed = CLUSTER.data().resolve("disturbed-" + number);
+        JobStatus undisturbed = CLUSTER.client().run(job.output(calm));
+
+        JobHandle running = CLUSTER.client().submit(job.output(disturbed));
+        awaitStep(running, 3);
+        CLUSTER.kill(CLUSTER.workers().get(number % 2));
+        CLUSTER.kill(CLUSTER.leader());
+        JobStatus end = running.await();
+
+        System.out.println("q" + number + ": " + end.attempts() + " instead of " + undisturbed.attempts());
+        assertThat(end.failovers()).isPositive();
+        assertThat(end.outputRecords()).isPositive();
+        assertThat(Outputs.parts(disturbed)).isEqualTo(Outputs.parts(calm));
+        JobStatus.Steps last = end.steps().orElseThrow();
+        assertThat(last.id()).as("no step has run twice").isEqualTo(end.id() + "-" + last.number());
+        // A step has at most four tasks. The lost worker may have finished them, and may have been given one more.
+        assertThat(end.attempts().started())
+                .isLessThanOrEqualTo(undisturbed.attempts().started() + 5);
+    }
+
+    @Test
+    void joinThatSpillsGivesTheSameBytesAfterKillsAndOnOtherWorkers() throws Exception {
+        Job job = query(SPILLING).arg("memory", "192MiB").reducers(2);
+        Path calm = CLUSTER.data().resolve("calm");
+        Path disturbed = CLUSTER.data().resolve("disturbed");
+        CLUSTER.client().run(job.output(calm));
+        String larger = CLUSTER.workers().get(0);
+        CLUSTER.cluster()
+                .overrideOptions(
+                        larger,
+                        options -> options.withVariable("JANGADA_MEMORY_PER_SLOT", "900MiB")
+                                .withVariable("JANGADA_RESOURCE", "memory=3GiB"));
+        CLUSTER.restart(larger);
+        CLUSTER.awaitHealthy();
+
+        JobHandle running = CLUSTER.client().submit(job.output(disturbed));
+        awaitStep(running, 3);
+        CLUSTER.awaitThat(
+                "the join spills", () -> has(CLUSTER.cluster().home(larger).toFile(), "spills"));
+        for (ProcessHandle child : ProcessHandle.of(
+                        CLUSTER.cluster().pid(larger).orElseThrow())
+                .orElseThrow()
+                .descendants()
+                .toList()) {
+            if (child.info().command().orElse("").endsWith("/java")) {
+                new ProcessBuilder("sh", "-c", "kill -SEGV " + child.pid())
+                        .start()
+                        .waitFor();
+            }
+        }
+        CLUSTER.kill(CLUSTER.leader());
+        awaitStep(running, 5);
+        CLUSTER.kill(CLUSTER.workers().get(1));
+
+        assertThat(running.await().attempts().failed()).isPositive();
+        assertThat(Outputs.parts(disturbed)).isEqualTo(Outputs.parts(calm));
+        assertNoScratchFiles();
+    }
+
+    @Test
+    void endlessQueryShowsProgressAndCanBePausedAndCancelled() {
+        Job job = query("SELECT max(hash(a.l_comment || b.l_comment)) FROM lineitem a, (FROM lineitem LIMIT 20000) b");
+        JobHandle running = CLUSTER.client().submit(job.output(CLUSTER.data().resolve("endless")));
+        awaitStep(running, 2);
+        CLUSTER.awaitThat(
+                "a running task reports progress",
+                () -> running.status().stages().stream()
+                        .anyMatch(stage -> stage.committed() == 0 && stage.progress() > 0));
+
+        running.pause();
+        assertNoScratchFiles();
+        running.resume(JobHandle.ResumeOptions.NONE);
+        CLUSTER.awaitThat(
+                "the query runs again", () -> running.status().attempts().live() > 0);
+        assertThat(running.status().steps().orElseThrow().number()).isEqualTo(2);
+        running.cancel("it is endless");
+
+        CLUSTER.awaitThat("the job is cancelled", () -> running.status().state() == JobState.CANCELLED);
+        assertNoScratchFiles();
+    }
+}
