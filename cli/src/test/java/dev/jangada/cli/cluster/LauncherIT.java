@@ -3,6 +3,7 @@ package dev.jangada.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +50,15 @@ class LauncherIT {
                 """);
         assertThat(java.toFile().setExecutable(true)).isTrue();
         Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"17.0.15\"\n");
+    }
+
+    /** A command may leave a training run in the background, which would write into the directory while it is deleted. */
+    @AfterEach
+    void awaitTraining() {
+        await().atMost(Timeouts.MEDIUM)
+                .until(() -> ProcessHandle.allProcesses()
+                        .noneMatch(process ->
+                                process.info().commandLine().orElse("").contains(home.toString())));
     }
 
     private String listJobs() throws IOException, InterruptedException {
