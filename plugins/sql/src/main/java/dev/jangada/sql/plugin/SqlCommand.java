@@ -39,7 +39,7 @@ public final class SqlCommand implements JobCommand {
     private List<String> words = new ArrayList<>();
 
     @Option(
-            names = {"-f", "--query-file"},
+            names = {"-f", "--from-file"},
             paramLabel = "FILE",
             description = "read the query from this file")
     private @Nullable Path file;
