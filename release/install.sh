@@ -1,11 +1,12 @@
 #!/bin/sh
 # Installs Jangada for one user. It needs neither root nor Java, and changes nothing outside the prefix.
 #
-#   sh install.sh [--from DIRECTORY|URL] [--prefix DIRECTORY] [--without-runtime]
+#   sh install.sh [--from DIRECTORY|URL] [--prefix DIRECTORY] [--without-runtime] [--with-sql]
 #
 #   --from             where the files of the release are (default: beside this script, or else the project's releases)
 #   --prefix           unpacks into PREFIX/lib/jangada, and links PREFIX/bin/jangada (default: ~/.local)
 #   --without-runtime  installs the smaller archive, which needs a JDK 17 or later
+#   --with-sql         also installs the native library that SQL needs
 #
 # Everything is in functions, so that a download that ends early runs nothing.
 set -eu
@@ -19,7 +20,7 @@ die() {
 }
 
 parse() {
-    from='' prefix=${HOME:+$HOME/.local} runtime=yes
+    from='' prefix=${HOME:+$HOME/.local} runtime=yes sql=''
     while [ $# -gt 0 ]; do
         case $1 in
             --from | --prefix) [ $# -gt 1 ] || die "$1 needs a value"; option=$1 value=$2; shift ;;
@@ -29,8 +30,9 @@ parse() {
             --from) from=${value%/} ;;
             --prefix) prefix=$value ;;
             --without-runtime) runtime='' ;;
-            -h | --help) echo 'usage: sh install.sh [--from DIRECTORY|URL] [--prefix DIRECTORY] [--without-runtime]'; exit ;;
-            *) die "unknown option $1: the options are --from, --prefix and --without-runtime" ;;
+            --with-sql) sql=yes ;;
+            -h | --help) echo 'usage: sh install.sh [--from DIRECTORY|URL] [--prefix DIRECTORY] [--without-runtime] [--with-sql]'; exit ;;
+            *) die "unknown option $1: the options are --from, --prefix, --without-runtime and --with-sql" ;;
         esac
         shift
     done
@@ -69,6 +71,15 @@ listed() {
 
 checksum() {
     if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi <"$1" | cut -d ' ' -f 1
+}
+
+# Fetches the archive $1, verifies it, and unpacks it into the directory $2.
+unpack() {
+    [ -n "$(listed "$1")" ] || die "$from/SHA256SUMS does not list $1: use the install.sh of that release"
+    fetch "$1"
+    [ "$(checksum "$work/$1")" = "$(listed "$1")" ] ||
+        die "the checksum of $from/$1 is wrong, so nothing was installed: download the release again"
+    tar -C "$2" -xzf "$work/$1" || die "cannot unpack $1 into $prefix/lib/jangada"
 }
 
 # Prints the name of this platform in the names of the archives.
@@ -110,11 +121,12 @@ main() {
         runtime=''
     fi
     [ -n "$runtime" ] || archive=jangada-$version.tar.gz
-    [ -n "$(listed "$archive")" ] || die "$from/SHA256SUMS does not list $archive: use the install.sh of that release"
-    fetch "$archive"
-    [ "$(checksum "$work/$archive")" = "$(listed "$archive")" ] ||
-        die "the checksum of $from/$archive is wrong, so nothing was installed: download the release again"
-    tar -C "$work" -xzf "$work/$archive" || die "cannot unpack $archive into $prefix/lib/jangada"
+    unpack "$archive" "$work"
+    if [ -n "$sql" ]; then
+        archive=jangada-sql-$version-$(platform | cut -d - -f 1).tar.gz
+        [ -n "$(listed "$archive")" ] || die "this release has no $archive: build the release on this system, or remove --with-sql"
+        unpack "$archive" "$work/jangada-$version"
+    fi
 
     if [ -e "$home" ]; then mv "$home" "$work/replaced"; fi
     mv "$work/jangada-$version" "$home"

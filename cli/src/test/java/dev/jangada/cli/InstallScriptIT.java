@@ -41,6 +41,7 @@ class InstallScriptIT {
                             printf '#!/bin/sh\\necho %s\\n' $name >jangada-$V/bin/jangada; chmod +x jangada-$V/bin/jangada
                             tar -czf jangada-$name.tar.gz jangada-$V
                         done
+                        echo duck >library; tar -czf jangada-sql-$V-linux.tar.gz library
                         sha256sum --binary *.tar.gz >SHA256SUMS
                         """)).isEmpty();
     }
@@ -60,6 +61,16 @@ class InstallScriptIT {
                 .endsWith("1.0.0-linux-x86_64\n");
         assertThat(shell("sh 1.0.0/install.sh --without-runtime && " + JANGADA)).endsWith("\n1.0.0\n");
         assertThat(shell("ls -A \"$HOME/.local/lib/jangada\"")).isEqualTo("jangada-1.0.0\n");
+    }
+
+    @Test
+    void libraryOfSqlIsInstalledOnRequest() throws IOException {
+        String library = "cat \"$HOME/.local/lib/jangada/jangada-1.0.0/library\"";
+        assertThat(shell("sh 1.0.0/install.sh && " + library)).contains("No such file");
+        assertThat(shell("sh 1.0.0/install.sh --with-sql && " + library)).endsWith("duck\n");
+        assertThat(shell("sed -i /sql/d 1.0.0/SHA256SUMS; sh 1.0.0/install.sh --with-sql || " + library))
+                .contains("remove --with-sql")
+                .endsWith("duck\n");
     }
 
     @Test
