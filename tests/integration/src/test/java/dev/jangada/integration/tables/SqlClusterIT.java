@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Job;
+import dev.jangada.client.JobExplanation;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
@@ -83,33 +84,60 @@ class SqlClusterIT {
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 9, 18, 21})
     void killsRepeatOnlyTheTasksOfTheLostWorker(int number) throws IOException {
+        checkKills(number);
+    }
+
+    @Test
+    void queryRunsOnPreemptibleWorkers() throws IOException {
+        for (String worker : CLUSTER.workers()) {
+            CLUSTER.cluster().overrideOptions(worker, options -> options.withVariable("JANGADA_PREEMPTIBLE", "true"));
+            CLUSTER.restart(worker);
+            CLUSTER.cluster().resetOptions(worker);
+        }
+        CLUSTER.awaitHealthy();
+        checkKills(5);
+    }
+
+    /** Kills a worker and the leader when at least two tasks of a step have finished, and checks the output and the cost. */
+    private static void checkKills(int number) throws IOException {
         Job job;
         try (InputStream in =
-                requireNonNull(getClass().getResourceAsStream("/io/trino/tpch/queries/q" + number + ".sql"))) {
+                requireNonNull(SqlClusterIT.class.getResourceAsStream("/io/trino/tpch/queries/q" + number + ".sql"))) {
             job = query(new String(in.readAllBytes(), UTF_8))
                     .arg("broadcast-limit", "0")
-                    .reducers(4)
+                    .reducers(8)
                     .splitSize(4 << 20);
         }
-        Path calm = CLUSTER.data().resolve("calm-" + number);
-        Path disturbed = CLUSTER.data().resolve("disturbed-" + number);
-        JobStatus undisturbed = CLUSTER.client().run(job.output(calm));
+        Path outputs = Files.createTempDirectory(CLUSTER.data(), "q" + number);
+        JobStatus undisturbed = CLUSTER.client().run(job.output(outputs.resolve("calm")));
 
-        JobHandle running = CLUSTER.client().submit(job.output(disturbed));
+        JobHandle running = CLUSTER.client().submit(job.output(outputs.resolve("disturbed")));
         awaitStep(running, 3);
-        CLUSTER.kill(CLUSTER.workers().get(number % 2));
+        CLUSTER.awaitThat(
+                "some tasks of a step have finished",
+                () -> running.status().stages().stream()
+                        .anyMatch(stage -> stage.committed() >= 2 && stage.ready() > 0));
+        String lost = CLUSTER.workers().get(number % 2);
+        CLUSTER.kill(lost);
         CLUSTER.kill(CLUSTER.leader());
         JobStatus end = running.await();
 
-        System.out.println("q" + number + ": " + end.attempts() + " instead of " + undisturbed.attempts());
+        List<JobExplanation.Attempt> repeated = running.explain().tasks().stream()
+                .flatMap(task -> task.attempts().stream().limit(task.attempts().size() - 1L))
+                .toList();
+        System.out.println(
+                "q" + number + ": " + end.attempts() + " instead of " + undisturbed.attempts() + ", repeated: "
+                        + repeated.stream()
+                                .map(attempt -> attempt.worker() + " " + attempt.state())
+                                .toList());
         assertThat(end.failovers()).isPositive();
         assertThat(end.outputRecords()).isPositive();
-        assertThat(Outputs.parts(disturbed)).isEqualTo(Outputs.parts(calm));
+        assertThat(Outputs.parts(outputs.resolve("disturbed"))).isEqualTo(Outputs.parts(outputs.resolve("calm")));
         JobStatus.Steps last = end.steps().orElseThrow();
         assertThat(last.id()).as("no step has run twice").isEqualTo(end.id() + "-" + last.number());
-        // A step has at most four tasks. The lost worker may have finished them, and may have been given one more.
-        assertThat(end.attempts().started())
-                .isLessThanOrEqualTo(undisturbed.attempts().started() + 5);
+        assertThat(repeated)
+                .hasSize(end.attempts().started() - undisturbed.attempts().started())
+                .allMatch(attempt -> attempt.worker().equals(lost));
     }
 
     @Test
