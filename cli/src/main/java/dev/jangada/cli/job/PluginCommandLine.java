@@ -37,6 +37,11 @@ public final class PluginCommandLine extends JobCommandLine {
         CommandSpec spec = line.getCommandSpec();
         UNUSED.stream().map(spec::findOption).filter(Objects::nonNull).forEach(spec::remove);
         line.addMixin(MIXIN, plugin).setCommandName(plugin.name());
+        spec.preprocessor((words, parsing, argument, info) -> {
+            // A text that starts with a comment is no option.
+            words.replaceAll(word -> word.matches("(?s)--(\\s|[^=]*\\n).*") ? " " + word : word);
+            return false;
+        });
         var own = requireNonNull(spec.mixins().get(MIXIN)).usageMessage();
         spec.usageMessage()
                 .description(own.description())
