@@ -45,6 +45,11 @@ public enum JoinKind {
         return name().matches(left ? ".*(RIGHT|FULL)" : ".*(LEFT|FULL|SINGLE)");
     }
 
+    /** Returns whether the work without keys can grow with the product of both sizes. The other kinds hash or sort. */
+    public boolean mayCompareAllPairs() {
+        return this != MARK && !dependsOnOrder();
+    }
+
     /** Returns whether the order of the right side decides among equally good matches. */
     public boolean dependsOnOrder() {
         return name().startsWith("ASOF");

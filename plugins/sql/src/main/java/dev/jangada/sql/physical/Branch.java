@@ -78,12 +78,11 @@ public record Branch(
         if (!scans.isEmpty()) {
             return sizing.splits(scans.get(0).table());
         }
-        return Math.min(
-                maxTasks,
-                sizing.buckets(channels.stream()
-                        .filter(channel -> channel.share() != Channel.Share.ALL)
-                        .mapToLong(Channel::bytes)
-                        .sum()));
+        int bySize = sizing.buckets(channels.stream()
+                .filter(channel -> channel.share() != Channel.Share.ALL)
+                .mapToLong(Channel::bytes)
+                .sum());
+        return Math.min(maxTasks, channels.stream().mapToInt(Channel::minTasks).reduce(bySize, Math::max));
     }
 
     /** Returns the distinct elements of two collections, in order. */

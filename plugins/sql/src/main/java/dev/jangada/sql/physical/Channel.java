@@ -8,8 +8,10 @@ import java.util.List;
  *
  * @param view the name under which the fragment reads the rows
  * @param stages the stages whose parts follow each other
+ * @param minTasks the number of tasks that should read the rows, however few these are
  */
-public record Channel(String view, List<Integer> stages, int buckets, Share share, List<Column> columns, long bytes) {
+public record Channel(
+        String view, List<Integer> stages, int buckets, Share share, List<Column> columns, long bytes, int minTasks) {
     /** What each task reads. */
     public enum Share {
         /** A range of the parts. */

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 
 /** Decides where each operator runs. Each method returns a relation with exactly the wanted columns. Used once, by one thread. */
 public final class Distributor {
-    /** A guess for constants and generated rows. They are measured before anything depends on it. */
-    private static final Size UNKNOWN = new Size(1, 1);
+    /** A guess for constants and generated rows: few, but not just one. They are measured before anything depends on it. */
+    private static final Size UNKNOWN = new Size(2, 2);
 
     private final Sizing sizing;
     private final List<String> dataSets;
@@ -128,7 +128,8 @@ public final class Distributor {
                     1,
                     Channel.Share.PARTS,
                     own,
-                    table.size().rows() * Column.width(own));
+                    table.size().rows() * Column.width(own),
+                    1);
             String sql = "SELECT "
                     + Column.select(wanted, column -> source.apply(column).sql()) + " FROM " + channel.view();
             return Relation.of(

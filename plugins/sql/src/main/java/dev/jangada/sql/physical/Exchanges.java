@@ -60,7 +60,8 @@ final class Exchanges {
                 exchange.buckets(),
                 stays ? Channel.Share.PARTS : Channel.Share.BUCKETS,
                 input.columns(),
-                size.bytes());
+                size.bytes(),
+                exchange.equals(Fragment.Exchange.inTurn(exchange.buckets())) ? exchange.buckets() : 1);
         Branch read = Branch.of(
                 "FROM " + channel.view(),
                 List.of(),
@@ -80,7 +81,13 @@ final class Exchanges {
         Branch stored = store(input).only();
         Channel part = stored.channels().get(0);
         Channel all = new Channel(
-                part.view() + "_all", part.stages(), part.buckets(), Channel.Share.ALL, part.columns(), part.bytes());
+                part.view() + "_all",
+                part.stages(),
+                part.buckets(),
+                Channel.Share.ALL,
+                part.columns(),
+                part.bytes(),
+                1);
         return Branch.of(
                 stored.sql().replace("FROM " + part.view(), "FROM " + all.view()),
                 List.of(),
@@ -117,6 +124,18 @@ final class Exchanges {
                     .withKeys(keys.stream().map(Set::of).toList());
         }
         return rows;
+    }
+
+    /** Deals rows out to more tasks, if few have them and each row is compared with many others. */
+    Relation spread(Relation input, long partners) {
+        int tasks = input.tasks(sizing);
+        // Generated rows have no estimate, so assume at least as many as their partners.
+        if (sizing.tasksForPairs(Math.max(input.size().rows(), partners), partners) < 2 * tasks) {
+            return input;
+        }
+        Relation rows = store(input.ordered());
+        int wanted = sizing.tasksForPairs(rows.size().rows(), partners);
+        return wanted < 2 * tasks ? rows : run(rows, Fragment.Exchange.inTurn(wanted));
     }
 
     /** Returns whether rows with equal keys are in the same task. */

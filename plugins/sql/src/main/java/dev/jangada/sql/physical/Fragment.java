@@ -24,6 +24,11 @@ public record Fragment(Branch branch, int tasks, List<Column> columns, Exchange 
     public record Exchange(int buckets, String key, String bounds) {
         static final Exchange NONE = new Exchange(1, "", "");
 
+        /** Gives the rows to the buckets in turn. The rows must be ordered, so that each attempt does the same. */
+        static Exchange inTurn(int buckets) {
+            return new Exchange(buckets, "row_number() OVER () % " + buckets, "");
+        }
+
         /** Hashes twice, because DuckDB's hash tables use the high bits of the first hash, which must not be equal within a task. */
         static Exchange byHash(List<Column> keys, int buckets) {
             return new Exchange(

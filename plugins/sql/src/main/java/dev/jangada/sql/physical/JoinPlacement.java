@@ -43,6 +43,13 @@ final class JoinPlacement {
 
     Relation place() {
         boolean canCopy = join.kind().canCopy(buildsLeft);
+        if (join.keys().isEmpty()
+                && canCopy
+                && join.kind().mayCompareAllPairs()
+                && build.size().rows() > 1) {
+            build = exchanges.store(build);
+            probe = exchanges.spread(probe, build.size().rows());
+        }
         boolean areSmall = exchanges.isInOneTask(build) && exchanges.isInOneTask(probe);
         if ((areSmall && build.only().scans().isEmpty()) || (join.keys().isEmpty() && !canCopy)) {
             probe = exchanges.gather(probe, "join", "A full join without an equality");
@@ -97,10 +104,7 @@ final class JoinPlacement {
     }
 
     private boolean isWorthCopying() {
-        long copies = probe.branches().stream()
-                        .mapToLong(branch -> branch.tasks(sizing))
-                        .sum()
-                - 1;
+        long copies = probe.tasks(sizing) - 1;
         return build.size().bytes() < sizing.broadcastBytes()
                 && copies * build.size().bytes() <= EXCHANGE_COST * probe.size().bytes() + sizing.broadcastBytes();
     }

@@ -33,6 +33,11 @@ record Relation(List<Branch> branches, List<Column> columns, List<Set<Column>> k
         return branches.get(0);
     }
 
+    /** Returns the number of tasks of all branches. */
+    int tasks(Sizing sizing) {
+        return branches.stream().mapToInt(branch -> branch.tasks(sizing)).sum();
+    }
+
     Relation map(UnaryOperator<Branch> change) {
         return new Relation(branches.stream().map(change).toList(), columns, keys, size, isStored);
     }

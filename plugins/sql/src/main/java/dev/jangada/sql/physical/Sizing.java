@@ -20,6 +20,9 @@ public record Sizing(long memoryBytes, long broadcastBytes, int parallelism, int
     /** A smaller task spends most of its time on starting DuckDB and on its broadcast inputs. */
     private static final long MIN_TASK_BYTES = 32 << 20;
 
+    /** Comparing fewer pairs of rows takes less time than the two steps that spread them. */
+    private static final long MIN_TASK_PAIRS = 50_000_000;
+
     /** Hash tables and sorts take several times the size of their values. */
     private static final int MEMORY_PER_BYTE = 8;
 
@@ -28,6 +31,13 @@ public record Sizing(long memoryBytes, long broadcastBytes, int parallelism, int
         long wanted = Math.max(
                 1 + bytes / (memoryBytes / MEMORY_PER_BYTE), Math.min(parallelism / 2, bytes / MIN_TASK_BYTES));
         return fixedBuckets > 0 ? fixedBuckets : Integer.highestOneBit(2 * (int) Math.min(MAX_BUCKETS, wanted) - 1);
+    }
+
+    /** Returns the number of tasks for a join that compares each of some rows with all of their partners. */
+    int tasksForPairs(long rows, long partners) {
+        return fixedBuckets > 0
+                ? fixedBuckets
+                : (int) Math.min(parallelism / 2, (double) rows * partners / MIN_TASK_PAIRS);
     }
 
     /** Returns the size of the splits of a table. */
