@@ -47,6 +47,7 @@ class QueriesTest {
                 "FROM (FROM t UNION ALL SELECT -n, k FROM t) ORDER BY n LIMIT 3",
                 "SELECT unnest([max(n), min(n)]) FROM t",
                 "FROM t ORDER BY n DESC",
+                "WITH pg_columns AS (DESCRIBE t) FROM pg_columns",
                 "SELECT n, row_number() OVER (), lag(n) OVER () FROM t",
                 "SELECT k, first(n), last(n), list(n) FROM t GROUP BY k ORDER BY k",
                 "SELECT DISTINCT ON (k) * FROM t ORDER BY k",
@@ -116,6 +117,21 @@ class QueriesTest {
                 .doesNotContain("broadcast");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT count(*) FROM small a, small b",
+                "SELECT count(*) FROM small a JOIN small b ON a.id + b.id < 9",
+                "SELECT count(*) FROM range(11000) a(n) LEFT JOIN range(11000) b(n) ON a.n + b.n < 9"
+            })
+    void smallInputsWithManyPairsAreJoinedInManyTasks(String query) throws Exception {
+        oracle.table("small", "SELECT range::INTEGER AS id FROM range(11000)", 1);
+        assertThat(oracle.check(QueryRun.DEFAULTS, query, true).stages())
+                .filteredOn(stage -> stage.outline().name().contains("join"))
+                .singleElement()
+                .matches(stage -> stage.tasks() > 1);
+    }
+
     @Test
     @Tag("nightly")
     void joinAndSortOfTenTimesTheMemoryFinish() throws Exception {
@@ -160,6 +176,7 @@ class QueriesTest {
     @Test
     void mistakeHasDuckDbsMessageAndPosition() {
         oracle.assertRefused(SPLIT, "SELECT n,\n nope FROM t", "Binder Error", "LINE 2:  nope FROM t", "^");
+        oracle.assertRefused(SPLIT, "SELECT nn FROM t", ". Candidate bindings: \"n\"");
         oracle.assertRefused(SPLIT, "SELECT n FROM t WHERE WHERE", "Parser Error", "LINE 1:");
     }
 
@@ -175,6 +192,9 @@ class QueriesTest {
                 "FROM read_text('/etc/passwd')",
                 "FROM 'sales.csv'",
                 "FROM query('SELECT 1')",
+                "SHOW TABLES",
+                "FROM information_schema.columns",
+                "FROM t WHERE EXISTS (FROM duckdb_views)",
                 "SELECT setseed(0.5)"
             })
     void anythingButOneQueryOfTheTablesIsRefused(String text) {

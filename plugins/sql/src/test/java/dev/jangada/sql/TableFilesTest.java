@@ -2,6 +2,7 @@ package dev.jangada.sql;
 
 import static dev.jangada.sql.duck.SqlText.literal;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.engine.task.Counter;
@@ -11,11 +12,14 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files give DuckDB's rows however they are split. */
@@ -55,6 +59,7 @@ class TableFilesTest {
                 "a,b\n1,\"x\n2,y\"\n3,\"\"\"\"\n4,z",
                 "\ufeffa;b\r\n1;31/01/2020\r\n2;01/02/2020\r\n",
                 "1\t2\n3\t4\n5\t6\n",
+                "a,b\n1, \"x\n1,y\"\n2, \"x\n2,y\"\n",
                 "a\n1\n\n3\n\n4\n",
                 "title\n\na,b\n1,2\n3,4\n"
             })
@@ -90,6 +95,109 @@ class TableFilesTest {
                 file("1.json"), "{\"a\": 1, \"d\": \"2020-01-31\"}\n\n{\"s\": {\"x\": [1, 2]}}\r\n{\"a\": null}");
         Files.writeString(file("2.json"), "[\n{\"a\": 2},\n{\"a\": 3}\n]");
         check("json", 3, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"csv.gz", "csv.zst", "json.gz", "json.zst"})
+    void textMayBeCompressed(String extension) throws Exception {
+        oracle.execute("COPY (FROM range(40000)) TO " + literal(file("1." + extension)));
+        oracle.execute("COPY (FROM range(3)) TO " + literal(file("2." + extension))
+                + (extension.startsWith("json") ? " (ARRAY)" : ""));
+        check(extension.split("\\.", -1)[0], 9_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            csv  | v | # | v
+            json |   | {"v": #} | v
+            json |   | {"v": [{"w": #}]} | v[1].w
+            """)
+    void fractionAfterTheSampleIsNotRounded(String format, @Nullable String header, String row, String value)
+            throws Exception {
+        String start = (header == null ? "" : header + "\n") + (row.replace("#", "1") + "\n").repeat(40_000);
+        String query = "SELECT sum(" + value + ") FROM t";
+        Files.writeString(file("1." + format), start + row.replace("#", "2.0"));
+        oracle.table("t", directory.resolve("t"), format, "").check(QueryRun.DEFAULTS, query, true);
+        Files.writeString(file("1." + format), start + row.replace("#", "2.5"));
+        oracle.assertRefused(QueryRun.DEFAULTS, query, "1." + format, "2.5", "t.sample_size=-1");
+        assertThat(QueryRun.DEFAULTS
+                        .with("t.sample_size", "-1")
+                        .run(query, oracle)
+                        .rows())
+                .containsExactly(List.of("40002.5"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            1 | 2::DOUBLE | 2.5::DOUBLE
+            1.5 | 2.50 | 2.55
+            [1] | [2::DOUBLE, NULL] | [2.5::DOUBLE]
+            DATE '2020-01-01' | TIMESTAMP '2020-01-02' | TIMESTAMP '2020-01-02 10:00:00'
+            TIMESTAMP '2020-01-01' | TIMESTAMP_NS '2020-01-02' | TIMESTAMP_NS '2020-01-02 10:00:00.000000001'
+            """)
+    void valueOfAnotherTypeInALaterFileIsNotRounded(String first, String exact, String inexact) throws Exception {
+        oracle.execute("COPY (SELECT " + first + " AS v) TO " + literal(file("1.parquet")));
+        oracle.execute("COPY (SELECT " + exact + " AS V) TO " + literal(file("2.parquet")));
+        check("parquet", 0);
+        oracle.execute("COPY (SELECT " + inexact + " AS v) TO " + literal(file("3.parquet")));
+        oracle.assertRefused(QueryRun.DEFAULTS, "FROM t", "3.parquet", "t.union_by_name=true");
+        oracle.table("t", directory.resolve("t"), "parquet", ", union_by_name = true")
+                .check(QueryRun.DEFAULTS.with("t.union_by_name", "true"), "FROM t", true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"a\": #}", "[{\"a\": #, \"b\": 1}]", "{\n\"a\": #\n}"})
+    void tableMayHaveManyJsonFiles(String content) throws Exception {
+        for (int number = 100; number < 170; number++) {
+            Files.writeString(file(number + ".json"), content.replace("#", String.valueOf(number)));
+        }
+        oracle.table("t", directory.resolve("t"), "json", "");
+        oracle.check(QueryRun.DEFAULTS.with("memory", "128MiB"), "FROM t", true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"t.sample_size=-1", "t.union_by_name=True"})
+    void keyOfALateFileIsFoundOnRequest(String option) throws Exception {
+        for (int number = 100; number < 200; number++) {
+            Files.writeString(file(number + ".json"), number == 190 ? "{\"late\": 7}" : "{\"a\": 1}");
+        }
+        oracle.tables().put("t", directory.resolve("t"));
+        String[] parts = option.split("=", -1);
+        assertThat(QueryRun.DEFAULTS
+                        .with(parts[0], parts[1])
+                        .run("SELECT sum(a), sum(late) FROM t", oracle)
+                        .rows())
+                .containsExactly(List.of("99", "7"));
+    }
+
+    @Test
+    void jsonRowsNeedNotBeRecords() throws Exception {
+        Files.writeString(file("1.json"), "{\"a\": 1}\n".repeat(9) + "[1]\n");
+        check("json", 30, 0);
+        String keys = IntStream.range(0, 300).mapToObj(i -> "\"k" + i + "\": 1").collect(joining(", ", "{", "}"));
+        for (String row : List.of(
+                keys, "{\"map\": " + keys + "}", "{\"json\": 1}", "{\"a\": 1, \"a_1\": 2}", "{\"\": 0, \"a\": 1}")) {
+            Files.writeString(file("1.json"), row);
+            check("json", 0);
+        }
+    }
+
+    @Test
+    void jsonKeyThatDuckDbRenamesIsRefused() throws Exception {
+        Files.writeString(file("1.json"), "{\"id\": 1}");
+        Files.writeString(file("2.json"), "{\"ID\": 2}");
+        oracle.table("t", directory.resolve("t"), "json", "");
+        oracle.assertRefused(QueryRun.DEFAULTS, "SELECT #2 FROM t", "differ only in case", "t.columns");
+    }
+
+    @Test
+    void ignoredErrorsDoNotDependOnSplitsOrHideAnotherDialect() throws Exception {
+        QueryRun ignoring = QueryRun.hashing(200).with("t.ignore_errors", "true");
+        Files.writeString(file("1.csv"), "a,b\n" + "1,\"x\"\"\"\n".repeat(50) + "2,\"open\n" + "3,z\n".repeat(99));
+        oracle.table("t", directory.resolve("t"), "csv", ", ignore_errors = true");
+        oracle.check(ignoring, "FROM t", true);
+        Files.writeString(file("2.csv"), "a;b\n1;x\n");
+        oracle.assertRefused(ignoring, "FROM t", "differ in");
     }
 
     @Test
@@ -138,6 +246,19 @@ class TableFilesTest {
                         .get(Counter.MAP_INPUT_RECORDS))
                 .isEqualTo(4_096);
         oracle.check(QueryRun.hashing(30_000), "SELECT count(*) FROM t WHERE k = 3", true);
+    }
+
+    @Test
+    void patternMustSayWhetherItIncludesANameWithAnUnderscore() throws Exception {
+        Files.writeString(file("1.csv"), "a\n1\n");
+        Files.writeString(file("_SUCCESS"), "");
+        oracle.execute("CREATE VIEW t AS FROM " + literal(file("1.csv")));
+        oracle.tables().put("t", file("*.csv"));
+        oracle.check(QueryRun.DEFAULTS, "FROM t", true);
+        Files.writeString(file("_2.csv"), "a\n2\n");
+        oracle.assertRefused(QueryRun.DEFAULTS, "FROM t", "_2.csv", "[!_]*.csv");
+        oracle.tables().put("t", file("[!_]*.csv"));
+        oracle.check(QueryRun.DEFAULTS, "FROM t", true);
     }
 
     @Test

@@ -14,15 +14,23 @@ import dev.jangada.planner.staged.Size;
 import dev.jangada.planner.staged.StagePlanning;
 import dev.jangada.planner.staged.StagedOperator;
 import dev.jangada.storage.InputFile;
+import dev.jangada.storage.StorageException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Lets a staged operator plan its next stage. Owned by the thread of the planning attempt. */
 public final class StagePlanner extends StageSources implements StagePlanning {
+    private static final Pattern WILDCARD_WITH_EXTENSION = Pattern.compile("(?<![^/\\\\])\\*[^/]*\\.\\w+$");
+
     private final PlanCursor cursor;
     private final Optional<Size> measured;
     private final SplitRequest request;
@@ -79,9 +87,46 @@ public final class StagePlanner extends StageSources implements StagePlanning {
                         "the input '" + input + "' must consist of files: read a named data set with load(...)");
             }
             files = FileSource.list(input::equals, request, environment.storage());
+            for (InputPattern each : request.inputs()) {
+                if (each.name().equals(input)) {
+                    refuseSkippedMatches(each, files);
+                }
+            }
             listed.put(input, files);
         }
         return files;
+    }
+
+    /** Like Spark, a listing skips {@code _a.csv} for {@code *.csv}. Query engines and shells include it, so the user must choose. */
+    private void refuseSkippedMatches(InputPattern input, List<InputFile> files) throws IOException {
+        Matcher wildcard = WILDCARD_WITH_EXTENSION.matcher(input.pattern());
+        if (!wildcard.find()) {
+            return;
+        }
+        UnaryOperator<String> withPrefix =
+                prefix -> WILDCARD_WITH_EXTENSION.matcher(input.displayName()).replaceFirst(prefix + "$0");
+        List<InputFile> skipped;
+        try {
+            skipped = environment.storage().list(wildcard.replaceFirst("_$0"), withPrefix.apply("_"));
+        } catch (StorageException e) {
+            if (e.retryable()) {
+                throw e;
+            }
+            return; // Nothing matches.
+        }
+        Set<String> included = files.stream().map(InputFile::identity).collect(Collectors.toSet());
+        for (InputFile file : skipped) {
+            if (!included.contains(file.identity())) {
+                throw new FormatException(
+                        "the pattern %s matches %s, but a name that starts with an underscore is usually not data: write '%s' to leave it out, or add '%s=%s' to read it"
+                                .formatted(
+                                        input.displayName(),
+                                        file.displayName(),
+                                        withPrefix.apply("[!_]"),
+                                        input.name(),
+                                        withPrefix.apply("_")));
+            }
+        }
     }
 
     @Override

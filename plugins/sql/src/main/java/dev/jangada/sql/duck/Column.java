@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -27,6 +26,13 @@ public record Column(String name, String type, String collation) {
 
     /** These types have different values that are equal, such as 0 and -0, or one month and 30 days. */
     private static final Pattern EQUAL_FORMS = typeNames("FLOAT|DOUBLE|INTERVAL|VARIANT");
+
+    /** A cast between these types can round or cut a value without an error. */
+    private static final Pattern SCALARS = typeNames(
+            "BOOLEAN|[A-Z]*INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL\\(\\d+,\\d+\\)|DATE|TIMESTAMP\\w*(?: WITH TIME ZONE)?|VARCHAR");
+
+    /** The types that DuckDB detects for whole numbers in text. */
+    private static final Pattern DETECTED_INTEGERS = typeNames("U?BIGINT|HUGEINT");
 
     private static final Pattern FIXED_WIDTH =
             Pattern.compile("(BOOLEAN|[A-Z]*INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL|DATE|TIME|INTERVAL|UUID)[^\\[]*");
@@ -78,12 +84,12 @@ public record Column(String name, String type, String collation) {
 
     /** Returns the value in a form that Parquet keeps, and that {@link #cast} restores. */
     public String stored() {
-        return replacing(rounded -> "VARCHAR");
+        return replacingRounded("VARCHAR");
     }
 
     /** Returns the value for a Parquet file that other programs read. DuckDB would round a HUGEINT, such as a sum of integers, to a double. */
     public String exported(String hugeInteger) {
-        return replacing(rounded -> hugeInteger);
+        return replacingRounded(hugeInteger);
     }
 
     /** Refuses the columns that {@link #exported} cannot keep. As text, they would sort and compare differently. */
@@ -97,10 +103,24 @@ public record Column(String name, String type, String collation) {
         }
     }
 
-    private String replacing(UnaryOperator<String> replacement) {
-        String other = ROUNDED.matcher(type)
-                .replaceAll(match -> match.group(1) == null ? "$0" : replacement.apply(match.group(1)));
-        return other.equals(type) ? sql() : "CAST(" + sql() + " AS " + other + ")";
+    private String replacingRounded(String replacement) {
+        Column other = replacing(ROUNDED, replacement);
+        return other.equals(this) ? sql() : "CAST(" + sql() + " AS " + other.type + ")";
+    }
+
+    private Column replacing(Pattern types, String replacement) {
+        return new Column(
+                name, types.matcher(type).replaceAll(match -> match.group(1) == null ? "$0" : replacement), collation);
+    }
+
+    /** Returns this column with another type in place of each type that DuckDB detects for whole numbers. */
+    public Column withIntegersAs(String other) {
+        return replacing(DETECTED_INTEGERS, other);
+    }
+
+    /** Returns whether two types differ at most in the types of their numbers, times and texts. */
+    public boolean hasShapeOf(Column other) {
+        return replacing(SCALARS, "").type.equals(other.replacing(SCALARS, "").type);
     }
 
     /** Returns whether two equal values can differ, so that the order of rows decides which one an operator keeps. */

@@ -33,6 +33,9 @@ record Database(Key key, Path directory, DuckDBConnection root) {
     private static final String NOT_IN_PLANS =
             ",statistics_propagation,compressed_materialization,top_n_window_elimination,type_pushdown,scalar_fn_pushdown,window_rewriter,sampling_pushdown,row_group_pruner";
 
+    /** To detect a schema, DuckDB counts 32 MiB for each of about 32 JSON files. It touches only as much as their samples fill. */
+    private static final long SAMPLE_BUFFER_BYTES = 40L * (32 << 20);
+
     private static final String SPILLS = "spills";
     private static final Map<Duck.Mode, Database> IDLE = new ConcurrentHashMap<>();
 
@@ -54,7 +57,7 @@ record Database(Key key, Path directory, DuckDBConnection root) {
         } catch (LinkageError e) {
             Files.delete(directory);
             throw new FormatException(
-                    "DuckDB's library cannot be loaded: unpack the release's jangada-sql archive into the installation of every worker, or of this command if there is no cluster ("
+                    "DuckDB's library cannot be loaded: run install.sh again with --with-sql, or unpack the release's jangada-sql archive into the installation; on a cluster, do that on every worker ("
                             + Causes.of(e)
                                     .reduce((outer, inner) -> inner)
                                     .orElse(e)
@@ -71,7 +74,7 @@ record Database(Key key, Path directory, DuckDBConnection root) {
                         key.mode() == Duck.Mode.RUN_IN_MEMORY
                                 ? "1"
                                 : "0", // A recursive query waits forever for a read without one.
-                "memory_limit", key.settings().memoryBytes() / 5 * 4 + "B", // DuckDB does not count all of its memory.
+                "memory_limit", memoryLimit(key) + "B",
                 "temp_directory",
                         key.mode() == Duck.Mode.RUN ? directory.resolve(SPILLS).toString() : "",
                 "disabled_optimizers", NEVER + (key.mode() == Duck.Mode.PLAN ? NOT_IN_PLANS : ""),
@@ -91,6 +94,11 @@ record Database(Key key, Path directory, DuckDBConnection root) {
             root.close();
             throw e;
         }
+    }
+
+    /** Leaves a fifth to the memory that DuckDB does not count. */
+    private static long memoryLimit(Key key) {
+        return key.settings().memoryBytes() / 5 * 4 + (key.mode() == Duck.Mode.PLAN ? SAMPLE_BUFFER_BYTES : 0);
     }
 
     Connection connect() throws IOException {

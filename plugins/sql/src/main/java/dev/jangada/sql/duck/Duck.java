@@ -224,7 +224,9 @@ public final class Duck implements AutoCloseable {
                             + " of its task: raise --memory (in a program, the query's memory option). "
                             + message.lines().findFirst().orElse(""));
         }
-        return new FormatException(message.replaceFirst("\n+", "\n\n"));
+        // The job's reason ends at the first empty line, and should include a suggestion.
+        return new FormatException(message.replaceFirst("^(.*?)[.!?]?\n+(Candidate \\w+: |Did you mean )", "$1. $2")
+                .replaceFirst("\n+", "\n\n"));
     }
 
     @Override

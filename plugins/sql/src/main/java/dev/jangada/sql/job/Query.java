@@ -9,6 +9,7 @@ import dev.jangada.planner.staged.StagePlanning;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.physical.Sizing;
 import dev.jangada.sql.table.TableSurvey;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,6 +85,12 @@ public record Query(
                 planning.parallelism(),
                 planning.fixedPartitions(),
                 planning.fixedSplitBytes());
+    }
+
+    /** Returns the names of all tables. */
+    List<String> tables() {
+        return Stream.concat(inputs.keySet().stream(), dataSets.keySet().stream())
+                .toList();
     }
 
     String inputOf(String table) {

@@ -112,7 +112,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
 
     /** Returns the bound query, or empty if it reads a data set whose columns are not known yet. */
     private Optional<BoundQuery> bind(Duck duck, StagePlanning planning) throws Exception {
-        Set<String> named = new Syntax(duck).checkQuery(query.text());
+        Set<String> named = new Syntax(duck).checkQuery(query.text(), query.tables());
         Map<Table, Map<String, Long>> tables = new LinkedHashMap<>();
         for (String name : query.inputs().keySet()) {
             if (named.contains(name.toLowerCase(Locale.ROOT))) {
@@ -152,7 +152,8 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                             size,
                             parts,
                             new TreeMap<>(),
-                            ""),
+                            "",
+                            true),
                     Map.of());
         }
         BoundQuery bound = BoundQuery.of(duck, query.text(), tables);

@@ -13,6 +13,7 @@ import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -63,9 +64,10 @@ public final class Syntax {
     /**
      * Checks that a user's text is one query without side effects, and returns the names of the tables that it may read, in lower case.
      *
+     * @param given the names of the query's tables
      * @throws FormatException if it is not
      */
-    public Set<String> checkQuery(String sql) throws IOException {
+    public Set<String> checkQuery(String sql, Collection<String> given) throws IOException {
         JsonNode parsed = serialize(sql);
         if (parsed.path("error_type").asText().equals("parser")) {
             duck.check(sql); // Nothing runs, because the text does not parse.
@@ -88,6 +90,7 @@ public final class Syntax {
             throw new FormatException(
                     "a query cannot call " + function(call) + ", because it runs in many processes: remove the call");
         }
+        refuseCatalog(parsed, given);
         Set<String> tables = new TreeSet<>();
         for (JsonNode name : parsed.findValues("table_name")) {
             if (name.asText().matches("(?i).*(/.*|\\.(parquet|[ct]sv|n?d?jsonl?|gz|zst))")) {
@@ -96,6 +99,23 @@ public final class Syntax {
             tables.add(name.asText().replace("\"", "").toLowerCase(Locale.ROOT));
         }
         return tables;
+    }
+
+    /** The catalog that a task sees has none of the user's tables. */
+    private static void refuseCatalog(JsonNode parsed, Collection<String> given) throws FormatException {
+        Set<String> own = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        own.addAll(given);
+        own.addAll(parsed.findValuesAsText("key"));
+        Predicate<JsonNode> isCatalog = node -> is(node, "SHOW_REF")
+                ? !node.hasNonNull("query")
+                : is(node, "BASE_TABLE")
+                        && (node.path("schema_name").asText().matches("(?i)information_schema|pg_catalog")
+                                || (node.path("table_name").asText().matches("(?i)(duckdb|pg|pragma|sqlite)_.*")
+                                        && !own.contains(node.path("table_name").asText())));
+        if (!find(parsed, isCatalog).isEmpty()) {
+            throw new FormatException("a query cannot read DuckDB's catalog: its tables are " + given
+                    + ", and DESCRIBE shows their columns");
+        }
     }
 
     String query(JsonNode query) throws IOException {

@@ -1,6 +1,5 @@
 package dev.jangada.sql.table;
 
-import static dev.jangada.sql.duck.SqlText.identifier;
 import static dev.jangada.sql.duck.SqlText.list;
 import static dev.jangada.sql.duck.SqlText.literal;
 import static java.util.Objects.requireNonNull;
@@ -22,10 +21,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Copies the ranges of a task's split to local files, and presents them to DuckDB as one table. Owned by the task's thread. */
 public final class SplitCopy {
@@ -34,10 +35,11 @@ public final class SplitCopy {
     private final Table table;
     private final List<Copy> copies = new ArrayList<>();
     private final Map<String, List<Column>> columnsByHeader = new HashMap<>();
+    private final Map<Object, List<Column>> columnsBySchema = new HashMap<>();
     private Size size = Size.ZERO;
 
-    /** A local file, the name of its original, and the columns to read it with. */
-    private record Copy(Path file, String original, List<Column> columns) {}
+    /** A local file, the name of its original, a remark on its line numbers, and the columns to read it with. */
+    private record Copy(Path file, String original, String remark, List<Column> columns) {}
 
     public SplitCopy(Duck duck, Scan scan) {
         this.duck = duck;
@@ -59,8 +61,8 @@ public final class SplitCopy {
         }
         long start = recordStart(range, range.start());
         long end = recordStart(range, range.end());
-        Path file =
-                duck.newFile(range.fileName() + (start == 0 ? "" : " (lines count from byte offset " + start + ")"));
+        String remark = start == 0 ? "" : " (lines count from byte offset " + start + ")";
+        Path file = duck.newFile(range.fileName());
         boolean hasHeader = "true".equals(table.options().get("header"));
         long lines = 0;
         try (OutputStream out = Files.newOutputStream(file)) {
@@ -71,8 +73,8 @@ public final class SplitCopy {
         }
         if (Files.size(file) > 0) {
             size = size.plus(new Size(lines - (hasHeader ? 1 : 0), Files.size(file)));
-            copies.add(
-                    new Copy(file, range.fileName(), hasHeader ? columnsOf(file, range.fileName()) : table.stored()));
+            copies.add(new Copy(
+                    file, range.fileName(), remark, hasHeader ? columnsOf(file, range.fileName()) : table.stored()));
         }
     }
 
@@ -152,10 +154,13 @@ public final class SplitCopy {
     private void addParquet(InputRange range) throws IOException {
         Path file = duck.newFile(range.fileName());
         ParquetExcerpt excerpt = new ParquetExcerpt(range);
-        List<Column> own = List.of();
-        if (isUnion() || !scan.bounds().isEmpty()) {
+        List<Column> own = columnsBySchema.get(excerpt.schemaKey());
+        if (own == null || !scan.bounds().isEmpty()) {
             excerpt.write(file, column -> false);
-            own = duck.describe("FROM " + Table.reader(Table.Kind.PARQUET, List.of(file), Map.of()));
+        }
+        if (own == null) {
+            own = duck.describe("FROM " + Table.reader(Table.Kind.PARQUET, List.of(file), table.options()));
+            columnsBySchema.put(excerpt.schemaKey(), own);
         }
         excerpt.drop(excludedGroups(file, own), scan.maxRows() - size.rows());
         if (excerpt.rows() > 0) {
@@ -165,14 +170,24 @@ public final class SplitCopy {
                             .anyMatch(read -> read.equalsIgnoreCase(name)
                                     || read.replaceFirst("_\\d+$", "").equalsIgnoreCase(name));
             size = size.plus(new Size(excerpt.rows(), excerpt.write(file, isRead)));
-            List<String> names = own.stream().map(Column::name).toList();
-            copies.add(new Copy(
-                    file,
-                    range.fileName(),
-                    table.stored().stream()
-                            .filter(column -> !isUnion() || names.stream().anyMatch(column.name()::equalsIgnoreCase))
-                            .toList()));
+            copies.add(new Copy(file, range.fileName(), "", matched(own)));
         }
+    }
+
+    /** Returns the table's columns that a Parquet file must have, each with the file's type if a conversion could round it. */
+    private List<Column> matched(List<Column> own) {
+        List<Column> columns = new ArrayList<>();
+        for (Column column : table.stored()) {
+            Optional<Column> found = own.stream()
+                    .filter(each -> each.name().equalsIgnoreCase(column.name()))
+                    .findFirst();
+            if (!isUnion() && found.filter(column::hasShapeOf).isPresent()) {
+                columns.add(new Column(column.name(), found.get().type()));
+            } else if (!isUnion() || found.isPresent()) {
+                columns.add(column);
+            }
+        }
+        return columns;
     }
 
     /** Returns the row groups whose statistics show that they have no wanted row. */
@@ -203,7 +218,7 @@ public final class SplitCopy {
         for (int from = 0, to = 1; to <= copies.size(); to++) {
             if (to == copies.size()
                     || !copies.get(to).columns().equals(copies.get(from).columns())) {
-                runs.add(query(copies.subList(from, to)));
+                runs.add(query(copies.subList(from, to), readsIntegersAsText()));
                 from = to;
             }
         }
@@ -213,8 +228,16 @@ public final class SplitCopy {
         return runs.isEmpty() ? Column.noRows(scan.columns().values()) : String.join(" UNION ALL ", runs);
     }
 
-    private String query(List<Copy> alike) throws IOException {
-        List<Column> present = alike.get(0).columns();
+    /** DuckDB's readers round 1.5 in a column of integers. Some options change how numbers are parsed, and then they must do it. */
+    private boolean readsIntegersAsText() {
+        return table.kind() != Table.Kind.PARQUET
+                && Stream.of("ignore_errors", "thousands", "decimal_separator").noneMatch(table.options()::containsKey);
+    }
+
+    private String query(List<Copy> alike, boolean integersAsText) throws IOException {
+        List<Column> present = alike.get(0).columns().stream()
+                .map(column -> integersAsText ? column.withIntegersAs("VARCHAR") : column)
+                .toList();
         Map<String, String> options = new TreeMap<>(table.options());
         options.remove("union_by_name");
         options.put(table.kind() == Table.Kind.PARQUET ? "bound_schema" : "columns", Column.schema(present));
@@ -226,18 +249,40 @@ public final class SplitCopy {
                 new PathColumns(duck, alike.stream().map(Copy::original).toList());
         for (var column : scan.columns().entrySet()) {
             String name = column.getKey();
-            String stored = present.stream().anyMatch(each -> each.name().equals(name))
-                    ? identifier(name)
-                    : column.getValue().cast("NULL");
+            String stored = present.stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .map(read -> converted(read, column.getValue()))
+                    .orElse(column.getValue().cast("NULL"));
             values.put(column.getValue(), table.comesFromPath(name) ? paths.lookUp(table, name) : stored);
         }
         return "SELECT " + Column.select(values.keySet(), column -> requireNonNull(values.get(column))) + " FROM "
                 + Table.reader(table.kind(), alike.stream().map(Copy::file).toList(), options);
     }
 
+    /** Returns a value with the type that the table has. Unlike in DuckDB, a conversion that changes the value is an error. */
+    private String converted(Column read, Column wanted) {
+        if (read.type().equals(wanted.type())) {
+            return read.sql();
+        }
+        boolean isParquet = table.kind() == Table.Kind.PARQUET;
+        String remedy = isParquet
+                ? "union_by_name=true"
+                : "sample_size=-1, or give the types with " + table.name() + "."
+                        + (table.kind() == Table.Kind.CSV ? "types" : "columns");
+        return "CASE WHEN TRY_CAST(%1$s AS %3$s) <> TRY_CAST(%2$s AS %3$s) THEN error(%4$s || CAST(%2$s AS VARCHAR) || %5$s) ELSE %1$s END"
+                .formatted(
+                        wanted.cast(read.sql()),
+                        read.sql(),
+                        (isParquet ? read : wanted.withIntegersAs("DOUBLE")).type(),
+                        literal("the column " + read.sql() + " has the type " + wanted.type() + ", which cannot hold "),
+                        literal(": give the option " + table.name() + "." + remedy));
+    }
+
     /** Refuses a key that the sample did not have if the query reads whole rows, as DuckDB does. Its values would be lost. */
     private void checkKeys() throws IOException {
         if (table.options().containsKey("auto_detect")
+                || "'false'".equals(table.options().get("records"))
                 || "true".equals(table.options().get("ignore_errors"))
                 || !table.stored().stream().allMatch(column -> scan.columns().containsKey(column.name()))) {
             return;
@@ -261,13 +306,18 @@ public final class SplitCopy {
     public void findDamage() throws IOException {
         for (Copy copy : copies) {
             try {
-                duck.rows("SELECT max(hash(*COLUMNS(*))) FROM (" + query(List.of(copy)) + ")");
+                // The reader's own conversion comes first, because its messages have the line.
+                for (boolean asText : readsIntegersAsText() ? List.of(false, true) : List.of(false)) {
+                    duck.rows("SELECT max(hash(*COLUMNS(*))) FROM (" + query(List.of(copy), asText) + ")");
+                }
             } catch (FormatException e) {
-                String advice = table.kind() == Table.Kind.PARQUET
-                        ? ""
-                        : " (DuckDB's options are given as --read " + table.name() + ".OPTION=VALUE)";
+                String advice =
+                        table.kind() == Table.Kind.PARQUET && copy.columns().equals(table.stored())
+                                ? ""
+                                : " (DuckDB's options are given as --read " + table.name() + ".OPTION=VALUE)";
                 throw new FormatException(
-                        "file " + copy.original() + " cannot be read" + advice + ": " + e.getMessage(), e);
+                        "file " + copy.original() + copy.remark() + " cannot be read" + advice + ": " + e.getMessage(),
+                        e);
             }
         }
     }

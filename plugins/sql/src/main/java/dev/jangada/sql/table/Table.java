@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param pieces the number of files, or of parts of a data set
  * @param options the arguments of DuckDB's reader, as SQL by name
  * @param header the first line of a CSV file whose columns are {@code stored}, or an empty string
+ * @param quotesAreRegular whether the quotes of a CSV file show where its records start, or else the job fails
  */
 public record Table(
         String name,
@@ -34,7 +35,8 @@ public record Table(
         Size size,
         int pieces,
         SortedMap<String, String> options,
-        String header) {
+        String header,
+        boolean quotesAreRegular) {
 
     /** Where the rows are. */
     public enum Kind {
@@ -64,7 +66,8 @@ public record Table(
     /** Returns the dialect with which records can be found in the middle of a CSV file, if there is one. */
     Optional<CsvDialect> dialect() {
         String separator = options.getOrDefault("delim", "");
-        boolean isPlain = separator.matches("'[,;|\t]'")
+        boolean isPlain = quotesAreRegular
+                && separator.matches("'[,;|\t]'")
                 && "0".equals(options.get("skip"))
                 && "''".equals(options.get("comment"))
                 && !options.containsKey("encoding");

@@ -10,6 +10,7 @@ import dev.jangada.planner.staged.Size;
 import dev.jangada.planner.staged.StagePlanning;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.SqlText;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.detect.DetectedFormat;
 import dev.jangada.tables.json.JsonFormat;
@@ -21,6 +22,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -35,6 +37,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lets DuckDB detect the schema of a table from copies of the parts that it would sample itself. Used once, by one thread. */
 public final class TableSurvey {
@@ -65,6 +68,10 @@ public final class TableSurvey {
 
     private static final Set<String> OWN = Set.of("format", "filename", "hive_partitioning", "hive_types");
 
+    /** The options that are true or false, and that our own code looks at. */
+    private static final Set<String> SWITCHES =
+            Set.of("filename", "hive_partitioning", "ignore_errors", "union_by_name");
+
     private static final List<String> DIALECT =
             List.of("delim", "quote", "escape", "comment", "skip", "header", "dateformat", "timestampformat");
 
@@ -72,6 +79,10 @@ public final class TableSurvey {
     private static final int SAMPLED_FILES = 32;
 
     private static final int SAMPLED_ROWS = 20_480;
+
+    /** Only the first Parquet file decides the schema. The others are for estimates, and are spread evenly up to the last. */
+    private static final int SAMPLED_FOOTERS = 8;
+
     private static final TableSplitting FORMAT = new TableSplitting(Optional.empty(), new BitSet());
 
     private final Duck duck;
@@ -85,19 +96,38 @@ public final class TableSurvey {
     private Size sampled = Size.ZERO;
     private boolean hasQuotes;
 
+    /** Whether a CSV field has a space before its opening quote. Only DuckDB takes that for a quote, and the splitter does not. */
+    private boolean hasPaddedQuotes;
+
+    /** The sample that has the JSON lines of all files after the first ones. */
+    private @Nullable Path merged;
+
     /** Prepares the survey of an input, with the user's options for it. */
-    public TableSurvey(Duck duck, StagePlanning planning, String name, String input, Map<String, String> given) {
+    public TableSurvey(Duck duck, StagePlanning planning, String name, String input, Map<String, String> given)
+            throws FormatException {
         this.input = input;
         this.duck = duck;
         this.planning = planning;
         this.name = name;
-        this.given = given;
-        given.forEach((option, value) -> options.put(
+        this.given = new TreeMap<>(given);
+        for (var option : this.given.entrySet()) {
+            if (SWITCHES.contains(option.getKey())) {
+                option.setValue(trueOrFalse(option.getKey(), option.getValue()));
+            }
+        }
+        this.given.forEach((option, value) -> options.put(
                 option,
                 value.matches("(?s)\\{.*}|\\[.*]|'.*'|true|false") || option.matches("skip|sample_size")
                         ? value
                         : literal(value)));
         options.keySet().removeAll(OWN);
+    }
+
+    private String trueOrFalse(String option, String value) throws FormatException {
+        if (!value.matches("(?i)true|false|1|0")) {
+            throw new FormatException("the option " + name + "." + option + " must be true or false, not " + value);
+        }
+        return String.valueOf(value.matches("(?i)true|1"));
     }
 
     /** Returns the names of the options that a table can have. */
@@ -123,26 +153,25 @@ public final class TableSurvey {
                                 + " is empty, so it is truncated or is still being written: restore it, or remove it from the input");
             }
         }
-        boolean readsAll = "true".equals(given.get("union_by_name")) || "-1".equals(given.get("sample_size"));
-        int count = readsAll ? filled.length : Math.min(filled.length, SAMPLED_FILES);
-        for (int i = 0;
-                i < count;
-                i++) { // Only the first Parquet file decides the schema. The others are for estimates.
-            planning.open(
-                    input,
-                    filled[kind == Table.Kind.PARQUET ? (int) ((long) i * filled.length / count) : i],
-                    FORMAT,
-                    this::sample);
+        boolean readsAll = isSet("union_by_name") || "-1".equals(given.get("sample_size")) || hidesOtherDialects();
+        boolean isParquet = kind == Table.Kind.PARQUET;
+        int count = Math.min(filled.length, readsAll ? filled.length : isParquet ? SAMPLED_FOOTERS : SAMPLED_FILES);
+        for (int i = 0; i < count; i++) {
+            int index = isParquet ? (int) ((filled.length - 1L) * i / Math.max(1, count - 1)) : i;
+            planning.open(input, filled[index], FORMAT, this::sample);
+        }
+        if (kind == Table.Kind.JSON && readsAll) {
+            options.put("maximum_sample_files", "-1");
         }
         String detected = Table.reader(kind, samples, options);
         List<Column> stored = duck.describe("FROM " + detected);
         String header = kind == Table.Kind.CSV ? fixDialect(stored) : "";
         options.keySet().removeAll(DETECTION);
+        options.remove("maximum_sample_files");
         if (kind == Table.Kind.JSON) {
-            checkJson(detected, stored);
+            fixJsonLayout(detected, stored);
         }
-        List<Column> fromPaths =
-                new ArrayList<>("true".equals(given.get("filename")) ? List.of(PathColumns.FILE_NAME) : List.of());
+        List<Column> fromPaths = new ArrayList<>(isSet("filename") ? List.of(PathColumns.FILE_NAME) : List.of());
         fromPaths.addAll(
                 "false".equals(given.get("hive_partitioning"))
                         ? List.of()
@@ -152,7 +181,25 @@ public final class TableSurvey {
                                 .detect(Optional.ofNullable(given.get("hive_types"))));
         long bytes = files.stream().mapToLong(ListedFile::length).sum();
         Size size = new Size((long) ((double) sampled.rows() * bytes / Math.max(1, sampled.bytes())), bytes);
-        return new Table(name, kind, stored, fromPaths, size, files.size(), options, header);
+        return new Table(
+                name,
+                kind,
+                stored,
+                fromPaths,
+                size,
+                files.size(),
+                options,
+                header,
+                !hasPaddedQuotes && !isSet("ignore_errors"));
+    }
+
+    private boolean isSet(String option) {
+        return "true".equals(given.get(option));
+    }
+
+    /** Returns whether a CSV file in another dialect would lose rows or columns without an error. */
+    private boolean hidesOtherDialects() {
+        return kind == Table.Kind.CSV && (isSet("union_by_name") || isSet("ignore_errors"));
     }
 
     private Table.Kind kindOf(InputRange file) throws IOException {
@@ -175,8 +222,7 @@ public final class TableSurvey {
             throw new FormatException("the table " + name + " begins with a " + kind + " file, but " + file.fileName()
                     + " is none: select the files with a glob pattern");
         }
-        Path copy = duck.newFile(file.fileName());
-        samples.add(copy);
+        Path copy = newSample(file);
         if (kind == Table.Kind.PARQUET) {
             ParquetExcerpt excerpt = new ParquetExcerpt(file);
             excerpt.write(copy, column -> false);
@@ -188,11 +234,28 @@ public final class TableSurvey {
         long rows = SAMPLED_ROWS / 2 + (asked.matches("\\d{1,15}") ? Long.parseLong(asked) : SAMPLED_ROWS);
         boolean isWhole = asked.equals("-1")
                 || given.containsKey("encoding")
-                || (kind == Table.Kind.JSON && !JsonFormat.INSTANCE.canSplit(file));
-        try (OutputStream out = Files.newOutputStream(copy)) {
+                || (kind == Table.Kind.JSON && !JsonFormat.hasLines(file));
+        try (OutputStream out = Files.newOutputStream(copy, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            long before = Files.size(copy);
             long lines = copyLines(file.openStream(0), out, isWhole ? Integer.MAX_VALUE : rows);
-            sampled = sampled.plus(new Size(lines, Math.min(file.fileLength(), Files.size(copy))));
+            sampled = sampled.plus(new Size(lines, Math.min(file.fileLength(), Files.size(copy) - before)));
+            if (copy.equals(merged)) {
+                out.write('\n');
+            }
         }
+    }
+
+    /** Returns the local file for a sample. DuckDB holds a large buffer for each JSON file, so their number must have a bound. */
+    private Path newSample(InputRange file) throws IOException {
+        if (kind != Table.Kind.JSON || samples.size() < SAMPLED_FILES || !JsonFormat.hasLines(file)) {
+            samples.add(duck.newFile(file.fileName()));
+            return samples.get(samples.size() - 1);
+        } else if (merged == null) {
+            merged = duck.newFile(file.fileName() + " or a later one");
+            samples.add(merged);
+            options.put("sample_size", "-1");
+        }
+        return merged;
     }
 
     /** Copies the first lines, and returns their number. Line breaks in CSV quotes do not count, up to a limit that a stray quote needs. */
@@ -201,10 +264,12 @@ public final class TableSurvey {
         long lines = 0;
         long quotedLines = 0;
         boolean isQuoted = false;
+        int before = 0; // The last two bytes.
         for (int length; (length = in.read(buffer)) > 0; out.write(buffer, 0, length)) {
-            for (int i = 0; i < length; i++) {
+            for (int i = 0; i < length; before = (before << 8 | buffer[i++] & 0xff) & 0xffff) {
                 if (buffer[i] == '"' && kind == Table.Kind.CSV) {
                     hasQuotes = true;
+                    hasPaddedQuotes |= !isQuoted && (before & 0xff) == ' ' && ",;|\t\n".indexOf(before >> 8) >= 0;
                     isQuoted = !isQuoted;
                     quotedLines = 0;
                 } else if (buffer[i] == '\n' && (isQuoted ? ++quotedLines : ++lines) >= wanted) {
@@ -225,7 +290,7 @@ public final class TableSurvey {
                 i++) {
             first = samples.get(i);
         }
-        if ("true".equals(given.get("union_by_name"))) {
+        if (hidesOtherDialects()) {
             requireOneDialect();
         }
 
@@ -268,7 +333,7 @@ public final class TableSurvey {
                 .get(0);
     }
 
-    /** With {@code union_by_name}, DuckDB reads each file in its own dialect. In another dialect, its columns would silently be missing. */
+    /** DuckDB reads each file in its own dialect, but all tasks have the same. */
     private void requireOneDialect() throws IOException {
         Map<String, String> seen = new TreeMap<>();
         for (Path file : samples) {
@@ -288,25 +353,58 @@ public final class TableSurvey {
         seen.forEach((option, value) -> options.put(option, literal(value)));
     }
 
-    /** DuckDB does not tell which formats of dates it has detected in JSON, so the tasks could read other values. */
-    private void checkJson(String detected, List<Column> stored) throws IOException {
+    /** Adds the options with which each split of a JSON table is read as DuckDB has read the samples. */
+    private void fixJsonLayout(String detected, List<Column> stored) throws IOException {
         if (given.containsKey("columns")) {
             options.put("auto_detect", "false"); // The user wants no other keys.
         }
-        if (stored.stream()
-                .noneMatch(column -> column.type().contains("DATE")
-                        || column.type().contains("TIME")
-                        || column.name().equals("json"))) {
-            return;
+        options.put("records", "'true'");
+        // DuckDB tells neither which formats of dates it has detected, nor whether a single column is a key or the
+        // whole row.
+        if (stored.size() == 1
+                || stored.stream().anyMatch(column -> column.type().matches("(?s).*(DATE|TIME).*"))) {
+            String rows = digest(detected);
+            if (stored.size() == 1 && !rows.equals(digest(jsonReader(stored)))) {
+                options.put("records", "'false'");
+            }
+            if (!rows.equals(digest(jsonReader(stored)))) {
+                throw new FormatException(
+                        "the table " + name + " has dates that are not in ISO format: give the option " + name
+                                + ".dateformat, timestampformat or columns (--read on the command line)");
+            }
         }
+        if (!given.containsKey("columns")) {
+            refuseRenamedKeys(stored);
+        }
+    }
+
+    private String jsonReader(List<Column> stored) {
         Map<String, String> fixed = new TreeMap<>(options);
         fixed.putAll(Map.of("columns", Column.schema(stored), "ignore_errors", "true"));
-        String digest = "SELECT sum(hash(*COLUMNS(*))) FROM (FROM %s LIMIT 2048)";
-        if (!duck.value(digest.formatted(detected))
-                .equals(duck.value(digest.formatted(Table.reader(kind, samples, fixed))))) {
+        fixed.remove("union_by_name");
+        return Table.reader(kind, samples, fixed);
+    }
+
+    private String digest(String reader) throws IOException {
+        return duck.value("SELECT sum(hash(*COLUMNS(*))) FROM (FROM " + reader + " LIMIT 2048)");
+    }
+
+    /** Beside a key id, DuckDB calls the key ID by the name ID_1. The tasks would find no such key, and would return nulls. */
+    private void refuseRenamedKeys(List<Column> stored) throws IOException {
+        List<Column> suspects = stored.stream()
+                .filter(column -> stored.stream()
+                        .anyMatch(other -> !other.equals(column)
+                                && other.name().equalsIgnoreCase(column.name().replaceFirst("_\\d+$", ""))))
+                .toList();
+        if (!suspects.isEmpty()
+                && !duck.rows("SELECT unnest([" + list(suspects, column -> literal(column.name()))
+                                + "]) EXCEPT SELECT unnest(json_keys(json)) FROM read_json_objects(["
+                                + list(samples, SqlText::literal)
+                                + "], hive_partitioning = false, ignore_errors = true)")
+                        .isEmpty()) {
             throw new FormatException("the table " + name
-                    + " has dates that are not in ISO format, or rows that are not uniform JSON objects: give the option "
-                    + name + ".dateformat, timestampformat or columns (--read on the command line)");
+                    + " has keys that differ only in case: rename them, or choose the keys with the option "
+                    + name + ".columns (--read on the command line)");
         }
     }
 

@@ -138,7 +138,12 @@ public final class JsonFormat implements FileFormat {
 
     @Override
     public boolean canSplit(InputRange file) throws IOException {
-        return TextFormat.LINES.canSplit(file) && !JsonDocument.startsIn(InputWindow.ofText(file, 0, true));
+        return TextFormat.LINES.canSplit(file) && hasLines(file);
+    }
+
+    /** Returns whether a file, which may be compressed, has one row on each line. */
+    public static boolean hasLines(InputRange file) throws IOException {
+        return !JsonDocument.startsIn(InputWindow.ofText(file, 0, true));
     }
 
     /** Opens a reader for the text of each row. A part of a file has lines, because no other layout is split. */

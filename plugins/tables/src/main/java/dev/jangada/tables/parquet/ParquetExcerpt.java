@@ -34,6 +34,9 @@ public final class ParquetExcerpt {
     private final Footer footer;
     private List<RowGroup> groups;
 
+    /** The encoded footer for {@link #groups}, or nothing if it has not been needed yet. */
+    private byte[] encodedTail = new byte[0];
+
     /** Reads the footer, and selects the row groups that start in the range. */
     public ParquetExcerpt(InputRange file) throws IOException {
         this.file = file;
@@ -55,6 +58,11 @@ public final class ParquetExcerpt {
         return groups.stream().mapToLong(RowGroup::getNum_rows).sum();
     }
 
+    /** Returns a value that is equal for files with the same schema. */
+    public Object schemaKey() {
+        return footer.metadata().getSchema();
+    }
+
     /** Drops the selected groups with these indexes, and those that follow the first {@code maxRows} remaining rows. */
     public void drop(Set<Integer> indexes, long maxRows) {
         List<RowGroup> kept = new ArrayList<>();
@@ -65,14 +73,17 @@ public final class ParquetExcerpt {
                 rows += groups.get(i).getNum_rows();
             }
         }
-        groups = kept;
+        if (kept.size() < groups.size()) {
+            groups = kept;
+            encodedTail = new byte[0];
+        }
     }
 
     /** Replaces a file by one with the selected groups, and returns the copied bytes. Other columns than the named ones cannot be read from it. */
     public long write(Path target, Predicate<String> columns) throws IOException {
         Files.deleteIfExists(target);
         long copied = 0;
-        byte[] buffer = new byte[BUFFER_BYTES];
+        byte[] buffer = new byte[0];
         long footerStart = file.fileLength() - footer.length();
         try (FileChannel channel = FileChannel.open(
                 target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE)) {
@@ -88,6 +99,7 @@ public final class ParquetExcerpt {
                 if (columns.test(column.getPath_in_schema().get(0))) {
                     long start = Footer.start(column);
                     long end = Math.min(footerStart, start + column.getTotal_compressed_size() + PADDING_BYTES);
+                    buffer = buffer.length > 0 ? buffer : new byte[BUFFER_BYTES];
                     file.willRead(start, end);
                     channel.position(start);
                     for (long at = start; at < end; at += buffer.length) {
@@ -97,7 +109,8 @@ public final class ParquetExcerpt {
                 }
             }
             channel.position(footerStart);
-            out.write(tail());
+            encodedTail = encodedTail.length > 0 ? encodedTail : tail();
+            out.write(encodedTail);
         }
         return copied;
     }
