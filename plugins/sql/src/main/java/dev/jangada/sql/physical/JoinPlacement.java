@@ -104,7 +104,7 @@ final class JoinPlacement {
     }
 
     private boolean isWorthCopying() {
-        long copies = probe.tasks(sizing) - 1;
+        long copies = probe.tasks(sizing) - 1L;
         return build.size().bytes() < sizing.broadcastBytes()
                 && copies * build.size().bytes() <= EXCHANGE_COST * probe.size().bytes() + sizing.broadcastBytes();
     }

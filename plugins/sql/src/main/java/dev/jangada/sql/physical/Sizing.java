@@ -35,9 +35,8 @@ public record Sizing(long memoryBytes, long broadcastBytes, int parallelism, int
 
     /** Returns the number of tasks for a join that compares each of some rows with all of their partners. */
     int tasksForPairs(long rows, long partners) {
-        return fixedBuckets > 0
-                ? fixedBuckets
-                : (int) Math.min(parallelism / 2, (double) rows * partners / MIN_TASK_PAIRS);
+        long wanted = (long) ((double) rows * partners / MIN_TASK_PAIRS);
+        return fixedBuckets > 0 ? fixedBuckets : (int) Math.min(parallelism / 2, wanted);
     }
 
     /** Returns the size of the splits of a table. */

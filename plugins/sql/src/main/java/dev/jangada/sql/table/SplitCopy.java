@@ -231,7 +231,8 @@ public final class SplitCopy {
     /** DuckDB's readers round 1.5 in a column of integers. Some options change how numbers are parsed, and then they must do it. */
     private boolean readsIntegersAsText() {
         return table.kind() != Table.Kind.PARQUET
-                && Stream.of("ignore_errors", "thousands", "decimal_separator").noneMatch(table.options()::containsKey);
+                && Stream.of("ignore_errors", "thousands", "decimal_separator")
+                        .noneMatch(option -> table.options().containsKey(option));
     }
 
     private String query(List<Copy> alike, boolean integersAsText) throws IOException {

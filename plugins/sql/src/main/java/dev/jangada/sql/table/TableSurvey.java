@@ -266,7 +266,7 @@ public final class TableSurvey {
         boolean isQuoted = false;
         int before = 0; // The last two bytes.
         for (int length; (length = in.read(buffer)) > 0; out.write(buffer, 0, length)) {
-            for (int i = 0; i < length; before = (before << 8 | buffer[i++] & 0xff) & 0xffff) {
+            for (int i = 0; i < length; before = ((before << 8) | (buffer[i++] & 0xff)) & 0xffff) {
                 if (buffer[i] == '"' && kind == Table.Kind.CSV) {
                     hasQuotes = true;
                     hasPaddedQuotes |= !isQuoted && (before & 0xff) == ' ' && ",;|\t\n".indexOf(before >> 8) >= 0;
