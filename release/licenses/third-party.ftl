@@ -10,6 +10,7 @@
   "de.siegmar": ["2014-2025 Oliver Siegmar"],
   "io.grpc": ["2014 The gRPC Authors"],
   "io.netty": ["2014 The Netty Project"],
+  "org.duckdb": ["2018-2026 Stichting DuckDB Foundation"],
   "org.locationtech.jts": ["2007 Eclipse Foundation, Inc. and its licensors"],
   "org.ow2.asm": ["2000-2011 INRIA, France Telecom"],
   "org.slf4j": ["2004-2023 QOS.ch"],
