@@ -3,6 +3,7 @@ package dev.jangada.integration.tables;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Job;
@@ -12,12 +13,15 @@ import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.sql.plugin.SqlJob;
+import dev.jangada.testsupport.Timeouts;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,24 +124,29 @@ class SqlClusterIT {
         String lost = CLUSTER.workers().get(number % 2);
         CLUSTER.kill(lost);
         CLUSTER.kill(CLUSTER.leader());
+        // An explanation lists only the tasks of the current step.
+        Set<String> repeatedFrom = new ConcurrentSkipListSet<>();
+        await().atMost(Timeouts.LONG).until(() -> {
+            JobExplanation now = running.explain();
+            now.tasks().stream()
+                    .filter(task -> task.attempts().size() > 1)
+                    .forEach(task -> repeatedFrom.add(task.attempts().get(0).worker()));
+            return now.job().isTerminal();
+        });
         JobStatus end = running.await();
 
-        List<JobExplanation.Attempt> repeated = running.explain().tasks().stream()
-                .flatMap(task -> task.attempts().stream().limit(task.attempts().size() - 1L))
-                .toList();
-        System.out.println(
-                "q" + number + ": " + end.attempts() + " instead of " + undisturbed.attempts() + ", repeated: "
-                        + repeated.stream()
-                                .map(attempt -> attempt.worker() + " " + attempt.state())
-                                .toList());
+        System.out.println("q" + number + ": " + end.attempts() + " instead of " + undisturbed.attempts()
+                + ", seen repeated from " + repeatedFrom);
         assertThat(end.failovers()).isPositive();
         assertThat(end.outputRecords()).isPositive();
         assertThat(Outputs.parts(outputs.resolve("disturbed"))).isEqualTo(Outputs.parts(outputs.resolve("calm")));
         JobStatus.Steps last = end.steps().orElseThrow();
         assertThat(last.id()).as("no step has run twice").isEqualTo(end.id() + "-" + last.number());
-        assertThat(repeated)
-                .hasSize(end.attempts().started() - undisturbed.attempts().started())
-                .allMatch(attempt -> attempt.worker().equals(lost));
+        assertThat(repeatedFrom).isSubsetOf(lost);
+        assertThat(end.attempts().failed()).isZero();
+        // A step has at most eight tasks. The lost worker may have finished them, and may have been given one more.
+        assertThat(end.attempts().started())
+                .isLessThanOrEqualTo(undisturbed.attempts().started() + 9);
     }
 
     @Test
