@@ -192,7 +192,13 @@ class SqlClusterIT {
     void endlessQueryShowsProgressAndCanBePausedAndCancelled() {
         Job job = query("SELECT max(hash(a.l_comment || b.l_comment)) FROM lineitem a, (FROM lineitem LIMIT 20000) b");
         JobHandle running = CLUSTER.client().submit(job.output(CLUSTER.data().resolve("endless")));
-        awaitStep(running, 2);
+        CLUSTER.awaitThat(
+                "the join has started",
+                () -> running.status()
+                        .steps()
+                        .filter(steps -> steps.call().contains("join"))
+                        .isPresent());
+        int step = running.status().steps().orElseThrow().number();
         CLUSTER.awaitThat(
                 "a running task reports progress",
                 () -> running.status().stages().stream()
@@ -203,7 +209,7 @@ class SqlClusterIT {
         running.resume(JobHandle.ResumeOptions.NONE);
         CLUSTER.awaitThat(
                 "the query runs again", () -> running.status().attempts().live() > 0);
-        assertThat(running.status().steps().orElseThrow().number()).isEqualTo(2);
+        assertThat(running.status().steps().orElseThrow().number()).isEqualTo(step);
         running.cancel("it is endless");
 
         CLUSTER.awaitThat("the job is cancelled", () -> running.status().state() == JobState.CANCELLED);
