@@ -201,6 +201,16 @@ class TableFilesTest {
     }
 
     @Test
+    void timeOfDayAfterTheSampleIsNotCutOff() throws Exception {
+        String dates = "{\"d\": \"2020-01-01\", \"at\": \"2020-01-01 10:30:00\"}\n".repeat(40_000);
+        Files.writeString(file("1.json"), dates);
+        oracle.table("t", directory.resolve("t"), "json", "")
+                .check(QueryRun.DEFAULTS, "SELECT DISTINCT * FROM t", true);
+        Files.writeString(file("1.json"), dates + "{\"d\": \"2020-01-02 10:30:00\"}");
+        oracle.assertRefused(QueryRun.DEFAULTS, "SELECT max(d) FROM t", "1.json");
+    }
+
+    @Test
     void jsonKeyAfterTheSampleIsNotLost() throws Exception {
         Files.writeString(file("1.json"), "{\"s\": {\"x\": 1}}\n".repeat(40_000) + "{\"s\": {\"late\": 1}}\n");
         check("json");

@@ -357,6 +357,8 @@ public final class TableSurvey {
     private void fixJsonLayout(String detected, List<Column> stored) throws IOException {
         if (given.containsKey("columns")) {
             options.put("auto_detect", "false"); // The user wants no other keys.
+        } else {
+            options.putIfAbsent("dateformat", "'%Y-%m-%d'"); // Otherwise a task would cut off a time of day.
         }
         options.put("records", "'true'");
         // DuckDB tells neither which formats of dates it has detected, nor whether a single column is a key or the
