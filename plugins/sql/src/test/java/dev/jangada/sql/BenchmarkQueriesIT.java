@@ -33,7 +33,10 @@ class BenchmarkQueriesIT {
     @TempDir
     private Path directory;
 
-    /** Ties make the rows at a limit arbitrary. All rows must then agree, and the limit must cut our own order. */
+    /**
+     * Ties make the rows at a limit arbitrary. All rows must then agree, and the limit must cut our own order. The order must be
+     * DuckDB's once further sort keys break the ties.
+     */
     private static void check(Oracle oracle, String query, long splitBytes) throws Exception {
         for (QueryRun run : List.of(QueryRun.hashing(splitBytes), QueryRun.broadcasting(splitBytes))) {
             QueryRun.Result result = run.run(query, oracle);
@@ -50,11 +53,18 @@ class BenchmarkQueriesIT {
                                     .skip(offset)
                                     .limit(result.rows().size())
                                     .toList());
+                    oracle.check(run, withoutTies(query, all.get(0).size()), true);
                 } else {
                     assertThat(new HashSet<>(all).containsAll(result.rows())).isTrue();
                 }
             }
         }
+    }
+
+    /** Adds all columns of the result to the last {@code ORDER BY}. */
+    private static String withoutTies(String query, int columns) {
+        String keys = "\n, " + list(IntStream.rangeClosed(1, columns).boxed().toList(), String::valueOf);
+        return query.replaceFirst(LAST_LIMIT.pattern() + "|;?\\s*$", keys + " $0");
     }
 
     private void load(Oracle oracle, String name, Stream<String> lines) throws Exception {

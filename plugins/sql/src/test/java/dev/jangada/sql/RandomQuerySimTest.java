@@ -45,7 +45,9 @@ class RandomQuerySimTest {
                     .table("v", RandomQueries.table(6, 3), 1)
                     .table("empty", RandomQueries.table(0, 4), 2);
             for (long seed = first; seed < first + queries; seed++) {
-                if (seed % 500 == 0) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException("the test timed out before seed " + seed + ": " + outcomes);
+                } else if (seed % 500 == 0) {
                     System.out.println("before seed " + seed + ": " + outcomes);
                 }
                 boolean isSorted = seed % 3 == 0;
@@ -54,7 +56,6 @@ class RandomQuerySimTest {
                         ? QueryRun.hashing(1_800)
                         : seed % 5 < 4 ? QueryRun.broadcasting(1_800) : QueryRun.DEFAULTS;
                 try {
-
                     QueryRun.Result result = oracle.check(run, query, isSorted);
                     outcomes.merge(
                             result.fellBack()
