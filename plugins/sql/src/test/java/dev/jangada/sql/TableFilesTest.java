@@ -128,6 +128,31 @@ class TableFilesTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            csv  | ignore_errors=true | #;x | none | 2.5
+            json | ignore_errors=true | {"v": #} | "none" | 2.5
+            csv  | thousands=, | #;x | 2,000 | 2,000.5
+            csv  | decimal_separator=, | #;x | 2 | 2.500
+            csv  | decimal_separator=, thousands=. | #;x | 2.500 | 2.000,5
+            csv  | decimal_separator=, ignore_errors=true | #;x | none | 2,5
+            """)
+    void noOptionOfAReaderLetsItRoundOrDropAFraction(
+            String format, String options, String row, String accepted, String fraction) throws Exception {
+        QueryRun run = QueryRun.DEFAULTS;
+        for (String option : options.split(" ", -1)) {
+            String[] parts = option.split("=", -1);
+            run = run.with("t." + parts[0], parts[1]);
+        }
+        String start = (format.equals("csv") ? "v;w\n" : "") + (row.replace("#", "1") + "\n").repeat(40_000);
+        String query = "SELECT count(*), sum(v) FROM t";
+        Files.writeString(file("1." + format), start + row.replace("#", accepted));
+        oracle.table("t", directory.resolve("t"), format, options.replaceAll("(\\w+)=(\\S+)", ", $1 = '$2'"))
+                .check(run, query, true);
+        Files.writeString(file("1." + format), start + row.replace("#", fraction));
+        oracle.assertRefused(run, query, "1." + format, fraction, "sample_size=-1");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             1 | 2::DOUBLE | 2.5::DOUBLE
             1.5 | 2.50 | 2.55
@@ -176,10 +201,23 @@ class TableFilesTest {
         check("json", 30, 0);
         String keys = IntStream.range(0, 300).mapToObj(i -> "\"k" + i + "\": 1").collect(joining(", ", "{", "}"));
         for (String row : List.of(
-                keys, "{\"map\": " + keys + "}", "{\"json\": 1}", "{\"a\": 1, \"a_1\": 2}", "{\"\": 0, \"a\": 1}")) {
+                "{}",
+                "[[]]",
+                keys,
+                "{\"map\": " + keys + "}",
+                "{\"json\": 1}",
+                "{\"a\": 1, \"a_1\": 2}",
+                "{\"\": 0, \"a\": 1}")) {
             Files.writeString(file("1.json"), row);
             check("json", 0);
         }
+    }
+
+    @Test
+    void sparseJsonDateInAnotherFormatIsRefused() throws Exception {
+        Files.writeString(file("1.json"), "{\"a\": 1}\n".repeat(9_000) + "{\"d\": \"25-01-20\"}\n");
+        check("json");
+        oracle.assertRefused(QueryRun.DEFAULTS, "FROM t", "t.dateformat");
     }
 
     @Test
@@ -200,14 +238,97 @@ class TableFilesTest {
         oracle.assertRefused(ignoring, "FROM t", "differ in");
     }
 
+    /** The second value fits the type of the first, and the third does not. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            csv  | # | 12345 | 0 | 00701
+            csv  | # | 12345 | -5 | +15550100
+            csv  | # | 2020-01-01 | 2020-01-02 | 2020-01-02 10:30:00
+            csv  | # | 2020-01-01 10:00:00 | 2020-01-02T10:00:00.5Z | 2020-01-02 10:00:00+03
+            csv  | # | 2020-01-01 10:00:00 | 2020-01-02 10:00:00+00:00 | 2020-01-02 10:00:00 America/Lima
+            csv  | # | 10:00:00 | 10:00:00.5 | 10:00:00+03
+            json | "#" | 2020-01-01 | 2020-01-02 | 2020-01-02 10:30:00
+            json | {"order": 1, "a, (\\"b": [["#"]], "s": "10:00:00+03"} | 2020-01-01 10:00:00 | 2020-01-02 10:00:00 | 2020-01-02 10:00:00-00:30
+            json | "#" | 2020-01-01 | 2020-01-02 | 25/01/20
+            json | # | null | null | 77
+            json | [{"NULL": 1, "w": #}] | null | null | 77
+            """)
+    void noPartOfAValueAfterTheSampleIsLost(String format, String value, String first, String fits, String late)
+            throws Exception {
+        String header = format.equals("csv") ? "k,v\n" : "";
+        String row = format.equals("csv") ? "1," + value + "\n" : "{\"k\": 1, \"v\": " + value + "}\n";
+        String start = header + row.replace("#", first).repeat(32_000);
+        String query = "SELECT DISTINCT v FROM t";
+        Files.writeString(file("1." + format), start + row.replace("#", fits));
+        oracle.table("t", directory.resolve("t"), format, "").check(QueryRun.DEFAULTS, query, false);
+        Files.writeString(file("1." + format), start + row.replace("#", late));
+        String remedy = format.equals("csv") && first.contains(" ") ? "types={'v': 'TIMESTAMPTZ'}" : "sample_size=-1";
+        oracle.assertRefused(QueryRun.DEFAULTS, query, "1." + format, late, remedy);
+        String[] option = remedy.split("=", -1);
+        oracle.table("t", directory.resolve("t"), format, ", " + option[0] + " = " + option[1])
+                .check(QueryRun.DEFAULTS.with("t." + option[0], option[1]), query, false);
+    }
+
     @Test
-    void timeOfDayAfterTheSampleIsNotCutOff() throws Exception {
-        String dates = "{\"d\": \"2020-01-01\", \"at\": \"2020-01-01 10:30:00\"}\n".repeat(40_000);
-        Files.writeString(file("1.json"), dates);
-        oracle.table("t", directory.resolve("t"), "json", "")
-                .check(QueryRun.DEFAULTS, "SELECT DISTINCT * FROM t", true);
-        Files.writeString(file("1.json"), dates + "{\"d\": \"2020-01-02 10:30:00\"}");
-        oracle.assertRefused(QueryRun.DEFAULTS, "SELECT max(d) FROM t", "1.json");
+    void castSeesTheTypeOfTheColumnInEveryPlan() throws Exception {
+        Files.writeString(file("1.csv"), "x,y\n1.50,yes\n");
+        check("csv");
+        for (String query : List.of(
+                "SELECT x::VARCHAR FROM t", "SELECT x::VARCHAR FROM t WHERE x > 0", "SELECT max(x::VARCHAR) FROM t")) {
+            assertThat(QueryRun.DEFAULTS.run(query, oracle).rows()).as(query).containsExactly(List.of("1.5"));
+        }
+    }
+
+    @Test
+    void valuesOfAMapAreChecked() throws Exception {
+        Files.writeString(file("1.json"), "{\"m\": {\"a\": 1}}\n{\"m\": {\"b\": 2.5}}\n");
+        check("json");
+        oracle.assertRefused(QueryRun.DEFAULTS.with("t.columns", "{m: 'MAP(VARCHAR, BIGINT)'}"), "FROM t", "2.5");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            sample_size | -1 | 007
+            types | {ZIP: 'BIGINT'} | 7
+            types | ['BIGINT'] | 7
+            columns | {zip: 'BIGINT', n: 'BIGINT'} | 7
+            """)
+    void eachRemedyHelpsWithALateCsvFile(String option, String value, String last) throws Exception {
+        for (int number = 10; number < 50; number++) {
+            Files.writeString(file(number + ".csv"), "zip,n\n" + (number < 49 ? "123" : "007") + ",1\n");
+        }
+        check("csv");
+        String query = "SELECT last(zip) FROM t";
+        oracle.assertRefused(QueryRun.DEFAULTS, query, "49.csv", "007");
+        assertThat(QueryRun.DEFAULTS
+                        .with("t." + option, value)
+                        .run(query, oracle)
+                        .rows())
+                .containsExactly(List.of(last));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            false | comment | `# the end` | 2,Apt #4
+            true | comment | `# the end` | 2,Apt #4
+            true | escape | 1,"a\\"b" | 2,"C:\\\\x,y"
+            true | quote | 1,'a,b' | 2,'s morgens
+            """)
+    void specialCharacterOfOneFileDoesNotChangeAnother(String union, String option, String first, String second)
+            throws Exception {
+        Files.writeString(file("1.csv"), "id,s\n1,a\n" + first + "\n");
+        Files.writeString(file("2.csv"), "id,s\n" + second + "\n");
+        oracle.tables().put("t", directory.resolve("t"));
+        oracle.assertRefused(QueryRun.DEFAULTS.with("t.union_by_name", union), "FROM t", "differ in '" + option);
+    }
+
+    @Test
+    void quotesAfterTheSampleAreQuotesUnlessTheOptionIsEmpty() throws Exception {
+        Files.writeString(file("1.csv"), "id,s\n" + "1,a\n".repeat(32_000) + "2,\"b\"\n");
+        check("csv");
+        String query = "SELECT last(s) FROM t";
+        assertThat(QueryRun.DEFAULTS.run(query, oracle).rows()).containsExactly(List.of("b"));
+        oracle.check(QueryRun.DEFAULTS.with("t.quote", ""), query, true);
     }
 
     @Test

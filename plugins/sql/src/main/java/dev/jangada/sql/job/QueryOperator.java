@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 /** Plans the stages of a query. The first planning attempt surveys the tables and binds the query. Immutable. */
 public record QueryOperator(Query query, ResultSink sink) implements StagedOperator {
     /** Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could alter them. */
-    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 2";
+    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 3";
 
     /** The masters accept 64 KiB between two steps, and the engine needs some of that. */
     private static final int MAX_STATE_BYTES = 52 << 10;
@@ -139,7 +139,8 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
             }
             if (files.isEmpty()) {
                 throw new FormatException("the table " + dataSet.getKey()
-                        + " has no rows, so its columns are unknown: read it from Parquet, or filter it in the query");
+                        + " has no rows, so its columns are unknown: declare them, as in options={\"" + dataSet.getKey()
+                        + ".schema\": {\"word\": str}}");
             }
             List<Column> columns = duck.describe("FROM " + Blocks.reader(files));
             Size size = new Size(bytes.orElse(0) * COMPRESSION_RATIO / Column.width(columns), bytes.orElse(0));
@@ -148,6 +149,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                             dataSet.getKey(),
                             Table.Kind.DATA_SET,
                             columns,
+                            List.of(),
                             List.of(),
                             size,
                             parts,

@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Copies the ranges of a task's split to local files, and presents them to DuckDB as one table. Owned by the task's thread. */
 public final class SplitCopy {
@@ -63,7 +62,7 @@ public final class SplitCopy {
         long end = recordStart(range, range.end());
         String remark = start == 0 ? "" : " (lines count from byte offset " + start + ")";
         Path file = duck.newFile(range.fileName());
-        boolean hasHeader = "true".equals(table.options().get("header"));
+        boolean hasHeader = table.isSet("header");
         long lines = 0;
         try (OutputStream out = Files.newOutputStream(file)) {
             if (start < end) {
@@ -148,7 +147,7 @@ public final class SplitCopy {
     }
 
     private boolean isUnion() {
-        return "true".equals(table.options().get("union_by_name"));
+        return table.isSet("union_by_name");
     }
 
     private void addParquet(InputRange range) throws IOException {
@@ -218,7 +217,7 @@ public final class SplitCopy {
         for (int from = 0, to = 1; to <= copies.size(); to++) {
             if (to == copies.size()
                     || !copies.get(to).columns().equals(copies.get(from).columns())) {
-                runs.add(query(copies.subList(from, to), readsIntegersAsText()));
+                runs.add(checkedQuery(copies.subList(from, to)));
                 from = to;
             }
         }
@@ -228,16 +227,23 @@ public final class SplitCopy {
         return runs.isEmpty() ? Column.noRows(scan.columns().values()) : String.join(" UNION ALL ", runs);
     }
 
-    /** DuckDB's readers round 1.5 in a column of integers. Some options change how numbers are parsed, and then they must do it. */
-    private boolean readsIntegersAsText() {
-        return table.kind() != Table.Kind.PARQUET
-                && Stream.of("ignore_errors", "thousands", "decimal_separator")
-                        .noneMatch(option -> table.options().containsKey(option));
+    /** Only the reader can drop a bad row. With {@code ignore_errors}, our own conversion is therefore a separate pass. */
+    private String checkedQuery(List<Copy> alike) throws IOException {
+        String checked = query(alike, table.kind() != Table.Kind.PARQUET);
+        if (!table.isSet("ignore_errors")) {
+            return checked;
+        }
+        readAll(checked);
+        return query(alike, false);
     }
 
-    private String query(List<Copy> alike, boolean integersAsText) throws IOException {
+    private void readAll(String query) throws IOException {
+        duck.rows("SELECT max(hash(*COLUMNS(*))) FROM (" + query + ")");
+    }
+
+    private String query(List<Copy> alike, boolean asText) throws IOException {
         List<Column> present = alike.get(0).columns().stream()
-                .map(column -> integersAsText ? column.withIntegersAs("VARCHAR") : column)
+                .map(column -> asText ? new Conversion(table, column.name()).asText(column) : column)
                 .toList();
         Map<String, String> options = new TreeMap<>(table.options());
         options.remove("union_by_name");
@@ -253,7 +259,7 @@ public final class SplitCopy {
             String stored = present.stream()
                     .filter(each -> each.name().equals(name))
                     .findFirst()
-                    .map(read -> converted(read, column.getValue()))
+                    .map(read -> new Conversion(table, name).of(read, column.getValue()))
                     .orElse(column.getValue().cast("NULL"));
             values.put(column.getValue(), table.comesFromPath(name) ? paths.lookUp(table, name) : stored);
         }
@@ -261,30 +267,11 @@ public final class SplitCopy {
                 + Table.reader(table.kind(), alike.stream().map(Copy::file).toList(), options);
     }
 
-    /** Returns a value with the type that the table has. Unlike in DuckDB, a conversion that changes the value is an error. */
-    private String converted(Column read, Column wanted) {
-        if (read.type().equals(wanted.type())) {
-            return read.sql();
-        }
-        boolean isParquet = table.kind() == Table.Kind.PARQUET;
-        String remedy = isParquet
-                ? "union_by_name=true"
-                : "sample_size=-1, or give the types with " + table.name() + "."
-                        + (table.kind() == Table.Kind.CSV ? "types" : "columns");
-        return "CASE WHEN TRY_CAST(%1$s AS %3$s) <> TRY_CAST(%2$s AS %3$s) THEN error(%4$s || CAST(%2$s AS VARCHAR) || %5$s) ELSE %1$s END"
-                .formatted(
-                        wanted.cast(read.sql()),
-                        read.sql(),
-                        (isParquet ? read : wanted.withIntegersAs("DOUBLE")).type(),
-                        literal("the column " + read.sql() + " has the type " + wanted.type() + ", which cannot hold "),
-                        literal(": give the option " + table.name() + "." + remedy));
-    }
-
     /** Refuses a key that the sample did not have if the query reads whole rows, as DuckDB does. Its values would be lost. */
     private void checkKeys() throws IOException {
         if (table.options().containsKey("auto_detect")
                 || "'false'".equals(table.options().get("records"))
-                || "true".equals(table.options().get("ignore_errors"))
+                || table.isSet("ignore_errors")
                 || !table.stored().stream().allMatch(column -> scan.columns().containsKey(column.name()))) {
             return;
         }
@@ -308,14 +295,15 @@ public final class SplitCopy {
         for (Copy copy : copies) {
             try {
                 // The reader's own conversion comes first, because its messages have the line.
-                for (boolean asText : readsIntegersAsText() ? List.of(false, true) : List.of(false)) {
-                    duck.rows("SELECT max(hash(*COLUMNS(*))) FROM (" + query(List.of(copy), asText) + ")");
+                readAll(query(List.of(copy), false));
+                if (table.kind() != Table.Kind.PARQUET) {
+                    readAll(query(List.of(copy), true));
                 }
             } catch (FormatException e) {
-                String advice =
-                        table.kind() == Table.Kind.PARQUET && copy.columns().equals(table.stored())
-                                ? ""
-                                : " (DuckDB's options are given as --read " + table.name() + ".OPTION=VALUE)";
+                String advice = table.kind() == Table.Kind.PARQUET
+                                && !String.valueOf(e.getMessage()).contains("union_by_name")
+                        ? ""
+                        : " (DuckDB's options are given as --read " + table.name() + ".OPTION=VALUE)";
                 throw new FormatException(
                         "file " + copy.original() + copy.remark() + " cannot be read" + advice + ": " + e.getMessage(),
                         e);

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * What planning has found out about a table. Immutable.
  *
  * @param stored the columns in the files
+ * @param declared the names of the stored columns whose types the user has given
  * @param fromPaths the columns whose values come from the paths of the files
  * @param size the estimated rows, and the stored bytes
  * @param pieces the number of files, or of parts of a data set
@@ -31,6 +32,7 @@ public record Table(
         String name,
         Kind kind,
         List<Column> stored,
+        List<String> declared,
         List<Column> fromPaths,
         Size size,
         int pieces,
@@ -61,6 +63,10 @@ public record Table(
     /** Returns whether a column is the same for all rows of a file. */
     public boolean comesFromPath(String column) {
         return fromPaths.stream().anyMatch(each -> each.name().equalsIgnoreCase(column));
+    }
+
+    boolean isSet(String option) {
+        return "true".equals(options.get(option));
     }
 
     /** Returns the dialect with which records can be found in the middle of a CSV file, if there is one. */

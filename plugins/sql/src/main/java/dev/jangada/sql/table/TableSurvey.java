@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -74,6 +75,9 @@ public final class TableSurvey {
 
     private static final List<String> DIALECT =
             List.of("delim", "quote", "escape", "comment", "skip", "header", "dateformat", "timestampformat");
+
+    /** Matches what DuckDB reports for an option of the dialect that a file does not use. */
+    private static final String NONE = "|\\(empty\\)";
 
     /** DuckDB samples at most this many files, and this many rows of each. */
     private static final int SAMPLED_FILES = 32;
@@ -160,17 +164,35 @@ public final class TableSurvey {
             int index = isParquet ? (int) ((filled.length - 1L) * i / Math.max(1, count - 1)) : i;
             planning.open(input, filled[index], FORMAT, this::sample);
         }
+        Map<String, String> sampling = new TreeMap<>(options);
         if (kind == Table.Kind.JSON && readsAll) {
-            options.put("maximum_sample_files", "-1");
+            sampling.put("maximum_sample_files", "-1");
+        } else if (kind == Table.Kind.CSV && "-1".equals(given.get("sample_size"))) {
+            sampling.put("files_to_sniff", "-1");
         }
-        String detected = Table.reader(kind, samples, options);
+        String detected = Table.reader(kind, samples, sampling);
         List<Column> stored = duck.describe("FROM " + detected);
         String header = kind == Table.Kind.CSV ? fixDialect(stored) : "";
         options.keySet().removeAll(DETECTION);
-        options.remove("maximum_sample_files");
         if (kind == Table.Kind.JSON) {
             fixJsonLayout(detected, stored);
         }
+        long bytes = files.stream().mapToLong(ListedFile::length).sum();
+        Size size = new Size((long) ((double) sampled.rows() * bytes / Math.max(1, sampled.bytes())), bytes);
+        return new Table(
+                name,
+                kind,
+                stored,
+                declared(stored),
+                fromPaths(files),
+                size,
+                files.size(),
+                options,
+                header,
+                !hasPaddedQuotes && !isSet("ignore_errors"));
+    }
+
+    private List<Column> fromPaths(List<ListedFile> files) throws IOException {
         List<Column> fromPaths = new ArrayList<>(isSet("filename") ? List.of(PathColumns.FILE_NAME) : List.of());
         fromPaths.addAll(
                 "false".equals(given.get("hive_partitioning"))
@@ -179,18 +201,24 @@ public final class TableSurvey {
                                         duck,
                                         files.stream().map(ListedFile::name).toList())
                                 .detect(Optional.ofNullable(given.get("hive_types"))));
-        long bytes = files.stream().mapToLong(ListedFile::length).sum();
-        Size size = new Size((long) ((double) sampled.rows() * bytes / Math.max(1, sampled.bytes())), bytes);
-        return new Table(
-                name,
-                kind,
-                stored,
-                fromPaths,
-                size,
-                files.size(),
-                options,
-                header,
-                !hasPaddedQuotes && !isSet("ignore_errors"));
+        return fromPaths;
+    }
+
+    /** Returns the names of the columns whose types are given. The option {@code types} is a struct, or a list for the first columns. */
+    private List<String> declared(List<Column> stored) throws IOException {
+        Stream<String> names = stored.stream().map(Column::name);
+        String types = given.get("types");
+        if (given.containsKey("columns")) {
+            return names.toList();
+        } else if (types == null) {
+            return List.of();
+        } else if (types.startsWith("[")) {
+            return names.limit(Long.parseLong(duck.value("SELECT len(" + types + ")")))
+                    .toList();
+        }
+        List<Column> keys = duck.describe("SELECT unnest(" + types + ")");
+        return names.filter(each -> keys.stream().map(Column::name).anyMatch(each::equalsIgnoreCase))
+                .toList();
     }
 
     private boolean isSet(String option) {
@@ -295,6 +323,10 @@ public final class TableSurvey {
         }
 
         List<String> found = sniff(first);
+        if (!options.containsKey("comment")
+                && !found.get(DIALECT.indexOf("comment")).matches(NONE)) {
+            requireOneDialect();
+        }
         for (int i = 0; i < DIALECT.size(); i++) {
             if (!found.get(i).isEmpty()) {
                 options.put(
@@ -305,10 +337,7 @@ public final class TableSurvey {
             }
         }
         // Most writers quote only where they must, which may first happen after the sample or in another file.
-        if ("''".equals(options.get("quote"))
-                && !given.containsKey("quote")
-                && !(hasQuotes
-                        && Files.readString(first, StandardCharsets.ISO_8859_1).contains("\""))) {
+        if ("''".equals(options.get("quote")) && !given.containsKey("quote") && !(hasQuotes && contains(first, '"'))) {
             options.put("quote", "'\"'");
         }
         if ("''".equals(options.get("escape"))) {
@@ -335,30 +364,52 @@ public final class TableSurvey {
 
     /** DuckDB reads each file in its own dialect, but all tasks have the same. */
     private void requireOneDialect() throws IOException {
-        Map<String, String> seen = new TreeMap<>();
+        Map<Path, List<String>> dialects = new LinkedHashMap<>();
         for (Path file : samples) {
-            List<String> found = sniff(file);
-            for (int i = 0; i < DIALECT.size(); i++) {
-                String value = found.get(i);
-                String other =
-                        value.matches("|\\(empty\\)") ? value : seen.computeIfAbsent(DIALECT.get(i), option -> value);
-                if (!other.equals(value)) {
+            dialects.put(file, sniff(file));
+        }
+        for (String option : DIALECT) {
+            int index = DIALECT.indexOf(option);
+            Optional<String> used = dialects.values().stream()
+                    .map(dialect -> dialect.get(index))
+                    .filter(value -> !value.matches(NONE))
+                    .findFirst();
+            if (used.isEmpty()) {
+                continue;
+            }
+            for (var file : dialects.entrySet()) {
+                String own = file.getValue().get(index);
+                if (own.matches(NONE) ? wouldChange(file.getKey(), option, used.get()) : !own.equals(used.get())) {
                     throw new FormatException(
-                            "the files of the table %s differ in '%s' (%s and %s): give them as two tables, and use UNION ALL BY NAME"
-                                    .formatted(name, DIALECT.get(i), other, value));
+                            "the files of the table %1$s differ in '%2$s' (%3$s and %4$s): give them as two tables and use UNION ALL BY NAME, or give the option %1$s.%2$s if it suits all of them (--read on the command line)"
+                                    .formatted(name, option, used.get(), own.matches(NONE) ? "none" : own));
                 }
             }
+            if (!option.matches("skip|header")) {
+                options.put(option, literal(used.get()));
+            }
         }
-        seen.keySet().removeAll(List.of("skip", "header"));
-        seen.forEach((option, value) -> options.put(option, literal(value)));
+    }
+
+    /** Returns whether an option of another file could change the rows of a file that does not use it. */
+    private boolean wouldChange(Path sample, String option, String value) throws IOException {
+        if (given.containsKey(option) || option.endsWith("format") || (option.equals("escape") && value.equals("\""))) {
+            return false;
+        }
+        // Writers quote and escape only where they must. A comment character may be data anywhere after the sample.
+        return option.equals("comment") || contains(sample, value.charAt(0));
+    }
+
+    private static boolean contains(Path file, char ascii) throws IOException {
+        try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+            return lines.anyMatch(line -> line.indexOf(ascii) >= 0);
+        }
     }
 
     /** Adds the options with which each split of a JSON table is read as DuckDB has read the samples. */
     private void fixJsonLayout(String detected, List<Column> stored) throws IOException {
         if (given.containsKey("columns")) {
             options.put("auto_detect", "false"); // The user wants no other keys.
-        } else {
-            options.putIfAbsent("dateformat", "'%Y-%m-%d'"); // Otherwise a task would cut off a time of day.
         }
         options.put("records", "'true'");
         // DuckDB tells neither which formats of dates it has detected, nor whether a single column is a key or the
@@ -387,8 +438,10 @@ public final class TableSurvey {
         return Table.reader(kind, samples, fixed);
     }
 
+    /** Hashes the text of the sampled rows, because an empty list or map has the hash of null. DuckDB reads 2,048 rows at once. */
     private String digest(String reader) throws IOException {
-        return duck.value("SELECT sum(hash(*COLUMNS(*))) FROM (FROM " + reader + " LIMIT 2048)");
+        return duck.value("SELECT sum(hash(CAST(row(*COLUMNS(*)) AS VARCHAR))) FROM (FROM " + reader + " LIMIT "
+                + (SAMPLED_ROWS - 2_048) + ")");
     }
 
     /** Beside a key id, DuckDB calls the key ID by the name ID_1. The tasks would find no such key, and would return nulls. */
