@@ -418,9 +418,38 @@ def write(compression: str, tables: Iterator[Any], directory: str = "") -> Itera
         yield from pieces(count)
 
 
-def query_input(tables: Iterator[Any]) -> Iterator[bytes]:
+def query_schema(name: str, declared: Any) -> Any:
+    """Returns the Arrow schema that is declared for a table of a query, or None without a declaration."""
+    if declared is None:
+        return None
+    schema = schema_of(declared)
+    if schema is None:
+        raise DefinitionError(f'the option {name}.schema needs an Arrow schema, or types such as {{"word": str, "price": "decimal(18,2)"}}')
+    _check_query_columns(name, schema)
+    return schema
+
+
+def _check_query_columns(name: str, fields: Iterable[Any]) -> None:
+    """Refuses the types that lose their meaning in Parquet. A query would see plain integers, or rounded numbers."""
+    for field in fields:
+        kind, path = field.type, f"{name}.{field.name}"
+        if pa.types.is_duration(kind):
+            raise DefinitionError(f"a query cannot read the durations in {path}: convert them with total_seconds()")
+        if "pandas.period" in f"{kind} {field.metadata}":  # The type is only in the metadata until pandas registers it.
+            raise DefinitionError(f"a query cannot read the periods in {path}: convert them with to_timestamp(), or to text")
+        if pa.types.is_decimal(kind) and kind.precision > 38:
+            raise DefinitionError(f"a query cannot read the decimals in {path}, which need more than 38 digits: round them")
+        _check_query_columns(path, [kind.field(index) for index in range(kind.num_fields)])
+
+
+def query_input(name: str, tables: Iterator[Any]) -> Iterator[bytes]:
     """Encodes tables as one file for a query. The first byte of a piece says whether it starts the file."""
-    for index, piece in enumerate(write("snappy", (table for table in tables if table.num_columns))):
+
+    def checked(table: Any) -> Any:
+        _check_query_columns(name, table.schema)
+        return table
+
+    for index, piece in enumerate(write("snappy", (checked(table) for table in tables if table.num_columns))):
         yield bytes([index == 0]) + _values.split(piece)[1]
 
 

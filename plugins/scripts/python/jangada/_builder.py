@@ -164,33 +164,39 @@ class Sources:
         schemas.is_optional = schemas.inputs[0].is_optional = True
         return DataSet._of_batches(self, tables(False), _tables.Origin((schemas,), True))
 
-    def sql(self, query: str, /, *, options: Mapping[str, Any] | None = None, **tables: DataSet[Any] | Input) -> DataSet[dict[str, Any]]:
+    def sql(self, query: str, /, *, options: Mapping[str, Any] | None = None, **tables: Any) -> DataSet[dict[str, Any]]:
         """Returns the rows of a query in the SQL dialect of DuckDB as dicts. It needs pyarrow, and is experimental.
 
         Args:
-            tables: Each table by its name. It is a data set that `write_parquet` could write, or Parquet, CSV or JSON files
-                as the read methods take them. Files are much faster, because their rows do not pass through Python.
-            options: The options of ``jangada sql``, such as ``{"memory": "2GiB", "sales.nullstr": "NA"}``.
+            tables: Each table by its name. It is a data set that `write_parquet` could write, a DataFrame or an Arrow table as `of`
+                takes them, or Parquet, CSV or JSON files. Files are much faster, because their rows do not pass through Python.
+            options: The options of ``jangada sql``, such as ``{"memory": "2GiB", "sales.nullstr": "NA"}``. For a data set,
+                ``"TABLE.schema"`` gives the columns as for `write_parquet`. A data set that may be empty needs that.
         """
         _tables.uses_pyarrow(True)
         from . import _arrow
 
-        files, pieces = {}, {}
+        files, pieces, options = {}, {}, dict(options or {})
         for name, table in tables.items():
+            if _is_table(table):
+                whole = _arrow.as_table(table)
+                options.setdefault(f"{name}.schema", whole.schema)
+                table = self.of(whole)
             if isinstance(table, DataSet) and table._job is self:
-                pieces[name] = self._call(self._call(*_tables.conformed(table, None)), Function(_arrow.query_input, bytes), "bytes")
+                rows = self._call(*_tables.conformed(table, _arrow.query_schema(name, options.pop(f"{name}.schema", None))))
+                pieces[name] = self._call(rows, Function(functools.partial(_arrow.query_input, name), bytes), "bytes")
             elif all(isinstance(path, (str, os.PathLike)) for path in (table if isinstance(table, (list, tuple)) else [table])):
                 files[name] = self._inputs([table])
             else:
                 raise DefinitionError(
-                    f"the table '{name}' of {_plan.label()} is a {type(table).__name__}: pass files, or a data set of dicts from the same"
-                    " session, such as of(frame.to_dict('records'))"
+                    f"the table '{name}' of {_plan.label()} is a {type(table).__name__}: pass files, a DataFrame, or a data set of"
+                    " dicts from the same session, such as of(rows)"
                 )
         result = self._add(
             "query", *pieces.values(), form="bytes", language="sql", text=query, tables=list(pieces),
             files={name: given["names"][0] for name, given in files.items()},
             paths=[path for given in files.values() for path in given.get("paths", ())],
-            options={name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in (options or {}).items()},
+            options={name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in options.items()},
         )
         batches = self._call(result, Function(_arrow.query_result, _values.pack))
         schemas = self._call(batches, Function(_arrow.schemas, _values.pack))
@@ -217,7 +223,7 @@ class Sources:
 
     def of(self, records: Iterable[T]) -> DataSet[T]:
         """Creates a data set from records in memory, or from the rows of a pandas or Arrow table. They may have 256 MiB."""
-        if type(records).__name__ in ("DataFrame", "Table"):
+        if _is_table(records):
             from . import _arrow
 
             table = _arrow.as_table(records)
@@ -254,6 +260,10 @@ class Sources:
         raise DefinitionError(
             f"a function uses the {type(self).__name__}, which tasks do not have: get arguments and counters outside the function"
         )
+
+
+def _is_table(value: Any) -> bool:
+    return type(value).__name__ in ("DataFrame", "Table")
 
 
 def check_write_options(options: Mapping[str, Any]) -> None:

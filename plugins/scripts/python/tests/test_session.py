@@ -344,6 +344,29 @@ class SqlTest(SessionTest):
         session.sql("SELECT 1 AS n WHERE false").write_parquet(self.root / "out")
         self.assertEqual(list(session.sql("FROM t", t=self.root / "out").to_pandas().columns), ["n"])
 
+    def test_declared_schema_gives_an_empty_data_set_its_columns(self):
+        none = session.of([{"n": 1}]).filter(lambda row: False)
+        with self.assertRaisesRegex(JobFailed, "t.schema"):
+            session.sql("FROM t", t=none).collect()
+        self.assertEqual(session.sql("SELECT sum(n) AS n FROM t", t=none, options={"t.schema": {"n": int}}).collect(), [{"n": None}])
+
+    def test_frame_keeps_its_types_and_its_missing_values(self):
+        import pandas as pd
+
+        frame = pd.DataFrame({"f": [1, None, 3], "s": ["a", None, "b"], "n": pd.Timestamp("2026-01-01 00:00:00.123456789")})
+        query = "SELECT sum(f) AS f, count(s) AS s, max(n)::VARCHAR AS n FROM (FROM t UNION ALL FROM empty)"
+        self.assertEqual(session.sql(query, t=frame, empty=frame[:0]).collect(), [{"f": 4.0, "s": 2, "n": "2026-01-01 00:00:00.123456789"}])
+
+    def test_value_that_would_become_another_number_is_refused(self):
+        import pandas as pd
+
+        for value, word in ([{"d": datetime.timedelta(1)}], "durations"), (pd.Period("2026-01"), "periods"), (Decimal("1" * 39), "decimals"):
+            frame = pd.DataFrame({"v": [value]})
+            with self.assertRaisesRegex(DefinitionError, f"{word} in t.v"):
+                session.sql("FROM t", t=frame)
+            with self.assertRaisesRegex(JobFailed, f"{word} in t.v"):
+                session.sql("FROM t", t=session.of(frame)).collect()
+
     def test_mistakes_are_reported(self):
         with self.assertRaisesRegex(JobFailed, 'column "nope"'):
             session.sql("SELECT nope FROM range(1)").collect()
