@@ -290,7 +290,8 @@ class TableFilesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             sample_size | -1 | 007
             types | {ZIP: 'BIGINT'} | 7
-            types | ['BIGINT'] | 7
+            types | {"zip": "VARCHAR"} | 007
+            types | [BIGINT] | 7
             columns | {zip: 'BIGINT', n: 'BIGINT'} | 7
             """)
     void eachRemedyHelpsWithALateCsvFile(String option, String value, String last) throws Exception {

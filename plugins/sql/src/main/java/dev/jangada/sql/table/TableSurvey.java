@@ -212,11 +212,14 @@ public final class TableSurvey {
             return names.toList();
         } else if (types == null) {
             return List.of();
-        } else if (types.startsWith("[")) {
-            return names.limit(Long.parseLong(duck.value("SELECT len(" + types + ")")))
+        }
+        // Only a table function takes a name such as "VARCHAR" for text, as the reader does.
+        String from = " FROM repeat(" + types + ", 1)";
+        if (types.startsWith("[")) {
+            return names.limit(Long.parseLong(duck.value("SELECT len(#1)" + from)))
                     .toList();
         }
-        List<Column> keys = duck.describe("SELECT unnest(" + types + ")");
+        List<Column> keys = duck.describe("SELECT unnest(#1)" + from);
         return names.filter(each -> keys.stream().map(Column::name).anyMatch(each::equalsIgnoreCase))
                 .toList();
     }
