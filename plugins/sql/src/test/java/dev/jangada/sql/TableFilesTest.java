@@ -323,13 +323,36 @@ class TableFilesTest {
         oracle.assertRefused(QueryRun.DEFAULTS.with("t.union_by_name", union), "FROM t", "differ in '" + option);
     }
 
-    @Test
-    void quotesAfterTheSampleAreQuotesUnlessTheOptionIsEmpty() throws Exception {
-        Files.writeString(file("1.csv"), "id,s\n" + "1,a\n".repeat(32_000) + "2,\"b\"\n");
+    @ParameterizedTest
+    @ValueSource(strings = {"2,\"b\"\n", "2,\"\"\n", "2,\"b\n3,c\"\n", "2,\"b\" c\n"})
+    void quotesAfterTheSampleThatMayBeTextAreRefused(String late) throws Exception {
+        Files.writeString(file("1.csv"), "id,s\n" + "1,a\n".repeat(32_000) + late);
         check("csv");
-        String query = "SELECT last(s) FROM t";
-        assertThat(QueryRun.DEFAULTS.run(query, oracle).rows()).containsExactly(List.of("b"));
+        String query = "SELECT count(*), last(s) FROM t";
+        oracle.assertRefused(QueryRun.DEFAULTS, query, "1.csv", "t.quote");
+        oracle.assertRefused(QueryRun.DEFAULTS.with("t.ignore_errors", "true"), query, "1.csv", "t.quote");
         oracle.check(QueryRun.DEFAULTS.with("t.quote", ""), query, true);
+    }
+
+    @Test
+    void quotesInALaterFileAreRefusedOnlyIfTheAnswerDependsOnThem() throws Exception {
+        Files.writeString(file("1.csv"), "id,s,size\n1,a,b\n");
+        Files.writeString(file("2.csv"), "id,s,size\n2,\"b\",5\" disk\n");
+        check("csv");
+        oracle.check(QueryRun.DEFAULTS, "SELECT id, size FROM t", true);
+        oracle.check(QueryRun.DEFAULTS, "SELECT count(*) FROM t", true);
+        String query = "SELECT last(s) FROM t";
+        oracle.assertRefused(QueryRun.DEFAULTS, query, "2.csv", "t.quote");
+        assertThat(QueryRun.DEFAULTS.with("t.quote", "\"").run(query, oracle).rows())
+                .containsExactly(List.of("b"));
+    }
+
+    @Test
+    void quotesAfterTheSampleThatCannotBeTextEncloseFields() throws Exception {
+        Files.writeString(file("1.csv"), "id,s,n\n" + "1,a,x\n".repeat(32_000) + "2,\"b,c\",y\n");
+        check("csv");
+        assertThat(QueryRun.DEFAULTS.run("SELECT last(s) FROM t", oracle).rows())
+                .containsExactly(List.of("b,c"));
     }
 
     @Test

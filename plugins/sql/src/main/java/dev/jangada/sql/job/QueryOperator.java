@@ -155,7 +155,8 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                             parts,
                             new TreeMap<>(),
                             "",
-                            true),
+                            true,
+                            false),
                     Map.of());
         }
         BoundQuery bound = BoundQuery.of(duck, query.text(), tables);

@@ -37,6 +37,9 @@ public final class SplitCopy {
     private final Map<Object, List<Column>> columnsBySchema = new HashMap<>();
     private Size size = Size.ZERO;
 
+    /** Whether the range that is being added has a double quote. */
+    private boolean hasQuotes;
+
     /** A local file, the name of its original, a remark on its line numbers, and the columns to read it with. */
     private record Copy(Path file, String original, String remark, List<Column> columns) {}
 
@@ -64,6 +67,7 @@ public final class SplitCopy {
         Path file = duck.newFile(range.fileName());
         boolean hasHeader = table.isSet("header");
         long lines = 0;
+        hasQuotes = false;
         try (OutputStream out = Files.newOutputStream(file)) {
             if (start < end) {
                 lines += start > 0 && hasHeader ? copy(range, 0, recordStart(range, 1), out) : 0;
@@ -72,8 +76,35 @@ public final class SplitCopy {
         }
         if (Files.size(file) > 0) {
             size = size.plus(new Size(lines - (hasHeader ? 1 : 0), Files.size(file)));
-            copies.add(new Copy(
-                    file, range.fileName(), remark, hasHeader ? columnsOf(file, range.fileName()) : table.stored()));
+            List<Column> columns = hasHeader ? columnsOf(file, range.fileName()) : table.stored();
+            Copy copy = new Copy(file, range.fileName(), remark, columns);
+            if (hasQuotes && table.quotesAreAssumed()) {
+                refuseAmbiguousQuotes(copy);
+            }
+            copies.add(copy);
+        }
+    }
+
+    /** DuckDB takes quotes for text if its sample had none. They enclose fields here only if that reading fails or gives the same rows. */
+    private void refuseAmbiguousQuotes(Copy copy) throws IOException {
+        Optional<String> asText = digest(copy, Map.of("quote", "''", "escape", "''"));
+        if (asText.isPresent() && !asText.equals(digest(copy, Map.of()))) {
+            throw new FormatException(
+                    "file %1$s has double quotes, but the first rows of its table have none: give the option %2$s.quote='\"' if they enclose fields, or %2$s.quote='' if they are text (--read on the command line)"
+                            .formatted(copy.original(), table.name()));
+        }
+    }
+
+    /** Hashes the values that the query reads from a CSV file. Returns empty if the file is invalid in the given dialect. */
+    private Optional<String> digest(Copy copy, Map<String, String> dialect) throws IOException {
+        String rows = query(List.of(copy), false, dialect);
+        try {
+            return Optional.of(duck.value("SELECT coalesce(sum(hash(1, *COLUMNS(*))), 0) FROM (" + rows + ")"));
+        } catch (FormatException e) {
+            if (String.valueOf(e.getMessage()).matches("(?s)(Invalid Input|Conversion) Error.*")) {
+                return Optional.empty();
+            }
+            throw e;
         }
     }
 
@@ -92,7 +123,7 @@ public final class SplitCopy {
     }
 
     /** Copies some bytes, and returns the number of their lines. */
-    private static long copy(InputRange range, long from, long to, OutputStream out) throws IOException {
+    private long copy(InputRange range, long from, long to, OutputStream out) throws IOException {
         InputStream in = range.openStream(from);
         byte[] buffer = new byte[256 << 10];
         long lines = 0;
@@ -104,6 +135,7 @@ public final class SplitCopy {
             out.write(buffer, 0, length);
             for (int i = 0; i < length; i++) {
                 lines += buffer[i] == '\n' ? 1 : 0;
+                hasQuotes |= buffer[i] == '"';
             }
             last = buffer[length - 1];
         }
@@ -242,10 +274,15 @@ public final class SplitCopy {
     }
 
     private String query(List<Copy> alike, boolean asText) throws IOException {
+        return query(alike, asText, Map.of());
+    }
+
+    private String query(List<Copy> alike, boolean asText, Map<String, String> dialect) throws IOException {
         List<Column> present = alike.get(0).columns().stream()
                 .map(column -> asText ? new Conversion(table, column.name()).asText(column) : column)
                 .toList();
         Map<String, String> options = new TreeMap<>(table.options());
+        options.putAll(dialect);
         options.remove("union_by_name");
         options.put(table.kind() == Table.Kind.PARQUET ? "bound_schema" : "columns", Column.schema(present));
         if (table.kind() == Table.Kind.CSV) {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param options the arguments of DuckDB's reader, as SQL by name
  * @param header the first line of a CSV file whose columns are {@code stored}, or an empty string
  * @param quotesAreRegular whether the quotes of a CSV file show where its records start, or else the job fails
+ * @param quotesAreAssumed whether {@code options} has a quote character that was neither given nor detected
  */
 public record Table(
         String name,
@@ -38,7 +39,8 @@ public record Table(
         int pieces,
         SortedMap<String, String> options,
         String header,
-        boolean quotesAreRegular) {
+        boolean quotesAreRegular,
+        boolean quotesAreAssumed) {
 
     /** Where the rows are. */
     public enum Kind {

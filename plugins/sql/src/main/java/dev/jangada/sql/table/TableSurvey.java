@@ -99,6 +99,7 @@ public final class TableSurvey {
     private Table.Kind kind = Table.Kind.PARQUET;
     private Size sampled = Size.ZERO;
     private boolean hasQuotes;
+    private boolean quotesAreAssumed;
 
     /** Whether a CSV field has a space before its opening quote. Only DuckDB takes that for a quote, and the splitter does not. */
     private boolean hasPaddedQuotes;
@@ -189,7 +190,8 @@ public final class TableSurvey {
                 files.size(),
                 options,
                 header,
-                !hasPaddedQuotes && !isSet("ignore_errors"));
+                !hasPaddedQuotes && !isSet("ignore_errors"),
+                quotesAreAssumed);
     }
 
     private List<Column> fromPaths(List<ListedFile> files) throws IOException {
@@ -342,6 +344,7 @@ public final class TableSurvey {
         // Most writers quote only where they must, which may first happen after the sample or in another file.
         if ("''".equals(options.get("quote")) && !given.containsKey("quote") && !(hasQuotes && contains(first, '"'))) {
             options.put("quote", "'\"'");
+            quotesAreAssumed = true;
         }
         if ("''".equals(options.get("escape"))) {
             options.put("escape", options.get("quote"));
