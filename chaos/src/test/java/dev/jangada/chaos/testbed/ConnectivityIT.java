@@ -92,6 +92,12 @@ class ConnectivityIT {
         return status;
     }
 
+    private static int losses() {
+        return client.workers().stream()
+                .mapToInt(worker -> worker.recentLosses())
+                .sum();
+    }
+
     private static void awaitOutput(String command, String... expected) {
         await().atMost(Timeouts.LONG)
                 .untilAsserted(() -> assertThat(
@@ -101,6 +107,7 @@ class ConnectivityIT {
 
     @Test
     void jobEndsOnOneSideOfACutBetweenWorkers() throws IOException {
+        int earlierLosses = losses(); // Other tests cut workers from the leader of this cluster.
         JobHandle job = pageRank("cut");
         await().atMost(Timeouts.LONG)
                 .pollInterval(Duration.ofMillis(20))
@@ -116,7 +123,7 @@ class ConnectivityIT {
                         () -> assertThat(cluster.jangada("events").output().replaceAll("\\s+", " "))
                                 .containsPattern("(w1 cannot reach w2|w2 cannot reach w1) at"));
         awaitOutput("jobs explain --details " + job.id(), "is cut off from");
-        assertThat(client.workers()).allMatch(worker -> worker.recentLosses() == 0, "was never suspected");
+        assertThat(losses()).as("the suspicions of workers").isEqualTo(earlierLosses);
 
         heal();
         JobHandle healed = pageRank("healed");
