@@ -175,22 +175,26 @@ public final class LeaderTerm {
     }
 
     private void drop(WorkerChannel channel) {
-        Optional<WorkerId> speaker = sessions.on(channel).map(WorkerSession::worker);
+        Optional<WorkerSession> closed = sessions.on(channel);
         sessions.remove(channel).ifPresent(worker -> LOG.info("worker={} term={} is detached", worker, term));
         // The grace period for reconnecting starts now, even if the worker disconnected before its Welcome.
-        speaker.filter(worker -> sessions.of(worker).isEmpty())
-                .ifPresent(worker -> soft.heard(worker, false, graceBegins(worker)));
+        closed.filter(session -> sessions.of(session.worker()).isEmpty())
+                .ifPresent(session -> soft.heard(session.worker(), false, graceBegins(session)));
     }
 
-    /** A keep-alive closes the stream of a silent worker. That must not shorten a lease that is longer. */
-    private long graceBegins(WorkerId worker) {
+    /**
+     * A closed stream shortens the lease only if it suggests that the process has ended. It does not if a keep-alive has closed
+     * the stream of a silent worker. Nor does it before the first report, because a worker that searches abandons Hellos.
+     */
+    private long graceBegins(WorkerSession closed) {
+        WorkerId worker = closed.worker();
         LeaderSettings settings = context.settings();
         long now = clock.getAsLong();
         return soft.contact(worker)
-                .filter(last -> last.isAttached() && !health.isRunning(worker))
+                .filter(last -> !closed.hasReported() || (last.isAttached() && !health.isRunning(worker)))
                 .map(last -> Math.max(
                         now,
-                        last.heardMillis()
+                        Math.min(now, last.heardMillis())
                                 + settings.lease()
                                         .minus(settings.detachedGrace())
                                         .toMillis()))
@@ -324,6 +328,7 @@ public final class LeaderTerm {
             if (session.ref().isPresent()) { // otherwise the worker reports again after the Welcome
                 WorkerRef worker = session.ref().get();
                 soft.heard(worker.worker(), true, clock.getAsLong());
+                session.reported();
                 reports.take(session, worker, event.report());
                 mayPlace |= event.report().getOutcomesCount() > 0;
                 context.jobs().changed(WorkerReports.jobsInProgress(event.report()), false);

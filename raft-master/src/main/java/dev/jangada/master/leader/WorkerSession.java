@@ -66,6 +66,7 @@ final class WorkerSession {
     private final Set<WorkerRef> moved = new LinkedHashSet<>();
     private Optional<WorkerRef> ref = Optional.empty();
     private boolean isDirty;
+    private boolean hasReported;
     private boolean hasAskedForDrain;
     private long unreadableSince;
 
@@ -138,6 +139,15 @@ final class WorkerSession {
 
     String incarnation() {
         return incarnation;
+    }
+
+    void reported() {
+        hasReported = true;
+    }
+
+    /** Returns whether a report has shown that the worker received its Welcome. */
+    boolean hasReported() {
+        return hasReported;
     }
 
     /** Returns the command that registers the worker. */

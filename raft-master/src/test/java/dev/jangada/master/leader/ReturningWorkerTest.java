@@ -100,10 +100,33 @@ class ReturningWorkerTest {
         assertThat(state()).isEqualTo(WorkerState.SUSPECTED);
     }
 
+    /** The new session ends the stream on which the worker still sends heartbeats, and its Welcome comes too late. */
+    @Test
+    void workerThatAbandonsHellosKeepsItsLease() {
+        attach();
+        for (int hello = 0; hello < 3; hello++) {
+            leader.take(new LeaderEvent.StreamClosed(attach()));
+            pass(4_800);
+            assertThat(state()).isEqualTo(WorkerState.ACTIVE);
+        }
+        pass(400);
+        assertThat(state()).isEqualTo(WorkerState.SUSPECTED);
+    }
+
+    @Test
+    void workerWhoseStreamBreaksAfterAReportIsSuspectedSooner() {
+        FakeWorker worker = attach();
+        leader.take(new LeaderEvent.ReportReceived(worker, Report.getDefaultInstance()));
+        leader.take(new LeaderEvent.StreamClosed(worker));
+        pass(2_200);
+        assertThat(state()).isEqualTo(WorkerState.SUSPECTED);
+    }
+
     @Test
     void scaledLeaseOutlastsTheKeepAliveThatClosesASilentStream() {
         leader = lead(LeaderSettings.DEFAULT.scaled(10));
         FakeWorker worker = attach();
+        leader.take(new LeaderEvent.ReportReceived(worker, Report.getDefaultInstance()));
         pass(15_000);
         leader.take(new LeaderEvent.StreamClosed(worker));
         pass(34_800);

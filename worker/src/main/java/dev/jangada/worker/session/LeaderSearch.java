@@ -58,7 +58,14 @@ final class LeaderSearch {
     private long askAt;
     private String lastError = "no master has been contacted yet";
 
-    private record Hello(MasterStream stream, long sentAt, long timeout) {}
+    private record Hello(MasterStream stream, long sentAt, long timeout, boolean isConnected) {
+        /** The master gets the Hello only after the handshake, which on a busy machine can use up most of the timeout. */
+        Hello at(long now) {
+            return isConnected || !stream.isReady()
+                    ? this
+                    : new Hello(stream, sentAt, Math.max(timeout, now - sentAt + HELLO_TIMEOUT), true);
+        }
+    }
 
     LeaderSearch(
             List<String> configured,
@@ -122,7 +129,8 @@ final class LeaderSearch {
         }
         MasterStream stream = network.open(address);
         askedThisRound.add(address);
-        open.put(address, new Hello(stream, now, HELLO_TIMEOUT * (failed.contains(address) ? SLOW_FACTOR : slowness)));
+        long timeout = HELLO_TIMEOUT * (failed.contains(address) ? SLOW_FACTOR : slowness);
+        open.put(address, new Hello(stream, now, timeout, stream.isReady()));
         latest = stream;
         askAt = now + waitNanos;
         stream.send(hello.build());
@@ -192,6 +200,7 @@ final class LeaderSearch {
 
     /** Abandons the Hellos that have timed out, and sends the next one if it is due. */
     void act(long now) {
+        open.replaceAll((address, hello) -> hello.at(now));
         for (Hello hello : List.copyOf(open.values())) {
             if (now - hello.sentAt() >= hello.timeout()) {
                 failed(hello.stream(), "no answer within " + hello.timeout() / 1_000_000 + " ms", now);

@@ -176,6 +176,18 @@ class LeaderConnectionTest {
     }
 
     @Test
+    void slowHandshakeDoesNotShortenTheWaitForTheWelcome() {
+        attach();
+        pass(4_500);
+        FakeStream slow = to("m1");
+        slow.isReady = true;
+        pass(3_900);
+        assertThat(slow.isClosed).isFalse();
+        pass(200);
+        assertThat(slow.isClosed).isTrue();
+    }
+
+    @Test
     void silentLeaderIsLeftWhenItsStreamIsFull() {
         attach().isReady = false;
         pass(2_000);
