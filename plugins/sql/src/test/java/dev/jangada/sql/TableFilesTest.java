@@ -334,6 +334,14 @@ class TableFilesTest {
         oracle.check(QueryRun.DEFAULTS.with("t.quote", ""), query, true);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {20_479, 20_480, 25_000})
+    void quotesJustAfterTheSampleAreRefused(int rows) throws Exception {
+        Files.writeString(file("1.csv"), "id,s\n" + "1,a\n".repeat(rows) + "2,\"b\"\n");
+        check("csv");
+        oracle.assertRefused(QueryRun.DEFAULTS, "SELECT last(s) FROM t", "1.csv", "t.quote");
+    }
+
     @Test
     void quotesInALaterFileAreRefusedOnlyIfTheAnswerDependsOnThem() throws Exception {
         Files.writeString(file("1.csv"), "id,s,size\n1,a,b\n");

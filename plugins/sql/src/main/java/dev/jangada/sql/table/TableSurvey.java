@@ -264,7 +264,7 @@ public final class TableSurvey {
         }
         String asked = given.getOrDefault("sample_size", "");
         // DuckDB reads ahead of its sample. A JSON document cannot be cut at all.
-        long rows = SAMPLED_ROWS / 2 + (asked.matches("\\d{1,15}") ? Long.parseLong(asked) : SAMPLED_ROWS);
+        long rows = SAMPLED_ROWS / 2 + (asked.equals("-1") ? SAMPLED_ROWS : sampledRows());
         boolean isWhole = asked.equals("-1")
                 || given.containsKey("encoding")
                 || (kind == Table.Kind.JSON && !JsonFormat.hasLines(file));
@@ -342,7 +342,9 @@ public final class TableSurvey {
             }
         }
         // Most writers quote only where they must, which may first happen after the sample or in another file.
-        if ("''".equals(options.get("quote")) && !given.containsKey("quote") && !(hasQuotes && contains(first, '"'))) {
+        if ("''".equals(options.get("quote"))
+                && !given.containsKey("quote")
+                && !(hasQuotes && contains(first, '"', sampledRows()))) {
             options.put("quote", "'\"'");
             quotesAreAssumed = true;
         }
@@ -403,12 +405,21 @@ public final class TableSurvey {
             return false;
         }
         // Writers quote and escape only where they must. A comment character may be data anywhere after the sample.
-        return option.equals("comment") || contains(sample, value.charAt(0));
+        return option.equals("comment") || contains(sample, value.charAt(0), Long.MAX_VALUE);
     }
 
-    private static boolean contains(Path file, char ascii) throws IOException {
+    /** Returns how many rows of a file DuckDB looks at. The copy has more. */
+    private long sampledRows() {
+        String asked = given.getOrDefault("sample_size", "");
+        if (asked.equals("-1")) {
+            return Long.MAX_VALUE;
+        }
+        return asked.matches("\\d{1,15}") ? Long.parseLong(asked) : SAMPLED_ROWS;
+    }
+
+    private static boolean contains(Path file, char ascii, long maxLines) throws IOException {
         try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
-            return lines.anyMatch(line -> line.indexOf(ascii) >= 0);
+            return lines.limit(maxLines).anyMatch(line -> line.indexOf(ascii) >= 0);
         }
     }
 
