@@ -222,7 +222,7 @@ public final class JobReport {
 
     private static String asSentence(String reason) {
         String text = reason.strip();
-        return text.isEmpty() ? "no reason was given." : text.endsWith(".") || text.endsWith("!") ? text : text + ".";
+        return text.isEmpty() ? "no reason was given." : text.matches("(?s).*[.!?]") ? text : text + ".";
     }
 
     private static List<String> withShortTraces(List<String> lines) {

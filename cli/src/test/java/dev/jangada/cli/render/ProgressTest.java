@@ -172,6 +172,14 @@ class ProgressTest {
     }
 
     @Test
+    void failureThatEndsWithAQuestionGetsNoPeriod() {
+        TestTerminal terminal = new TestTerminal();
+        JobStatus job = status(running(3, 0.1).setState(JobPhase.FAILED).setReason("Did you mean x?"));
+        JobReport.failure(job, Optional.empty(), false, terminal.console());
+        assertThat(terminal.err()).contains("Did you mean x?").doesNotContain("?.");
+    }
+
+    @Test
     void failureNamesItsCauseBeforeItsAttempt() {
         String attempt = "job-7/map/3/0 on w2@1";
         Map.of(
