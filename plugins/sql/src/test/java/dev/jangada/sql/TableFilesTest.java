@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -269,14 +270,67 @@ class TableFilesTest {
                 .check(QueryRun.DEFAULTS.with("t." + option[0], option[1]), query, false);
     }
 
-    @Test
-    void castSeesTheTypeOfTheColumnInEveryPlan() throws Exception {
-        Files.writeString(file("1.csv"), "x,y\n1.50,yes\n");
+    /** The plan decides whether DuckDB casts the text of a field or its value. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            true  | SELECT x::VARCHAR, k FROM t
+            true  | SELECT TRY_CAST(x AS VARCHAR) FROM t ORDER BY k LIMIT 1
+            true  | SELECT x::VARCHAR FROM t ORDER BY 1 LIMIT 1
+            true  | SELECT DISTINCT x::VARCHAR FROM t
+            true  | SELECT max(y) FROM (SELECT x::VARCHAR AS y FROM t)
+            true  | SELECT x FROM t UNION ALL SELECT 'a'::VARCHAR
+            true  | SELECT y FROM (SELECT x::VARCHAR AS y, k FROM t) LEFT JOIN range(3) ON k = range
+            true  | SELECT upper(y) FROM (SELECT x::VARCHAR AS y, k + 1 FROM t)
+            true  | SELECT x::VARCHAR FROM t WHERE year = 2026
+            true  | SELECT x::VARCHAR FROM t LIMIT 100000
+            true  | WITH c AS MATERIALIZED (SELECT x::VARCHAR AS y FROM t) FROM c
+            false | SELECT x::VARCHAR FROM t WHERE k > 0
+            false | SELECT '$' || x FROM t
+            false | SELECT y FROM (SELECT x::VARCHAR AS y, k FROM t) JOIN range(3) ON k = range
+            false | SELECT x::VARCHAR FROM t LIMIT 1
+            false | SELECT x::VARCHAR, x FROM t
+            false | SELECT x::VARCHAR, x::INTEGER FROM t
+            false | SELECT x::VARCHAR, k + 1 FROM t
+            false | SELECT x::VARCHAR FROM t GROUP BY ALL
+            false | SELECT max(x::VARCHAR) FROM t
+            false | SELECT year::VARCHAR, x::DECIMAL(9, 2) FROM t
+            """)
+    void castIsRefusedOnlyIfDuckDbWouldGiveAnotherAnswer(boolean isRefused, String query) throws Exception {
+        Files.writeString(file("year=2026/1.csv"), "k,x\n1,1.50\n");
         check("csv");
-        for (String query : List.of(
-                "SELECT x::VARCHAR FROM t", "SELECT x::VARCHAR FROM t WHERE x > 0", "SELECT max(x::VARCHAR) FROM t")) {
-            assertThat(QueryRun.DEFAULTS.run(query, oracle).rows()).as(query).containsExactly(List.of("1.5"));
+        if (isRefused) {
+            assertThat(oracle.answer(query).toString()).contains("1.50");
+            oracle.assertRefused(QueryRun.DEFAULTS, query, "t.types={'x': 'VARCHAR'}");
+            Files.writeString(file("year=2026/1.csv"), "k,x\n1,1.5\n");
         }
+        oracle.check(QueryRun.DEFAULTS, query, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            12345678901234567.89 | DECIMAL(20, 2) | DOUBLE | 12345678901234567.89 | 12345678901234567.68
+            1.005 | DECIMAL(9, 2) | DOUBLE | 1.01 | 1.00
+            yes | VARCHAR | BOOLEAN | yes | true
+            2020-01-01T10:00:00 | VARCHAR | TIMESTAMP | 2020-01-01T10:00:00 | 2020-01-01 10:00:00
+            """)
+    void declaredTypeDecidesWhatACastSees(String field, String target, String detected, String ofText, String ofValue)
+            throws Exception {
+        Files.writeString(file("1.csv"), "k,x\n1," + field + "\n");
+        check("csv");
+        String query = "SELECT k::INTEGER, x::" + target + " FROM t";
+        oracle.assertRefused(QueryRun.DEFAULTS, query, "{'x': 'VARCHAR'}", "{'x': '" + detected + "'}");
+        for (var answer : Map.of("VARCHAR", ofText, detected, ofValue).entrySet()) {
+            QueryRun declared = QueryRun.DEFAULTS.with("t.types", "{'x': '" + answer.getKey() + "'}");
+            assertThat(declared.run(query, oracle).rows()).containsExactly(List.of("1", answer.getValue()));
+        }
+    }
+
+    @Test
+    void castThatOnlyTheValueAllowsIsNotRefused() throws Exception {
+        Files.writeString(file("1.csv"), "k,x\n1,yes\n");
+        check("csv");
+        assertThat(QueryRun.DEFAULTS.run("SELECT x::INTEGER FROM t", oracle).rows())
+                .containsExactly(List.of("1"));
     }
 
     @Test

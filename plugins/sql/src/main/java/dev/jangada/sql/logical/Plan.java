@@ -17,8 +17,12 @@ public sealed interface Plan {
     /** Some columns of an operator, in order. A column may occur twice. */
     record Output(Plan plan, List<Column> columns) {}
 
-    /** The rows of a table, with a column for each of its own. */
-    record Read(Table table, List<Column> columns) implements Plan {}
+    /**
+     * The rows of a table, with a column for each of its own.
+     *
+     * @param casts see {@link Scan#casts}
+     */
+    record Read(Table table, List<Column> columns, List<Column> casts) implements Plan {}
 
     /** Adds columns. If it unnests lists, each of them affects the number of rows. */
     record Compute(Plan input, Map<Column, Expression> values, boolean unnests) implements Plan {}

@@ -39,7 +39,7 @@ public final class Syntax {
         this.template = parse("SELECT 1");
     }
 
-    private JsonNode serialize(String sql) throws IOException {
+    JsonNode serialize(String sql) throws IOException {
         // Without their positions, equal expressions have equal trees.
         return JSON.readTree(duck.value("SELECT json_serialize_sql(" + literal(sql) + ")")
                 .replaceAll(",\"query_location\\w*\":\\d+", ""));

@@ -27,6 +27,7 @@ public final class Translator {
     private final List<Table> tables;
     private final Syntax syntax;
     private final Columns columns;
+    private final ReaderCasts readerCasts;
 
     /** The queries that have failed. Trying them again for each enclosing query would take exponential time. */
     private final IdentityHashMap<JsonNode, NotDistributable> failed = new IdentityHashMap<>();
@@ -36,15 +37,16 @@ public final class Translator {
 
     private int opaqueInputs;
 
-    private Translator(Duck duck, List<Table> tables) throws IOException {
-        this.tables = tables;
+    private Translator(Duck duck, BoundQuery query) throws IOException {
+        this.tables = query.tables();
         this.syntax = new Syntax(duck);
         this.columns = new Columns(duck, syntax);
+        this.readerCasts = ReaderCasts.of(columns, syntax.serialize(query.text()));
     }
 
     /** Returns the operators of a query. At worst, that is the user's text as one opaque operator. */
     public static Plan.Output translate(Duck duck, BoundQuery query) throws IOException {
-        Translator translator = new Translator(duck, query.tables());
+        Translator translator = new Translator(duck, query);
         try {
             NotDistributable.unless(!query.exported().isEmpty(), "a query whose plan DuckDB cannot export");
             Plan.Output output = translator.query(translator.syntax.parse(query.exported()));
@@ -75,7 +77,7 @@ public final class Translator {
 
     private Plan.Output read(Table table) {
         List<Column> all = columns.like(table.columns());
-        return new Plan.Output(new Plan.Read(table, all), all);
+        return new Plan.Output(new Plan.Read(table, all, List.of()), all);
     }
 
     private Plan.Output query(JsonNode node) throws IOException {
@@ -136,7 +138,7 @@ public final class Translator {
         if (node.at("/from_table/type").asText().matches("EMPTY|EXPRESSION_LIST")) {
             return opaque(node, "");
         }
-        Block block = from(node.path("from_table"));
+        Block block = readerCasts.note(from(node.path("from_table")), node);
         if (node.hasNonNull("where_clause")) {
             block.filter(block.resolve(node.path("where_clause")));
         }

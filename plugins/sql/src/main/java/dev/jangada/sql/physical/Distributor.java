@@ -155,7 +155,7 @@ public final class Distributor {
                 .toList();
         Map<String, Column> byName = new LinkedHashMap<>();
         sources.forEach((column, original) -> byName.put(original.name(), column));
-        Scan scan = new Scan(table, byName, pathFilters, bounds, maxRows);
+        Scan scan = new Scan(table, byName, pathFilters, bounds, maxRows, read.casts());
         return Relation.of(
                 Branch.of("FROM " + Scan.VIEW, List.of(scan), List.of(), Integer.MAX_VALUE, true), wanted, size);
     }

@@ -10,9 +10,15 @@ import java.util.Map;
  * @param columns the fragment's columns, by their names in the table
  * @param pathFilters conditions on the columns that come from paths
  * @param maxRows the number of rows after which a task may stop
+ * @param casts the columns that one DuckDB process would convert from the text of a CSV field, each with the type of its cast
  */
 public record Scan(
-        Table table, Map<String, Column> columns, List<String> pathFilters, List<Bound> bounds, long maxRows) {
+        Table table,
+        Map<String, Column> columns,
+        List<String> pathFilters,
+        List<Bound> bounds,
+        long maxRows,
+        List<Column> casts) {
     /** The name under which a fragment reads its split. */
     public static final String VIEW = "__scan";
 

@@ -17,6 +17,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Copies the ranges of a task's split to local files, and presents them to DuckDB as one table. Owned by the task's thread. */
 public final class SplitCopy {
@@ -87,7 +89,7 @@ public final class SplitCopy {
 
     /** DuckDB takes quotes for text if its sample had none. They enclose fields here only if that reading fails or gives the same rows. */
     private void refuseAmbiguousQuotes(Copy copy) throws IOException {
-        Optional<String> asText = digest(copy, Map.of("quote", "''", "escape", "''"));
+        Optional<List<String>> asText = digest(copy, Map.of("quote", "''", "escape", "''"));
         if (asText.isPresent() && !asText.equals(digest(copy, Map.of()))) {
             throw new FormatException(
                     "file %1$s has double quotes, but the first rows of its table have none: give the option %2$s.quote='\"' if they enclose fields, or %2$s.quote='' if they are text (--read on the command line)"
@@ -96,10 +98,14 @@ public final class SplitCopy {
     }
 
     /** Hashes the values that the query reads from a CSV file. Returns empty if the file is invalid in the given dialect. */
-    private Optional<String> digest(Copy copy, Map<String, String> dialect) throws IOException {
-        String rows = query(List.of(copy), false, dialect);
+    private Optional<List<String>> digest(Copy copy, Map<String, String> dialect) throws IOException {
+        return unlessInvalid("SELECT sum(hash(1, *COLUMNS(*))) FROM (" + query(List.of(copy), false, dialect) + ")");
+    }
+
+    /** Returns the only row of a query, or empty if its reader meets invalid text. */
+    private Optional<List<String>> unlessInvalid(String query) throws IOException {
         try {
-            return Optional.of(duck.value("SELECT coalesce(sum(hash(1, *COLUMNS(*))), 0) FROM (" + rows + ")"));
+            return Optional.of(duck.rows(query).get(0));
         } catch (FormatException e) {
             if (String.valueOf(e.getMessage()).matches("(?s)(Invalid Input|Conversion) Error.*")) {
                 return Optional.empty();
@@ -261,12 +267,61 @@ public final class SplitCopy {
 
     /** Only the reader can drop a bad row. With {@code ignore_errors}, our own conversion is therefore a separate pass. */
     private String checkedQuery(List<Copy> alike) throws IOException {
+        refuseAmbiguousCasts(alike);
         String checked = query(alike, table.kind() != Table.Kind.PARQUET);
         if (!table.isSet("ignore_errors")) {
             return checked;
         }
         readAll(checked);
         return query(alike, false);
+    }
+
+    /**
+     * Refuses a cast that gives another result for the text of a field than for its value. Neither is always the one that is meant.
+     * A double loses the digits of a long decimal, and the text 13/02/20 becomes a timestamp in the year 13.
+     */
+    private void refuseAmbiguousCasts(List<Copy> alike) throws IOException {
+        List<Column> detected = alike.get(0).columns();
+        List<Column> retyped = detected.stream().map(this::withTypeOfCast).toList();
+        int[] changed = IntStream.range(0, detected.size())
+                .filter(i -> !retyped.get(i).equals(detected.get(i)))
+                .toArray();
+        if (changed.length == 0) {
+            return;
+        }
+        String digests = "SELECT "
+                + list(
+                        Arrays.stream(changed).mapToObj(retyped::get).toList(),
+                        cast -> "sum(hash(TRY_" + cast.cast(cast.sql()) + "))")
+                + " FROM ";
+        Optional<List<String>> ofText = unlessInvalid(digests + reader(alike, retyped, Map.of()));
+        Optional<List<String>> ofValues =
+                ofText.isEmpty() ? ofText : unlessInvalid(digests + reader(alike, detected, Map.of()));
+        for (int i = 0; ofValues.isPresent() && i < changed.length; i++) {
+            if (!ofValues.get().get(i).equals(ofText.orElseThrow().get(i))) {
+                Column column = detected.get(changed[i]);
+                throw new FormatException(
+                        "the cast of the column %1$s to %2$s gives another result for the text of a field than for its %3$s value: give the option %4$s.types={%5$s: 'VARCHAR'} to cast the text, or {%5$s: '%3$s'} to cast the value (--read on the command line)"
+                                .formatted(
+                                        column.sql(),
+                                        retyped.get(changed[i]).type(),
+                                        column.type(),
+                                        table.name(),
+                                        literal(column.name())));
+            }
+        }
+    }
+
+    /** Returns a column as DuckDB's reader would deliver it to a cast. Text, declared types and integers as numbers need no check. */
+    private Column withTypeOfCast(Column column) {
+        boolean isCertain = column.type().equals("VARCHAR")
+                || table.declared().contains(column.name())
+                || table.comesFromPath(column.name());
+        return scan.casts().stream()
+                .filter(cast -> !isCertain && cast.name().equals(column.name()))
+                .filter(cast -> !column.type().equals("BIGINT") || cast.type().equals("VARCHAR"))
+                .findFirst()
+                .orElse(column);
     }
 
     private void readAll(String query) throws IOException {
@@ -281,13 +336,6 @@ public final class SplitCopy {
         List<Column> present = alike.get(0).columns().stream()
                 .map(column -> asText ? new Conversion(table, column.name()).asText(column) : column)
                 .toList();
-        Map<String, String> options = new TreeMap<>(table.options());
-        options.putAll(dialect);
-        options.remove("union_by_name");
-        options.put(table.kind() == Table.Kind.PARQUET ? "bound_schema" : "columns", Column.schema(present));
-        if (table.kind() == Table.Kind.CSV) {
-            options.put("auto_detect", "false");
-        }
         Map<Column, String> values = new LinkedHashMap<>();
         PathColumns paths =
                 new PathColumns(duck, alike.stream().map(Copy::original).toList());
@@ -301,7 +349,18 @@ public final class SplitCopy {
             values.put(column.getValue(), table.comesFromPath(name) ? paths.lookUp(table, name) : stored);
         }
         return "SELECT " + Column.select(values.keySet(), column -> requireNonNull(values.get(column))) + " FROM "
-                + Table.reader(table.kind(), alike.stream().map(Copy::file).toList(), options);
+                + reader(alike, present, dialect);
+    }
+
+    private String reader(List<Copy> alike, List<Column> columns, Map<String, String> dialect) {
+        Map<String, String> options = new TreeMap<>(table.options());
+        options.putAll(dialect);
+        options.remove("union_by_name");
+        options.put(table.kind() == Table.Kind.PARQUET ? "bound_schema" : "columns", Column.schema(columns));
+        if (table.kind() == Table.Kind.CSV) {
+            options.put("auto_detect", "false");
+        }
+        return Table.reader(table.kind(), alike.stream().map(Copy::file).toList(), options);
     }
 
     /** Refuses a key that the sample did not have if the query reads whole rows, as DuckDB does. Its values would be lost. */
