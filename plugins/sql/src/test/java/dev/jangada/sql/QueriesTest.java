@@ -54,11 +54,51 @@ class QueriesTest {
                 "SELECT k, string_agg(n) FROM (FROM t ORDER BY n DESC) GROUP BY k ORDER BY k",
                 "WITH s AS MATERIALIZED (FROM t ORDER BY -n) SELECT list(n) FROM s",
                 "SELECT max(n) FROM t UNION ALL SELECT min(n) FROM t UNION ALL SELECT n FROM t LIMIT 4",
+                "SELECT n FROM (FROM t ORDER BY n DESC) WHERE n > (SELECT min(n) FROM t) LIMIT 3",
+                "WITH s AS (FROM t ORDER BY -n) FROM s WHERE n > (SELECT avg(n) FROM s) LIMIT 3",
+                "SELECT list(n), first(n) FROM t WHERE n < (SELECT max(n) FROM t) AND k > (SELECT min(k) FROM t)",
+                "SELECT n, row_number() OVER () FROM t WHERE k = (SELECT k FROM t WHERE n = 1)",
+                "SELECT n, n / (SELECT sum(n) FROM t) FROM (FROM t UNION ALL SELECT -n, k FROM t)",
+                "SELECT t.n FROM t JOIN (FROM t ORDER BY n DESC LIMIT 1) USING (k)",
                 "SELECT k, count(*), list(n) FROM t WHERE n < 0 GROUP BY ROLLUP (k)"
             })
     void rowsHaveTheOrderThatDuckDbGivesThem(String query) throws Exception {
         oracle.check(SPLIT, query, true);
         oracle.check(QueryRun.DEFAULTS, query, true);
+    }
+
+    /** One DuckDB keeps this order only if it probes with the sorted side. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "s JOIN t ON s.n = t.n + 1",
+                "t JOIN s ON s.n = t.n + 1 JOIN t u ON u.n = t.n",
+                "s LEFT JOIN t ON s.n = t.n + 30",
+                "t RIGHT JOIN s ON s.n = t.n + 30",
+                "s JOIN t ON s.n > t.n + 50",
+                "s WHERE n IN (SELECT n + 1 FROM t WHERE k = 1)",
+                "s WHERE n NOT IN (SELECT n + 1 FROM s WHERE k = 1)",
+                "s WHERE n > (SELECT avg(n) FROM t WHERE t.k = s.k)"
+            })
+    void orderOfASortedSubquerySurvivesAJoin(String from) throws Exception {
+        for (String limit : List.of("", " LIMIT 20")) {
+            String query = "WITH s AS (FROM t ORDER BY n DESC" + limit + ") SELECT s.n FROM " + from;
+            List<List<String>> sorted = oracle.answer(query + " ORDER BY s.n DESC");
+            for (QueryRun run : List.of(SPLIT, QueryRun.broadcasting(600), QueryRun.DEFAULTS)) {
+                assertThat(run.run(query, oracle).rows())
+                        .as("%s with %s", query, run)
+                        .isEqualTo(sorted);
+            }
+            assertThat(SPLIT.run(query + " LIMIT 2", oracle).rows()).isEqualTo(sorted.subList(0, 2));
+        }
+    }
+
+    @Test
+    void joinDoesNotRestoreAnOrderThatNothingNeeds() throws Exception {
+        String query = "SELECT sum(n) FROM t WHERE k = (SELECT max(k) FROM t)";
+        assertThat(oracle.check(SPLIT, query, true).names()).noneMatch(name -> name.contains("restore order"));
+        assertThat(oracle.check(SPLIT, query.replace("sum", "list"), true).names())
+                .anyMatch(name -> name.contains("restore order"));
     }
 
     @Test

@@ -80,7 +80,7 @@ record RandomQueries(Random random) {
 
     private String relation(int depth) {
         if (depth == 0) {
-            return any("t", "t", "(FROM u UNION ALL FROM v)", "u", "u", "v", "v", "empty");
+            return any("t", "t", "(FROM u UNION ALL FROM v)", "u", "(FROM u ORDER BY s DESC)", "v", "v", "empty");
         }
         String x = relation(depth - 1) + " x";
         String y = relation(random.nextInt(depth)) + " y";

@@ -40,6 +40,11 @@ public enum JoinKind {
         return left ? canCopyLeft : canCopyRight;
     }
 
+    /** Returns whether the result has the columns of this side. */
+    public boolean returns(boolean left) {
+        return !name().matches(left ? "RIGHT_(SEMI|ANTI)" : "SEMI|ANTI|MARK");
+    }
+
     /** Returns whether the result can have nulls in place of a row of this side. */
     public boolean padsWithNulls(boolean left) {
         return name().matches(left ? ".*(RIGHT|FULL)" : ".*(LEFT|FULL|SINGLE)");

@@ -64,34 +64,40 @@ public final class Distributor {
     }
 
     private Relation place(Plan.Output output) {
-        return place(output.plan(), output.columns().stream().distinct().toList());
+        return place(output.plan(), output.columns().stream().distinct().toList(), true);
     }
 
-    private Relation place(Plan plan, List<Column> wanted) {
-        return place(plan, wanted, List.of(), Plan.Limit.NONE);
+    private Relation place(Plan plan, List<Column> wanted, boolean needsOrder) {
+        return place(plan, wanted, needsOrder, List.of(), Plan.Limit.NONE);
     }
 
-    /** Places an operator. Its consumer will apply the filters, or will take only some rows; a scan can make use of that. */
-    private Relation place(Plan plan, List<Column> wanted, List<Plan.Filter> filters, long maxRows) {
+    /**
+     * Places an operator. Its consumer will apply the filters, or will take only some rows; a scan can make use of that.
+     *
+     * @param needsOrder whether the consumer's result can depend on the order of the rows
+     */
+    private Relation place(
+            Plan plan, List<Column> wanted, boolean needsOrder, List<Plan.Filter> filters, long maxRows) {
         if (plan instanceof Plan.Read read) {
             return read(read, wanted, filters, maxRows);
         } else if (plan instanceof Plan.Compute compute) {
-            return compute(compute, wanted, filters, compute.unnests() ? Plan.Limit.NONE : maxRows);
+            return compute(compute, wanted, needsOrder, filters, compute.unnests() ? Plan.Limit.NONE : maxRows);
         } else if (plan instanceof Plan.Filter filter) {
             List<Plan.Filter> all =
                     Stream.concat(filters.stream(), Stream.of(filter)).toList();
             return place(
                             filter.input(),
                             Branch.concat(wanted, filter.condition().columns()),
+                            needsOrder,
                             all,
                             Plan.Limit.NONE)
                     .select(wanted, Map.of(), "WHERE " + filter.condition().sql());
         } else if (plan instanceof Plan.Join join) {
-            return join(join, wanted);
+            return join(join, wanted, needsOrder ? LeadingSide.of(join) : LeadingSide.NONE);
         } else if (plan instanceof Plan.Aggregate aggregate) {
             return aggregate(aggregate).select(wanted);
         } else if (plan instanceof Plan.Window window) {
-            return window(window, wanted);
+            return window(window, wanted, needsOrder);
         } else if (plan instanceof Plan.Sort sort) {
             return exchanges
                     .sort(unsorted(sort, wanted), sort.keys())
@@ -100,7 +106,7 @@ public final class Distributor {
         } else if (plan instanceof Plan.Limit limit) {
             return limit(limit, wanted).select(wanted);
         } else if (plan instanceof Plan.Union union) {
-            return union(union, wanted);
+            return union(union, wanted, needsOrder);
         } else if (plan instanceof Plan.SetOperation operation) {
             return setOperation(operation).select(wanted);
         } else if (plan instanceof Plan.Shared once) {
@@ -160,7 +166,8 @@ public final class Distributor {
                 Branch.of("FROM " + Scan.VIEW, List.of(scan), List.of(), Integer.MAX_VALUE, true), wanted, size);
     }
 
-    private Relation compute(Plan.Compute compute, List<Column> wanted, List<Plan.Filter> filters, long maxRows) {
+    private Relation compute(
+            Plan.Compute compute, List<Column> wanted, boolean needsOrder, List<Plan.Filter> filters, long maxRows) {
         List<Column> result =
                 compute.unnests() ? Branch.concat(wanted, compute.values().keySet()) : wanted;
         Set<Column> read = new LinkedHashSet<>();
@@ -170,7 +177,7 @@ public final class Distributor {
             value.ifPresent(expression -> values.put(column, expression.sql()));
             read.addAll(value.map(Expression::columns).orElse(List.of(column)));
         }
-        Relation input = place(compute.input(), List.copyOf(read), filters, maxRows);
+        Relation input = place(compute.input(), List.copyOf(read), needsOrder, filters, maxRows);
         List<Set<Column>> keys = input.keys().stream()
                 .map(key -> result.stream()
                         .filter(column -> key.stream()
@@ -180,7 +187,7 @@ public final class Distributor {
         return input.select(result, values, "").withKeys(keys).select(wanted);
     }
 
-    private Relation join(Plan.Join join, List<Column> wanted) {
+    private Relation join(Plan.Join join, List<Column> wanted, LeadingSide leader) {
         List<Column> read = Branch.concat(wanted, join.condition().columns()).stream()
                 .filter(column -> !column.equals(join.mark()))
                 .toList();
@@ -188,10 +195,27 @@ public final class Distributor {
                 join.right(),
                 read.stream()
                         .filter(column -> !join.leftColumns().contains(column))
-                        .toList());
+                        .toList(),
+                leader == LeadingSide.RIGHT);
         Relation left = place(
-                join.left(), read.stream().filter(join.leftColumns()::contains).toList());
-        return new JoinPlacement(join, left, right, wanted, exchanges, sizing).place();
+                join.left(), read.stream().filter(join.leftColumns()::contains).toList(), leader == LeadingSide.LEFT);
+        boolean leftLeads = leader == LeadingSide.LEFT;
+        if (leader == LeadingSide.NONE || !(leftLeads ? left : right).hasOrder()) {
+            return new JoinPlacement(join, left, right, wanted, exchanges, sizing).place();
+        }
+        Relation numbered = exchanges.numbered(leftLeads ? left : right);
+        JoinPlacement placement = new JoinPlacement(
+                join,
+                leftLeads ? numbered : left,
+                leftLeads ? right : numbered,
+                Branch.concat(wanted, List.of(Exchanges.POSITION)),
+                exchanges,
+                sizing);
+        Relation rows = placement.place();
+        List<Plan.SortKey> position = List.of(new Plan.SortKey(Exchanges.POSITION, "ASC NULLS LAST"));
+        return (placement.hasKeptInPlace(numbered) ? rows.sorted(position, "") : exchanges.sort(rows, position))
+                .map(each -> each.doing("restore order"))
+                .select(wanted);
     }
 
     private static List<Column> withArguments(List<Column> columns, List<Plan.Call> calls) {
@@ -215,7 +239,7 @@ public final class Distributor {
         boolean needsOrder =
                 keys.stream().anyMatch(Column::hasEqualForms) || calls.stream().anyMatch(Plan.Call::dependsOnOrder);
         Map<Column, String> values = values(calls, call -> call.expression().sql());
-        Relation rows = place(aggregate.input(), withArguments(keys, calls));
+        Relation rows = place(aggregate.input(), withArguments(keys, calls), needsOrder);
         if (!exchanges.isGrouped(rows, keys)
                 && calls.stream().allMatch(call -> call.merge().isPresent())) {
             rows = (needsOrder ? rows.ordered() : rows)
@@ -242,17 +266,21 @@ public final class Distributor {
         return keys.isEmpty() ? rows.withRows(1).map(oneRow -> oneRow.with(oneRow.sql(), true)) : rows;
     }
 
-    private Relation window(Plan.Window window, List<Column> wanted) {
+    private Relation window(Plan.Window window, List<Column> wanted, boolean needsOrder) {
         Map<Column, String> values =
                 values(window.calls(), call -> call.expression().sql());
         List<Column> passed =
                 wanted.stream().filter(column -> !values.containsKey(column)).toList();
-        Relation rows = place(window.input(), withArguments(Branch.concat(passed, window.keys()), window.calls()));
+        boolean dependsOnOrder = window.calls().stream().anyMatch(Plan.Call::dependsOnOrder);
+        Relation rows = place(
+                window.input(),
+                withArguments(Branch.concat(passed, window.keys()), window.calls()),
+                dependsOnOrder || (needsOrder && window.keepsOrder()));
         if (window.keys().isEmpty()) {
             rows = exchanges.gather(rows.hasOrder() ? rows.ordered() : rows, "window", "A window without PARTITION BY");
         }
         rows = exchanges
-                .group(rows, window.keys(), window.calls().stream().anyMatch(Plan.Call::dependsOnOrder))
+                .group(rows, window.keys(), dependsOnOrder)
                 .select(wanted, values, "")
                 .map(each -> each.doing("window"));
         return window.keepsOrder() ? rows : rows.unordered();
@@ -262,7 +290,8 @@ public final class Distributor {
         return place(
                 sort.input(),
                 Branch.concat(
-                        wanted, sort.keys().stream().map(Plan.SortKey::column).toList()));
+                        wanted, sort.keys().stream().map(Plan.SortKey::column).toList()),
+                false);
     }
 
     /** Takes the first rows in each task, and then in one. Rows without an order are taken in ascending order. */
@@ -271,7 +300,7 @@ public final class Distributor {
         List<Plan.SortKey> keys = limit.input() instanceof Plan.Sort sort ? sort.keys() : List.of();
         Relation rows = limit.input() instanceof Plan.Sort sort
                 ? unsorted(sort, wanted)
-                : place(limit.input(), wanted, List.of(), end);
+                : place(limit.input(), wanted, true, List.of(), end);
         boolean sorts = !keys.isEmpty() || !rows.hasOrder();
         BiFunction<Relation, String, Relation> first = (all, clause) -> (sorts
                         ? all.sorted(keys, clause)
@@ -282,9 +311,10 @@ public final class Distributor {
         return first.apply(rows, " LIMIT " + limit.count() + " OFFSET " + limit.offset());
     }
 
-    private Relation union(Plan.Union union, List<Column> wanted) {
-        List<Relation> inputs =
-                union.inputs().stream().map(input -> place(input, wanted)).toList();
+    private Relation union(Plan.Union union, List<Column> wanted, boolean needsOrder) {
+        List<Relation> inputs = union.inputs().stream()
+                .map(input -> place(input, wanted, needsOrder))
+                .toList();
         Size size = inputs.stream().map(Relation::size).reduce(Size.ZERO, Size::plus);
         Relation all = new Relation(
                 inputs.stream().flatMap(input -> input.branches().stream()).toList(), wanted, List.of(), size, false);
@@ -310,9 +340,9 @@ public final class Distributor {
 
     private Relation setOperation(Plan.SetOperation operation) {
         List<Column> columns = operation.columns();
-        Relation left = place(operation.left(), columns);
+        Relation left = place(operation.left(), columns, false);
         Relation right = exchanges.hash(
-                place(operation.right(), columns), columns, left.size().bytes());
+                place(operation.right(), columns, false), columns, left.size().bytes());
         left = exchanges.hash(left, columns, right.size().bytes());
         left = columns.stream().anyMatch(Column::hasEqualForms) ? left.ordered() : left;
         Branch second = exchanges.hash(right, columns, left.size().bytes()).only();

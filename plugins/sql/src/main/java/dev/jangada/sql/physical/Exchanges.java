@@ -13,8 +13,10 @@ import java.util.Set;
 
 /** Moves rows between tasks. Each move ends a fragment. Used for one query, by one thread. */
 final class Exchanges {
+    /** The column that {@link #numbered} adds. */
+    static final Column POSITION = new Column("__position", "BIGINT");
+
     private static final int SAMPLES_PER_BUCKET = 200;
-    private static final Column POSITION = new Column("__position", "BIGINT");
     private static final Column SORT_KEY = new Column("__key", "BLOB");
 
     private final Sizing sizing;
@@ -149,16 +151,20 @@ final class Exchanges {
         if (keys.isEmpty() || isInOneTask(rows)) {
             rows = gather(rows);
         } else if (!isGrouped(rows, keys) && needsOrder && rows.hasOrder()) {
-            rows = rows.branches().size() > 1 ? store(rows) : rows;
-            Relation numbered = rows.select(
-                    Branch.concat(rows.columns(), List.of(POSITION)),
-                    Map.of(POSITION, "(" + Fragment.TASK + " << 40) + row_number() OVER ()"),
-                    "");
-            return hash(numbered, keys, 0).select(rows.columns(), Map.of(), "ORDER BY " + POSITION.sql());
+            return hash(numbered(rows), keys, 0).select(rows.columns(), Map.of(), "ORDER BY " + POSITION.sql());
         } else if (!isGrouped(rows, keys)) {
             rows = hash(rows, keys, 0);
         }
         return needsOrder ? rows.ordered() : rows;
+    }
+
+    /** Adds the position of each row, with which a later operator can restore their order. */
+    Relation numbered(Relation input) {
+        Relation rows = input.branches().size() > 1 ? store(input.ordered()) : input.ordered();
+        return rows.select(
+                Branch.concat(rows.columns(), List.of(POSITION)),
+                Map.of(POSITION, "(" + Fragment.TASK + " << 40) + row_number() OVER ()"),
+                "");
     }
 
     /** Sorts all rows. A large input is stored, sampled, and partitioned by ranges. */

@@ -99,6 +99,11 @@ final class JoinPlacement {
         return joined(build.only(), "hash join").withKeys(keys);
     }
 
+    /** Returns whether {@link #place} has left the rows of an input in their tasks. */
+    boolean hasKeptInPlace(Relation input) {
+        return probe.equals(input);
+    }
+
     private List<Column> keys(boolean left) {
         return join.keys().stream().map(left ? Plan.Key::left : Plan.Key::right).toList();
     }
