@@ -2,12 +2,15 @@ package dev.jangada.pipe;
 
 import dev.jangada.api.Command;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The operating system processes of one command. Owned by the task's thread.
@@ -15,8 +18,8 @@ import java.util.concurrent.TimeUnit;
  * <p>A <i>supervisor</i> shell runs the command and reports on the standard error how it ended. It stays alive until the
  * output has ended, because the JDK closes the pipes of a process that exits, and would cut off the output of its children.
  *
- * <p>A <i>guard</i> shell waits for the end of its standard input. It then kills the command's process group and every
- * process whose environment has the command's mark. The input also ends if this JVM is killed.
+ * <p>A <i>guard</i> shell waits for a list of processes, or for the end of its standard input. It then kills these, the command's
+ * process group and every process whose environment has the command's mark. The input ends if this JVM is killed.
  *
  * @param mark the word that starts the supervisor's reports
  */
@@ -34,12 +37,15 @@ record ProcessTree(String mark, Process guard, Process supervisor, MemoryWatch m
             } | command -p cat
             """;
 
-    /** Later passes catch the processes that were started during an earlier one. */
+    /**
+     * All processes are stopped before the first is killed. Otherwise one could see its pipe close, and report that as an error or
+     * take it for the end of its input. Later passes catch the processes that were started during an earlier one.
+     */
     private static final String GUARD = """
             trap '' HUP INT TERM
             read -r group
-            read -r nothing
-            [ -z "$group" ] || kill -9 "-$group"
+            read -r known
+            [ -z "$group" ] || for signal in STOP KILL; do kill "-$signal" $known "-$group"; done
             for pass in 1 2 3 4 5; do
               files=$(grep -lsF "$0" /proc/[0-9]*/environ)
               [ -n "$files" ] || break
@@ -100,14 +106,25 @@ record ProcessTree(String mark, Process guard, Process supervisor, MemoryWatch m
 
     /** Kills all processes that remain, and waits until that is done. */
     void kill() throws InterruptedException {
-        if (supervisor.isAlive()) { // Without /proc and setsid, this is the only way to find them.
-            StartedProcesses.killTree(supervisor.toHandle());
-        }
-        try {
-            guard.getOutputStream().close();
+        // Without /proc and setsid, this is the only way to find them.
+        List<ProcessHandle> known = supervisor.isAlive()
+                ? Stream.concat(Stream.of(supervisor.toHandle()), supervisor.descendants())
+                        .toList()
+                : List.of();
+        try (OutputStream out = guard.getOutputStream()) {
+            String ids = known.stream().map(each -> each.pid() + " ").collect(Collectors.joining());
+            out.write(ids.getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
             // The guard has been killed, so the worker's search for the processes of an executor must find the rest.
         }
-        guard.waitFor(GUARD_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        boolean wasInterrupted = Thread.interrupted(); // A cancelled attempt must wait for the guard too.
+        try {
+            guard.waitFor(GUARD_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } finally {
+            known.forEach(ProcessHandle::destroyForcibly);
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 }

@@ -200,6 +200,23 @@ class RunningCommandIT {
         assertThat(ended).doesNotExist();
     }
 
+    /** Idle processes stand between the two ends of a pipe in the process tree, so that killing them one by one takes time. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "setsid"})
+    @EnabledOnOs(OS.LINUX)
+    void noProcessSeesAnotherOneBeingKilled(String prefix) throws Exception {
+        for (int round = 0; round < 5; round++) {
+            Path started = directory.resolve("started" + round);
+            Path ended = directory.resolve("ended" + round);
+            String reader = prefix + " sh -c ': > " + started + "; read -r line; : > " + ended + "'";
+            String script = "sleep 600 | (for i in $(seq 100); do sleep 600 & done; " + reader + "; :)";
+            try (RunningCommand unused = start(Command.shell(script), new ArrayList<>())) {
+                await().until(() -> Files.exists(started));
+            }
+            assertThat(ended).doesNotExist();
+        }
+    }
+
     @Test
     void interruptEndsTheWaitAndTheProcess() throws Exception {
         Path pid = directory.resolve("pid");
