@@ -158,6 +158,9 @@ class TableFilesTest {
             1 | 2::DOUBLE | 2.5::DOUBLE
             1.5 | 2.50 | 2.55
             [1] | [2::DOUBLE, NULL] | [2.5::DOUBLE]
+            {x: 1, y: 1} | {y: 1, X: 2::DOUBLE} | {y: 1, x: 2.5::DOUBLE}
+            [{x: 1, y: 1}] | [{x: 2::DOUBLE}] | [{x: 2.5::DOUBLE}]
+            MAP {1: {x: 1, y: 1}} | MAP {2.0: {x: 2::DOUBLE}} | MAP {1: {x: 2.5::DOUBLE}}
             DATE '2020-01-01' | TIMESTAMP '2020-01-02' | TIMESTAMP '2020-01-02 10:00:00'
             TIMESTAMP '2020-01-01' | TIMESTAMP_NS '2020-01-02' | TIMESTAMP_NS '2020-01-02 10:00:00.000000001'
             """)
@@ -421,12 +424,85 @@ class TableFilesTest {
     void jsonKeyAfterTheSampleIsNotLost() throws Exception {
         Files.writeString(file("1.json"), "{\"s\": {\"x\": 1}}\n".repeat(40_000) + "{\"s\": {\"late\": 1}}\n");
         check("json");
-        oracle.assertRefused(QueryRun.DEFAULTS, "FROM t", "1.json", "$.s.late", "sample_size=-1");
+        oracle.assertRefused(QueryRun.DEFAULTS, "FROM t", "1.json", "field s.late,", "sample_size=-1");
         assertThat(QueryRun.DEFAULTS
                         .with("t.sample_size", "-1")
                         .run("SELECT sum(s.late) FROM t", oracle)
                         .rows())
                 .containsExactly(List.of("1"));
+    }
+
+    /** A query is refused if its answer could depend on a field that only a late file has. The first value names that field. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            s.n.late | SELECT s FROM t
+            s.n.late | SELECT k, s.n FROM t
+            s.n.late | SELECT n.* FROM (SELECT s.n FROM t)
+            s.n.late | SELECT unnest(s.n) FROM t WHERE s.n.y < s.n.z
+            s.n.late | SELECT n.* EXCLUDE (z) FROM (SELECT s.n FROM t)
+            s.n.late | SELECT to_json(s) FROM t
+            s.n.late | SELECT s::VARCHAR FROM t
+            s.n.late | SELECT count(DISTINCT s) FROM t
+            s.n.late | SELECT count(*) FROM t GROUP BY s.n
+            s.n.late | SELECT count(*) FROM (SELECT DISTINCT s FROM t)
+            s.n.late | SELECT count(*) FROM t a JOIN t b ON a.s = b.s
+            s.n.late | SELECT count(*) FROM (SELECT s FROM t EXCEPT SELECT s FROM t WHERE k = 1)
+            l.late   | SELECT [l[1], {p: 1, other: 2}] FROM t
+            s.n.late | SELECT to_json(s) FROM (SELECT s FROM t) POSITIONAL JOIN range(2)
+            l.late   | SELECT unnest(l) FROM t
+            l.late   | SELECT unnest(l, recursive := true) FROM t
+            l.late   | SELECT [to_json(e) FOR e IN l] FROM t
+            l.late   | SELECT to_json(list_filter(l, lambda e: e.p > 0)) FROM t
+            late     | SELECT * EXCLUDE (s, t.l) FROM t
+            late     | SELECT to_json(u) FROM (SELECT * EXCLUDE (s, l) FROM t) u
+                     | SELECT k, s.x, s.n.y, s.n.z FROM t
+                     | SELECT count(s), max(len(l)) FROM t WHERE s.n IS NOT NULL
+                     | SELECT l[1].p, s['x'] FROM t
+                     | SELECT sum(e.p) FROM t, unnest(l) u(e)
+                     | SELECT [e.p FOR e IN l IF e.q > 0] FROM t
+                     | WITH c AS MATERIALIZED (SELECT k, s FROM t) SELECT a.s.x FROM c a JOIN c b USING (k)
+            """)
+    void fieldOfALateFileIsNotLost(@Nullable String field, String query) throws Exception {
+        for (String format : List.of("json", "parquet")) {
+            String copy = "COPY (SELECT %1$d AS k, {x: 1, n: {y: 2, z: 3%2$s}} AS s, [{p: 1, q: 2%2$s}] AS l%2$s) TO ";
+            Path first = file(format + "/10." + format);
+            oracle.execute(copy.formatted(1, "") + literal(first));
+            for (int number = 11; format.equals("json") && number < 45; number++) {
+                Files.copy(first, first.resolveSibling(number + ".json"));
+            }
+            oracle.execute(copy.formatted(2, ", late: 7") + literal(first.resolveSibling("99." + format)));
+            oracle.table("t", directory.resolve("t/" + format), format, ", union_by_name = true");
+            QueryRun run = QueryRun.DEFAULTS;
+            if (field != null) {
+                String[] remedy = (format.equals("json") ? "t.sample_size=-1" : "t.union_by_name=true").split("=", -1);
+                oracle.assertRefused(run, query, "99." + format, "field " + field + ",", String.join("=", remedy));
+                run = run.with(remedy[0], remedy[1]);
+            }
+            oracle.check(run, query, false);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"csv", "parquet"})
+    void addedColumnFailsOnlyAQueryForWholeRows(String format) throws Exception {
+        oracle.execute("COPY (SELECT 1 AS a, 2 AS b) TO " + literal(file("d=1/1." + format)));
+        oracle.execute("COPY (SELECT 3 AS B, 4 AS a, 2 AS d) TO " + literal(file("d=2/2." + format)));
+        check(format, 0);
+        oracle.execute("COPY (SELECT 5 AS a, 6 AS b, 7 AS c) TO " + literal(file("d=3/3." + format)));
+        oracle.check(QueryRun.DEFAULTS, "SELECT a, B, d FROM t", true);
+        oracle.check(QueryRun.DEFAULTS, "FROM t WHERE d < 3", true);
+        for (String query : List.of("FROM t ORDER BY a, b", "SELECT to_json(t) FROM t")) {
+            oracle.assertRefused(QueryRun.DEFAULTS, query, "3." + format, "field c,", "t.union_by_name=true");
+        }
+    }
+
+    @Test
+    void addedFieldOfTheValuesOfAMapIsNotLost() throws Exception {
+        oracle.execute("COPY (SELECT MAP {'a': {x: 1}} AS m) TO " + literal(file("1.parquet")));
+        oracle.execute("COPY (SELECT MAP {'b': {x: 1, y: 2}} AS m) TO " + literal(file("2.parquet")));
+        check("parquet");
+        oracle.check(QueryRun.DEFAULTS, "SELECT m['b'].x FROM t", true);
+        oracle.assertRefused(QueryRun.DEFAULTS, "SELECT m['b'] FROM t", "2.parquet", "field m.y,");
     }
 
     @ParameterizedTest

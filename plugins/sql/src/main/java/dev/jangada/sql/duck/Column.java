@@ -5,13 +5,10 @@ import static dev.jangada.sql.duck.SqlText.list;
 import static dev.jangada.sql.duck.SqlText.literal;
 
 import dev.jangada.api.format.FormatException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -30,14 +27,6 @@ public record Column(String name, String type, String collation) {
     /** These types have different values that are equal, such as 0 and -0, or one month and 30 days. */
     private static final Pattern EQUAL_FORMS = typeNames("FLOAT|DOUBLE|INTERVAL|VARIANT");
 
-    /** A cast between these types can round or cut a value without an error. */
-    private static final Pattern SCALARS = typeNames(
-            "BOOLEAN|[A-Z]*INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL\\(\\d+,\\d+\\)|DATE|TIMESTAMP\\w*(?: WITH TIME ZONE)?|VARCHAR");
-
-    private static final String QUOTED = "\"[^\"]*\"|'[^']*'";
-    private static final Pattern PUNCTUATION = Pattern.compile(QUOTED + "|[(),]");
-    private static final Pattern FIELD = Pattern.compile("(?s)((?:\"[^\"]*\")+|\\S+) (.*)");
-
     private static final Pattern FIXED_WIDTH =
             Pattern.compile("(BOOLEAN|[A-Z]*INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL|DATE|TIME|INTERVAL|UUID)[^\\[]*");
 
@@ -47,7 +36,7 @@ public record Column(String name, String type, String collation) {
 
     /** Matches a whole type as group 1, or else quoted text, which is skipped. */
     private static Pattern typeNames(String names) {
-        return Pattern.compile("(?<!\\w)(" + names + ")(?=[,)\\[]|$)|" + QUOTED);
+        return Pattern.compile("(?<!\\w)(" + names + ")(?=[,)\\[]|$)|" + SqlType.QUOTED);
     }
 
     private boolean contains(Pattern types) {
@@ -120,53 +109,6 @@ public record Column(String name, String type, String collation) {
     /** Returns this column with text in place of each type that matches a pattern, at any depth. */
     public Column withTextFor(String types) {
         return replacing(typeNames(types), "VARCHAR");
-    }
-
-    /**
-     * Returns a condition that holds if any scalar in a value with the lists, structs and maps of this column passes its test.
-     *
-     * @param tests conditions on {@code %1$s}, by a pattern for the type of the scalar
-     */
-    public String anyScalar(String value, Map<String, String> tests) {
-        return anyScalar(value, type, tests).orElse("false");
-    }
-
-    private static Optional<String> anyScalar(String value, String type, Map<String, String> tests) {
-        if (type.endsWith("]")) {
-            return anyScalar("__item", type.substring(0, type.lastIndexOf('[')), tests)
-                    .map(test -> "len(list_filter(" + value + ", lambda __item: " + test + ")) > 0");
-        } else if (type.startsWith("MAP(")) {
-            return anyScalar("map_values(" + value + ")", members(type).get(1) + "[]", tests);
-        } else if (type.startsWith("STRUCT(")) {
-            return members(type).stream()
-                    .flatMap(member -> FIELD.matcher(member).results())
-                    .flatMap(field -> anyScalar("(" + value + ")." + field.group(1), field.group(2), tests).stream())
-                    .reduce((some, next) -> some + " OR " + next);
-        }
-        return tests.entrySet().stream()
-                .filter(test -> type.matches(test.getKey()))
-                .map(test -> "(" + test.getValue().formatted(value) + ")")
-                .findFirst();
-    }
-
-    /** Returns the items in the outer parentheses of a type. */
-    private static List<String> members(String type) {
-        List<String> members = new ArrayList<>();
-        int start = type.indexOf('(') + 1;
-        int depth = 0;
-        for (Matcher mark = PUNCTUATION.matcher(type); mark.find(); ) {
-            depth += mark.group().equals("(") ? 1 : mark.group().equals(")") ? -1 : 0;
-            if (depth == 0 || (depth == 1 && mark.group().equals(","))) {
-                members.add(type.substring(start, mark.start()).strip());
-                start = mark.end();
-            }
-        }
-        return members;
-    }
-
-    /** Returns whether two types differ at most in the types of their numbers, times and texts. */
-    public boolean hasShapeOf(Column other) {
-        return replacing(SCALARS, "").type.equals(other.replacing(SCALARS, "").type);
     }
 
     /** Returns whether two equal values can differ, so that the order of rows decides which one an operator keeps. */

@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 /** Plans the stages of a query. The first planning attempt surveys the tables and binds the query. Immutable. */
 public record QueryOperator(Query query, ResultSink sink) implements StagedOperator {
     /** Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could alter them. */
-    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 4";
+    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 5";
 
     /** The masters accept 64 KiB between two steps, and the engine needs some of that. */
     private static final int MAX_STATE_BYTES = 52 << 10;
@@ -71,7 +71,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The last translation in this JVM, which the next step of the same query needs again. */
-    private static final AtomicReference<Map.@Nullable Entry<BoundQuery, Plan.Output>> TRANSLATED =
+    private static final AtomicReference<Map.@Nullable Entry<BoundQuery, Translator.Result>> TRANSLATED =
             new AtomicReference<>();
 
     /** What a planning attempt passes to the next. The last of the results is only expected. */
@@ -185,9 +185,10 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
     }
 
     private byte[] next(State state, StagePlanning planning) throws Exception {
-        Plan.Output output = translate(state, planning);
+        Translator.Result translated = translate(state, planning);
+        Plan.Output output = translated.output();
         Distributor.Schedule schedule = new Distributor(
-                        state.sizing(), List.copyOf(query.dataSets().keySet()), state.results())
+                        state.sizing(), List.copyOf(query.dataSets().keySet()), translated.fields(), state.results())
                 .cut(
                         new Plan.Output(sink.wanted(output.plan()), output.columns()),
                         state.query().result());
@@ -233,8 +234,8 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                 text.encodeToString(carried)));
     }
 
-    private static Plan.Output translate(State state, StagePlanning planning) throws IOException {
-        Map.Entry<BoundQuery, Plan.Output> known = TRANSLATED.get();
+    private static Translator.Result translate(State state, StagePlanning planning) throws IOException {
+        Map.Entry<BoundQuery, Translator.Result> known = TRANSLATED.get();
         if (known == null || !known.getKey().equals(state.query())) {
             try (Duck duck = new Duck(planning, state.settings(), Duck.Mode.PLAN)) {
                 known = Map.entry(state.query(), Translator.translate(duck, state.query()));

@@ -28,6 +28,10 @@ public final class Translator {
     private final Syntax syntax;
     private final Columns columns;
     private final ReaderCasts readerCasts;
+    private final FieldUseFinder fields;
+
+    /** The syntax tree of the user's text. */
+    private final JsonNode written;
 
     /** The queries that have failed. Trying them again for each enclosing query would take exponential time. */
     private final IdentityHashMap<JsonNode, NotDistributable> failed = new IdentityHashMap<>();
@@ -37,19 +41,30 @@ public final class Translator {
 
     private int opaqueInputs;
 
+    /** The operators of a query, and how they use the fields of its tables. */
+    public record Result(Plan.Output output, FieldUse fields) {}
+
     private Translator(Duck duck, BoundQuery query) throws IOException {
         this.tables = query.tables();
         this.syntax = new Syntax(duck);
         this.columns = new Columns(duck, syntax);
-        this.readerCasts = ReaderCasts.of(columns, syntax.serialize(query.text()));
+        this.written = syntax.serialize(query.text());
+        this.readerCasts = ReaderCasts.of(columns, written);
+        this.fields = new FieldUseFinder(columns);
     }
 
     /** Returns the operators of a query. At worst, that is the user's text as one opaque operator. */
-    public static Plan.Output translate(Duck duck, BoundQuery query) throws IOException {
+    public static Result translate(Duck duck, BoundQuery query) throws IOException {
         Translator translator = new Translator(duck, query);
+        Plan.Output output = translator.statement(query);
+        translator.fields.use(output.columns());
+        return new Result(output, translator.fields.finish(translator.written));
+    }
+
+    private Plan.Output statement(BoundQuery query) throws IOException {
         try {
             NotDistributable.unless(!query.exported().isEmpty(), "a query whose plan DuckDB cannot export");
-            Plan.Output output = translator.query(translator.syntax.parse(query.exported()));
+            Plan.Output output = query(syntax.parse(query.exported()));
             NotDistributable.unless(
                     types(output.columns()).equals(types(query.result())),
                     "a query whose exported plan has other types");
@@ -58,9 +73,9 @@ public final class Translator {
             Map<String, Plan.Output> inputs = new LinkedHashMap<>();
             query.tables()
                     .forEach(table -> inputs.put(
-                            identifier(table.name()) + "(" + list(table.columns(), Column::sql) + ")",
-                            translator.read(table)));
-            List<Column> result = translator.columns.like(query.result());
+                            identifier(table.name()) + "(" + list(table.columns(), Column::sql) + ")", read(table)));
+            inputs.values().forEach(input -> fields.use(input.columns()));
+            List<Column> result = columns.like(query.result());
             return new Plan.Output(
                     new Plan.Opaque(
                             "FROM query(" + literal(query.text()) + ")",
@@ -140,13 +155,14 @@ public final class Translator {
         }
         Block block = readerCasts.note(from(node.path("from_table")), node);
         if (node.hasNonNull("where_clause")) {
-            block.filter(block.resolve(node.path("where_clause")));
+            block.filter(fields.use(block.resolve(node.path("where_clause"))));
         }
         ObjectNode later = ((ObjectNode) node).objectNode();
-        for (String clause : List.of("select_list", "having", "qualify", "modifiers")) {
-            later.set(clause, block.resolve(node.path(clause)));
+        later.set("select_list", fields.select(block.resolve(node.path("select_list"))));
+        for (String clause : List.of("having", "qualify", "modifiers")) {
+            later.set(clause, fields.use(block.resolve(node.path(clause))));
         }
-        block.aggregate(block.resolve(node.path("group_expressions")), node.path("group_sets"), later);
+        block.aggregate(fields.use(block.resolve(node.path("group_expressions"))), node.path("group_sets"), later);
         if (later.hasNonNull("having")) {
             block.filter(later.path("having"));
         }
@@ -179,6 +195,9 @@ public final class Translator {
                             .allMatch(column -> column.collation().isEmpty()),
                     "a set operation with a collation");
             inputs.add(renamed(input, result).plan());
+        }
+        if (!isUnion) {
+            fields.use(result);
         }
         return new Plan.Output(
                 isUnion
@@ -256,7 +275,7 @@ public final class Translator {
         Block right = from(node.path("right"));
         Map<String, Column> scope = new HashMap<>(left.scope());
         scope.putAll(right.scope());
-        JsonNode condition = new Block(columns, left.plan(), scope).resolve(node.path("condition"));
+        JsonNode condition = fields.use(new Block(columns, left.plan(), scope).resolve(node.path("condition")));
         Set<Column> leftColumns = new HashSet<>(left.scope().values());
         List<Plan.Key> keys = keys(kind, condition, left, right, leftColumns);
         Column mark = columns.create("BOOLEAN", "");
@@ -316,6 +335,7 @@ public final class Translator {
         List<Column> read = inputs.values().stream()
                 .flatMap(input -> input.columns().stream())
                 .toList();
+        fields.use(read);
         NotDistributable.unless(!Columns.hasCollation(copy, read), "this use of a collation");
         return new Plan.Output(
                 new Plan.Opaque(

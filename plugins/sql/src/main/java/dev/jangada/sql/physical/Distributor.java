@@ -7,6 +7,7 @@ import dev.jangada.planner.staged.Size;
 import dev.jangada.planner.staged.StagedOperator;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.logical.Expression;
+import dev.jangada.sql.logical.FieldUse;
 import dev.jangada.sql.logical.Plan;
 import dev.jangada.sql.table.Scan;
 import dev.jangada.sql.table.Table;
@@ -32,6 +33,7 @@ public final class Distributor {
 
     private final Sizing sizing;
     private final List<String> dataSets;
+    private final FieldUse fields;
     private final Exchanges exchanges;
     private final IdentityHashMap<Plan, Relation> shared = new IdentityHashMap<>();
 
@@ -47,9 +49,10 @@ public final class Distributor {
      * @param dataSets the names of the tables that are inputs of the staged operator, in its order
      * @param measured the results of the fragments that have run
      */
-    public Distributor(Sizing sizing, List<String> dataSets, List<Measurement> measured) {
+    public Distributor(Sizing sizing, List<String> dataSets, FieldUse fields, List<Measurement> measured) {
         this.sizing = sizing;
         this.dataSets = dataSets;
+        this.fields = fields;
         this.exchanges = new Exchanges(sizing, measured);
     }
 
@@ -161,7 +164,8 @@ public final class Distributor {
                 .toList();
         Map<String, Column> byName = new LinkedHashMap<>();
         sources.forEach((column, original) -> byName.put(original.name(), column));
-        Scan scan = new Scan(table, byName, pathFilters, bounds, maxRows, read.casts());
+        Scan scan = new Scan(
+                table, byName, pathFilters, bounds, maxRows, read.casts(), fields.wholeStructs(table, byName.keySet()));
         return Relation.of(
                 Branch.of("FROM " + Scan.VIEW, List.of(scan), List.of(), Integer.MAX_VALUE, true), wanted, size);
     }

@@ -3,6 +3,7 @@ package dev.jangada.sql.table;
 import static dev.jangada.sql.duck.SqlText.literal;
 
 import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.SqlType;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -69,7 +70,9 @@ record Conversion(Table table, String column) {
                 .formatted(
                         table.kind() == Table.Kind.PARQUET
                                 ? "TRY_" + read.cast(value) + " <> " + read.sql()
-                                : wanted.anyScalar(read.sql(), losses()),
+                                : SqlType.of(wanted)
+                                        .anyScalar(read.sql(), losses())
+                                        .orElse("false"),
                         literal("the column " + read.sql() + " has the type " + wanted.type() + ", which cannot hold "),
                         read.sql(),
                         literal(": give the option " + table.name() + "." + remedy(wanted)),

@@ -11,6 +11,7 @@ import java.util.Map;
  * @param pathFilters conditions on the columns that come from paths
  * @param maxRows the number of rows after which a task may stop
  * @param casts the columns that one DuckDB process would convert from the text of a CSV field, each with the type of its cast
+ * @param wholeStructs the structs that the query uses whole, each as the names of its fields. The stored columns count as a struct.
  */
 public record Scan(
         Table table,
@@ -18,7 +19,8 @@ public record Scan(
         List<String> pathFilters,
         List<Bound> bounds,
         long maxRows,
-        List<Column> casts) {
+        List<Column> casts,
+        List<List<String>> wholeStructs) {
     /** The name under which a fragment reads its split. */
     public static final String VIEW = "__scan";
 

@@ -9,6 +9,7 @@ import dev.jangada.api.format.InputRange;
 import dev.jangada.planner.staged.Size;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.SqlType;
 import dev.jangada.tables.parquet.ParquetExcerpt;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -79,6 +80,7 @@ public final class SplitCopy {
         if (Files.size(file) > 0) {
             size = size.plus(new Size(lines - (hasHeader ? 1 : 0), Files.size(file)));
             List<Column> columns = hasHeader ? columnsOf(file, range.fileName()) : table.stored();
+            new AddedFields(scan, range.fileName()).checkColumns(columns);
             Copy copy = new Copy(file, range.fileName(), remark, columns);
             if (hasQuotes && table.quotesAreAssumed()) {
                 refuseAmbiguousQuotes(copy);
@@ -201,6 +203,7 @@ public final class SplitCopy {
         }
         excerpt.drop(excludedGroups(file, own), scan.maxRows() - size.rows());
         if (excerpt.rows() > 0) {
+            new AddedFields(scan, range.fileName()).checkColumns(own);
             // DuckDB renames a column that has no name, or the name of another one.
             Predicate<String> isRead = name -> name.isEmpty()
                     || scan.columns().keySet().stream()
@@ -218,8 +221,9 @@ public final class SplitCopy {
             Optional<Column> found = own.stream()
                     .filter(each -> each.name().equalsIgnoreCase(column.name()))
                     .findFirst();
-            if (!isUnion() && found.filter(column::hasShapeOf).isPresent()) {
-                columns.add(new Column(column.name(), found.get().type()));
+            if (!isUnion() && found.isPresent()) {
+                SqlType type = SqlType.of(column).withScalarsOf(SqlType.of(found.get()));
+                columns.add(new Column(column.name(), type.sql()));
             } else if (!isUnion() || found.isPresent()) {
                 columns.add(column);
             }
@@ -260,7 +264,9 @@ public final class SplitCopy {
             }
         }
         if (table.kind() == Table.Kind.JSON) {
-            checkKeys();
+            for (Copy copy : copies) {
+                new AddedFields(scan, copy.original()).checkKeys(duck, copy.file());
+            }
         }
         return runs.isEmpty() ? Column.noRows(scan.columns().values()) : String.join(" UNION ALL ", runs);
     }
@@ -361,29 +367,6 @@ public final class SplitCopy {
             options.put("auto_detect", "false");
         }
         return Table.reader(table.kind(), alike.stream().map(Copy::file).toList(), options);
-    }
-
-    /** Refuses a key that the sample did not have if the query reads whole rows, as DuckDB does. Its values would be lost. */
-    private void checkKeys() throws IOException {
-        if (table.options().containsKey("auto_detect")
-                || "'false'".equals(table.options().get("records"))
-                || table.isSet("ignore_errors")
-                || !table.stored().stream().allMatch(column -> scan.columns().containsKey(column.name()))) {
-            return;
-        }
-        String type = "STRUCT(" + list(table.stored(), column -> column.sql() + " " + column.type()) + ")";
-        for (Copy copy : copies) {
-            // The merged structure is a row with every key. Reading it with the table's type drops the unknown ones.
-            List<List<String>> lost = duck.rows("""
-                    WITH merged(j) AS (SELECT json_group_structure(json) FROM read_json_objects(%s, hive_partitioning = false))
-                    SELECT fullkey FROM merged, json_tree(j)
-                    EXCEPT SELECT fullkey FROM merged, json_tree(to_json(json_transform(j, to_json(%s)))) ORDER BY 1 LIMIT 1""".formatted(literal(copy.file()), literal(type)));
-            if (!lost.isEmpty()) {
-                throw new FormatException("file " + copy.original() + " has the key "
-                        + lost.get(0).get(0) + ", which the sampled rows lack: give the option " + table.name()
-                        + ".sample_size=-1, or name the columns (--read on the command line)");
-            }
-        }
     }
 
     /** Reads each copy on its own after a failure, because DuckDB's messages do not always name a damaged file. */
