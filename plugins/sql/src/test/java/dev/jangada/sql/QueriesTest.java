@@ -3,6 +3,7 @@ package dev.jangada.sql;
 import static dev.jangada.sql.duck.SqlText.identifier;
 import static dev.jangada.sql.duck.SqlText.list;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -11,12 +12,14 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of rows, types, fallbacks, sizes and mistakes. */
@@ -90,6 +93,48 @@ class QueriesTest {
                         .isEqualTo(sorted);
             }
             assertThat(SPLIT.run(query + " LIMIT 2", oracle).rows()).isEqualTo(sorted.subList(0, 2));
+        }
+    }
+
+    /** DuckDB passes the inputs of a union to a grouping in an order of its own. */
+    @ParameterizedTest
+    @ValueSource(strings = {"()", "k", "ROLLUP (k)"})
+    void aggregatesSeeTheInputsOfAUnionInOrder(String keys) throws Exception {
+        String query =
+                "WITH c AS MATERIALIZED (FROM t ORDER BY n) SELECT first(n), last(n), list(n) FROM (%s) GROUP BY "
+                        + keys + " ORDER BY ALL";
+        String union = "FROM c WHERE n < 20 UNION ALL FROM c WHERE n BETWEEN 20 AND 39 UNION ALL FROM c WHERE n > 39";
+        for (QueryRun run : List.of(SPLIT, QueryRun.DEFAULTS)) {
+            assertThat(run.run(query.formatted(union), oracle).rows())
+                    .isEqualTo(oracle.answer(query.formatted("FROM c").replace("(n)", "(n ORDER BY n)")));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            128MiB ; 1500000 ; last(n) = k + 1500000
+            238MiB ;  500000 ; first(n) = k AND starts_with(string_agg(n), k || ',')
+            """)
+    void aggregatesSeeRowsInOrderIfTheGroupingSpills(String memory, String groups, String isRight) throws Exception {
+        String query =
+                "SELECT count_if(#1) FROM (SELECT %s FROM (SELECT n, n %% %s AS k FROM range(3000000) r(n)) GROUP BY k)"
+                        .formatted(isRight, groups);
+        assertThat(QueryRun.DEFAULTS.with("memory", memory).run(query, oracle).rows())
+                .containsExactly(List.of(groups));
+    }
+
+    /** With a thread for reads, the input of the union whose read ended first came first. */
+    @Test
+    void partInOneTaskRepeatsItsResult() throws Exception {
+        oracle.table("u", "SELECT range AS n FROM range(20000)", 1);
+        String union = IntStream.range(0, 12)
+                .mapToObj(i -> "FROM u WHERE n % 12 = " + i)
+                .collect(joining(" UNION ALL "));
+        String query = "SELECT hash(list(n))::VARIANT FROM (" + union + ") GROUP BY n % 5";
+        QueryRun.Result first = QueryRun.DEFAULTS.run(query, oracle);
+        assertThat(first.fellBack()).isTrue();
+        for (int run = 0; run < 10; run++) {
+            assertThat(QueryRun.DEFAULTS.run(query, oracle).rows()).isEqualTo(first.rows());
         }
     }
 

@@ -76,6 +76,8 @@ class TableFilesTest {
         Files.writeString(file("2.csv"), "b,a\n\"u,v\",3\nw,4\n");
         oracle.execute("COPY (SELECT 5 AS a, 'z' AS b) TO " + literal(file("3.csv.gz")));
         check("csv", 9, 0);
+        oracle.check(QueryRun.DEFAULTS, "SELECT last(a) FROM t", true);
+        oracle.check(QueryRun.DEFAULTS, "SELECT last(a), list(a) FROM t GROUP BY a <> b", true);
     }
 
     @ParameterizedTest
@@ -254,6 +256,7 @@ class TableFilesTest {
             json | "#" | 2020-01-01 | 2020-01-02 | 2020-01-02 10:30:00
             json | {"order": 1, "a, (\\"b": [["#"]], "s": "10:00:00+03"} | 2020-01-01 10:00:00 | 2020-01-02 10:00:00 | 2020-01-02 10:00:00-00:30
             json | "#" | 2020-01-01 | 2020-01-02 | 25/01/20
+            json | {"b": #} | true | 0 | 77
             json | # | null | null | 77
             json | [{"NULL": 1, "w": #}] | null | null | 77
             """)
@@ -494,6 +497,40 @@ class TableFilesTest {
         for (String query : List.of("FROM t ORDER BY a, b", "SELECT to_json(t) FROM t")) {
             oracle.assertRefused(QueryRun.DEFAULTS, query, "3." + format, "field c,", "t.union_by_name=true");
         }
+    }
+
+    /** pandas writes integers as doubles in a file that has a missing value. */
+    @Test
+    void commonTypeOfParquetFilesDoesNotRound() throws Exception {
+        QueryRun union = QueryRun.DEFAULTS.with("t.union_by_name", "true");
+        oracle.execute("COPY (SELECT 5::DOUBLE AS id) TO " + literal(file("1.parquet")));
+        oracle.execute("COPY (SELECT 9007199254740992 AS id) TO " + literal(file("2.parquet")));
+        oracle.table("t", directory.resolve("t"), "parquet", ", union_by_name = true")
+                .check(union, "FROM t", true);
+        oracle.execute("COPY (SELECT 9007199254740993 AS id) TO " + literal(file("3.parquet")));
+        oracle.assertRefused(union, "FROM t", "3.parquet", "9007199254740993", "separate tables");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            parquet | {a: NULL} | {a: 1.5} | v.a | union_by_name | true | 1.5
+            csv | '01/02/2026' | '01/13/2026' | v | dateformat | %m/%d/%Y | 2026-01-13
+            json | {a: 1} | {A: 2} | v.A | maximum_depth | 1 | 2
+            csv | 1 | 2 | parse_filename(filename) | filename | true | 2.csv
+            """)
+    void refusalNamesAnOptionThatHelps(
+            String format, String first, String second, String selected, String option, String value, String last)
+            throws Exception {
+        oracle.execute("COPY (SELECT " + first + " AS v) TO " + literal(file("1." + format)));
+        oracle.execute("COPY (SELECT " + second + " AS v) TO " + literal(file("2." + format)));
+        oracle.tables().put("t", directory.resolve("t"));
+        String query = "SELECT last(" + selected + ") FROM t";
+        oracle.assertRefused(QueryRun.DEFAULTS, query, "." + option);
+        assertThat(QueryRun.DEFAULTS
+                        .with("t." + option, value)
+                        .run(query, oracle)
+                        .rows())
+                .containsExactly(List.of(last));
     }
 
     @Test

@@ -70,10 +70,7 @@ record Database(Key key, Path directory, DuckDBConnection root) {
         Properties options = new Properties();
         options.putAll(Map.of(
                 "threads", "1",
-                "async_threads",
-                        key.mode() == Duck.Mode.RUN_IN_MEMORY
-                                ? "1"
-                                : "0", // A recursive query waits forever for a read without one.
+                "async_threads", "0", // With such a thread, the order of rows depends on which read ends first.
                 "memory_limit", memoryLimit(key) + "B",
                 "temp_directory",
                         key.mode() == Duck.Mode.RUN ? directory.resolve(SPILLS).toString() : "",
@@ -84,6 +81,10 @@ record Database(Key key, Path directory, DuckDBConnection root) {
                 "enable_external_file_cache", "false"));
         Connection root = new DuckDBDriver().connect("jdbc:duckdb:", options);
         try (Statement statement = root.createStatement()) {
+            if (key.mode() == Duck.Mode.RUN_IN_MEMORY) {
+                // A recursive query would wait forever for an asynchronous read.
+                statement.execute("SET GLOBAL disable_parquet_prefetching = true; SET GLOBAL read_ahead_depth = 0");
+            }
             statement.execute("""
                     SELECT error('SQL needs DuckDB %1$s, but this process has loaded ' || version()) WHERE version() <> '%1$s';
                     SET GLOBAL TimeZone = %2$s; SET GLOBAL Calendar = 'gregorian';

@@ -211,7 +211,14 @@ public final class Duck implements AutoCloseable {
 
         // The end of a CSV error lists all options, which would push its cause out of the tail of the log.
         String message = original.replaceFirst("(?s)\\s*\n  file = .*", "")
-                .replaceFirst("(?s)^.*?pending query result\\s*Error: ", "");
+                .replaceFirst("(?s)^.*?pending query result\\s*Error: ", "")
+                // DuckDB's advice would drop one of two keys that differ in case.
+                .replace(
+                        "auto-detected in JSON, try ignore_errors=true",
+                        "auto-detected in JSON: give the option TABLE.maximum_depth=1 to keep nested values as JSON (--read on the command line)")
+                .replace(
+                        "column \"filename\" not found in FROM clause",
+                        "column \"filename\" not found in FROM clause (--read TABLE.filename=true adds it)");
         for (var name : displayNames.entrySet()) {
             message = message.replace(name.getKey(), name.getValue());
         }

@@ -144,6 +144,9 @@ final class Block {
                 Syntax.replace(call, bits);
             }
         }
+        if (!keys.isEmpty()) {
+            calls.forEach(Block::keepOrder);
+        }
         List<Plan.Call> defined = defineAggregates(calls, derived);
         Syntax.find(later, node -> indexOfKey.apply(node) >= 0)
                 .forEach(node -> Syntax.replace(node, keys.get(indexOfKey.apply(node))));
@@ -156,6 +159,19 @@ final class Block {
         }
         plan = new Plan.Compute(
                 new Plan.Aggregate(plan, keys.stream().distinct().toList(), defined), derived, false);
+    }
+
+    /** Makes the order of an aggregate's input explicit. When a grouping spills, DuckDB merges its partial results in another order. */
+    private static void keepOrder(ObjectNode call) {
+        if (Functions.POSITIONAL.contains(Syntax.function(call))
+                && !call.path("distinct").asBoolean()
+                && call.at("/order_bys/orders").isEmpty()) {
+            ObjectNode order = call.withArray("/order_bys/orders")
+                    .addObject()
+                    .put("type", "ASCENDING")
+                    .put("null_order", "NULLS LAST");
+            Syntax.replace(order.putObject("expression"), Plan.Aggregate.ROW_NUMBER);
+        }
     }
 
     private static boolean isAggregate(JsonNode node) {
@@ -308,8 +324,10 @@ final class Block {
     }
 
     /** Keeps the first row of each key, and returns the columns that replace {@code all}. */
-    private List<Column> distinct(List<Column> all, List<Column> keys, List<Plan.SortKey> order) {
-        String sorted = order.isEmpty() ? "" : " ORDER BY " + list(order, Plan.SortKey::sql);
+    private List<Column> distinct(List<Column> all, List<Column> keys, List<Plan.SortKey> written) {
+        List<Plan.SortKey> order = new ArrayList<>(written);
+        order.add(new Plan.SortKey(Plan.Aggregate.ROW_NUMBER, "ASC NULLS LAST"));
+        String sorted = " ORDER BY " + list(order, Plan.SortKey::sql);
         Map<Column, Plan.Call> firsts = new LinkedHashMap<>();
         all.stream().filter(column -> !keys.contains(column)).distinct().forEach(column -> {
             List<Column> read = Stream.concat(Stream.of(column), order.stream().map(Plan.SortKey::column))

@@ -34,6 +34,10 @@ final class Functions {
     static final Set<String> COMMUTATIVE = words(
             "approx_count_distinct avg cume_dist dense_rank median percent_rank quantile_cont quantile_disc rank");
 
+    /** The results of these show the order of their rows. */
+    static final Set<String> POSITIONAL =
+            words("any_value arbitrary array_agg first group_concat last list listagg string_agg");
+
     private Functions() {}
 
     private static Set<String> words(String text) {

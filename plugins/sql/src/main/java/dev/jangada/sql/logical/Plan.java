@@ -57,7 +57,10 @@ public sealed interface Plan {
     record Key(Column left, String operator, Column right) {}
 
     /** Groups rows. Without keys, the result has exactly one row. */
-    record Aggregate(Plan input, List<Column> keys, List<Call> calls) implements Plan {}
+    record Aggregate(Plan input, List<Column> keys, List<Call> calls) implements Plan {
+        /** A column that calls can read, although the input lacks it. It increases from each row of a group to the next. */
+        public static final Column ROW_NUMBER = new Column("__number", "BIGINT");
+    }
 
     /** Adds the results of window functions with the same partitions. */
     record Window(Plan input, List<Column> keys, List<Call> calls, boolean keepsOrder) implements Plan {}

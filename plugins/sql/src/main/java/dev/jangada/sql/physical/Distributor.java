@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import dev.jangada.planner.staged.Size;
 import dev.jangada.planner.staged.StagedOperator;
 import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.logical.Expression;
 import dev.jangada.sql.logical.FieldUse;
 import dev.jangada.sql.logical.Plan;
@@ -243,7 +244,9 @@ public final class Distributor {
         boolean needsOrder =
                 keys.stream().anyMatch(Column::hasEqualForms) || calls.stream().anyMatch(Plan.Call::dependsOnOrder);
         Map<Column, String> values = values(calls, call -> call.expression().sql());
-        Relation rows = place(aggregate.input(), withArguments(keys, calls), needsOrder);
+        List<Column> read = new ArrayList<>(withArguments(keys, calls));
+        boolean numbersRows = read.remove(Plan.Aggregate.ROW_NUMBER);
+        Relation rows = place(aggregate.input(), read, needsOrder);
         if (!exchanges.isGrouped(rows, keys)
                 && calls.stream().allMatch(call -> call.merge().isPresent())) {
             rows = (needsOrder ? rows.ordered() : rows)
@@ -262,11 +265,12 @@ public final class Distributor {
                     "aggregate",
                     "An aggregate without keys whose partial results cannot be merged");
         }
-        rows = exchanges
-                .group(rows, keys, needsOrder)
-                .select(result, values, grouping)
-                .unordered()
-                .map(each -> each.doing("aggregate"));
+        rows = exchanges.group(rows, keys, needsOrder);
+        if (numbersRows) {
+            rows = rows.select(
+                    withArguments(keys, calls), Map.of(Plan.Aggregate.ROW_NUMBER, "row_number() OVER ()"), "");
+        }
+        rows = rows.select(result, values, grouping).unordered().map(each -> each.doing("aggregate"));
         return keys.isEmpty() ? rows.withRows(1).map(oneRow -> oneRow.with(oneRow.sql(), true)) : rows;
     }
 
@@ -329,13 +333,12 @@ public final class Distributor {
                         > 1) {
             return all;
         }
-        List<Branch> small = all.ordered().branches();
-        String sql = String.join(
-                " UNION ALL ",
-                small.stream().map(branch -> "(" + branch.sql() + ")").toList());
+        List<Branch> small = (needsOrder ? all.ordered() : all).branches();
+        List<String> queries = small.stream().map(Branch::sql).toList();
+        String sql = needsOrder ? SqlText.orderedUnion(queries) : SqlText.union(queries);
         return Relation.of(
                 small.stream()
-                        .reduce((first, next) -> first.with(next, sql, true))
+                        .reduce((first, next) -> first.with(next, sql, needsOrder))
                         .orElseThrow()
                         .inOneTask(),
                 wanted,

@@ -38,6 +38,9 @@ record Conversion(Table table, String column) {
         // DuckDB takes a leading zero or a plus sign for text, as in a postal code or a telephone number.
         losses.put(INTEGERS, fraction + " OR %1$s BETWEEN '00' AND '0:' OR starts_with(%1$s, '+')");
         losses.put("\"NULL\"", "%1$s IS NOT NULL");
+        if (table.kind() == Table.Kind.JSON) {
+            losses.put("BOOLEAN", "TRY_CAST(%1$s AS DOUBLE) NOT IN (0, 1)");
+        }
         // The lengths only save time. A reader that has a format refuses other text itself.
         losses.put("TIME", "strlen(%1$s) > 8 AND (contains(%1$s, '-') OR regexp_matches(%1$s, " + ZONE + "))");
         if (!table.options().containsKey("timestampformat")) {
@@ -75,11 +78,17 @@ record Conversion(Table table, String column) {
                                         .orElse("false"),
                         literal("the column " + read.sql() + " has the type " + wanted.type() + ", which cannot hold "),
                         read.sql(),
-                        literal(": give the option " + table.name() + "." + remedy(wanted)),
+                        literal(": " + remedy(wanted)),
                         value);
     }
 
     private String remedy(Column wanted) {
+        return table.kind() == Table.Kind.PARQUET && table.isSet("union_by_name")
+                ? "give the files of each type as separate tables, and cast the column before UNION ALL"
+                : "give the option " + table.name() + "." + option(wanted);
+    }
+
+    private String option(Column wanted) {
         if (table.kind() == Table.Kind.PARQUET) {
             return "union_by_name=true";
         }

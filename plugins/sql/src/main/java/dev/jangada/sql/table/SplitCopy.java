@@ -9,6 +9,7 @@ import dev.jangada.api.format.InputRange;
 import dev.jangada.planner.staged.Size;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.duck.SqlType;
 import dev.jangada.tables.parquet.ParquetExcerpt;
 import java.io.BufferedInputStream;
@@ -221,10 +222,10 @@ public final class SplitCopy {
             Optional<Column> found = own.stream()
                     .filter(each -> each.name().equalsIgnoreCase(column.name()))
                     .findFirst();
-            if (!isUnion() && found.isPresent()) {
+            if (found.isPresent()) {
                 SqlType type = SqlType.of(column).withScalarsOf(SqlType.of(found.get()));
                 columns.add(new Column(column.name(), type.sql()));
-            } else if (!isUnion() || found.isPresent()) {
+            } else if (!isUnion()) {
                 columns.add(column);
             }
         }
@@ -268,7 +269,7 @@ public final class SplitCopy {
                 new AddedFields(scan, copy.original()).checkKeys(duck, copy.file());
             }
         }
-        return runs.isEmpty() ? Column.noRows(scan.columns().values()) : String.join(" UNION ALL ", runs);
+        return runs.isEmpty() ? Column.noRows(scan.columns().values()) : SqlText.orderedUnion(runs);
     }
 
     /** Only the reader can drop a bad row. With {@code ignore_errors}, our own conversion is therefore a separate pass. */
@@ -379,14 +380,27 @@ public final class SplitCopy {
                     readAll(query(List.of(copy), true));
                 }
             } catch (FormatException e) {
-                String advice = table.kind() == Table.Kind.PARQUET
-                                && !String.valueOf(e.getMessage()).contains("union_by_name")
-                        ? ""
-                        : " (DuckDB's options are given as --read " + table.name() + ".OPTION=VALUE)";
                 throw new FormatException(
-                        "file " + copy.original() + copy.remark() + " cannot be read" + advice + ": " + e.getMessage(),
+                        "file " + copy.original() + copy.remark() + " cannot be read"
+                                + advice(String.valueOf(e.getMessage())) + ": " + e.getMessage(),
                         e);
             }
         }
+    }
+
+    /** DuckDB's own advice is incomplete, because it does not know that the types come from other files or rows. */
+    private String advice(String error) {
+        boolean isMismatch = error.matches("(?s)Conversion Error.*|.*JSON transform error.*");
+        String advice = " (DuckDB's options are given as --read %s.OPTION=VALUE)";
+        if (table.kind() == Table.Kind.PARQUET) {
+            advice = !isUnion() && (isMismatch || error.contains("union_by_name"))
+                    ? " with the schema of the first file (try --read %s.union_by_name=true)"
+                    : "";
+        } else if (isMismatch && error.matches("(?s).*'(DATE|TIMESTAMP)'.*")) {
+            advice = " (give the format of its dates with --read %1$s.dateformat or %1$s.timestampformat)";
+        } else if (isMismatch && table.declared().isEmpty()) {
+            advice = " with the detected types (try --read %s.sample_size=-1)";
+        }
+        return advice.formatted(table.name());
     }
 }
