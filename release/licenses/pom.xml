@@ -98,6 +98,14 @@
                         </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                       </fileMappers>
                     </artifactItem>
+                    <!-- DuckDB contains data from ICU. We take only the license from this jar. -->
+                    <artifactItem>
+                      <groupId>com.ibm.icu</groupId>
+                      <artifactId>icu4j</artifactId>
+                      <version>73.2</version>
+                      <includes>LICENSE</includes>
+                      <outputDirectory>${licenses.directory}/texts/unicode</outputDirectory>
+                    </artifactItem>
                   </artifactItems>
                 </configuration>
               </execution>
