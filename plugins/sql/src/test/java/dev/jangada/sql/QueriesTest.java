@@ -96,6 +96,80 @@ class QueriesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT unnest(list(n ORDER BY n DESC)) FROM t WHERE k = 1 GROUP BY k",
+                "SELECT k, list(e) FROM (SELECT k, unnest([max(n), 0, 7]) AS e FROM t GROUP BY k) GROUP BY k ORDER BY k",
+                "SELECT n, list(e) FROM (SELECT DISTINCT n, [n, 0, 7] AS l FROM t), unnest(l) u(e) GROUP BY n ORDER BY n",
+                "SELECT (SELECT first(n) FROM (FROM t WHERE k = g ORDER BY n DESC LIMIT 3)) FROM range(4) r(g) ORDER BY g",
+                "SELECT (SELECT list(n) FROM (FROM t WHERE k = g ORDER BY n DESC OFFSET 1)) FROM range(4) r(g) ORDER BY g",
+                "SELECT (SELECT n FROM (FROM t WHERE k = g ORDER BY n DESC LIMIT 3) LIMIT 1) FROM range(4) r(g) ORDER BY g",
+                "SELECT string_agg(e) FROM t, unnest(['z', 'a', 'm']) u(e) WHERE n = 1",
+                "SELECT n, rank() OVER (ORDER BY n DESC) FROM t LIMIT 3",
+                "SELECT k, sum(n) OVER (ORDER BY nullif(-n, -5) NULLS FIRST) FROM t",
+                "SELECT n, lag(n) OVER (PARTITION BY k ORDER BY n DESC) FROM t WHERE k = 1",
+                "SELECT k, list(n) FROM (FROM t QUALIFY lag(n) OVER (PARTITION BY k ORDER BY -n) > 9) GROUP BY k ORDER BY k"
+            })
+    void listsAndWindowsGiveRowsTheirOrder(String query) throws Exception {
+        rowsHaveTheOrderThatDuckDbGivesThem(query);
+    }
+
+    /** One DuckDB reverses this order if it builds its hash table from the subquery. */
+    @Test
+    void aggregatesSeeTheOrderOfALateralSubquery() throws Exception {
+        String query =
+                "SELECT g, list(%s) FROM range(4) r(g), LATERAL (FROM t WHERE k = g ORDER BY n DESC LIMIT 3) GROUP BY g ORDER BY g";
+        for (QueryRun run : List.of(SPLIT, QueryRun.DEFAULTS)) {
+            assertThat(run.run(query.formatted("n"), oracle).rows())
+                    .isEqualTo(oracle.answer(query.formatted("n ORDER BY n DESC")));
+        }
+    }
+
+    @Test
+    void tiedRowsFollowTheirRowNumbers() throws Exception {
+        assertThat(SPLIT.run("SELECT n, row_number() OVER (ORDER BY k) FROM t", oracle)
+                        .rows())
+                .extracting(row -> Integer.parseInt(row.get(1)))
+                .isSorted();
+    }
+
+    /** Each of these clauses keeps all rows of the table, so it must not change a value that depends on their order. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "t JOIN range(4) d(k) USING (k) JOIN t u USING (n, k)",
+                "t LEFT JOIN (VALUES (1)) d(k) USING (k)",
+                "t LEFT JOIN (SELECT 500 - range AS n FROM range(480)) USING (n)",
+                "(SELECT k, max(n) AS m FROM t GROUP BY k) JOIN t USING (k)",
+                "t WHERE n IN (SELECT 59 - n FROM t)",
+                "t WHERE n NOT IN (SELECT n + 60 FROM t)",
+                "t WHERE n <= (SELECT max(n) FROM t u WHERE u.k = t.k)",
+                "t QUALIFY count(*) OVER (PARTITION BY k) > 1"
+            })
+    void valuesThatDependOnOrderSurviveALookup(String from) throws Exception {
+        for (String query : List.of(
+                "SELECT k, first(n), last(n), list(n) FROM (FROM %s) GROUP BY k ORDER BY k",
+                "SELECT k, json_group_array(n) FROM (FROM %s) GROUP BY k ORDER BY k",
+                "SELECT DISTINCT ON (k) k, n FROM (FROM %s) ORDER BY k",
+                "SELECT n, lag(n) OVER () FROM (FROM %s) WHERE k = 1")) {
+            for (QueryRun run : List.of(SPLIT, QueryRun.broadcasting(600), QueryRun.DEFAULTS)) {
+                assertThat(run.run(query.formatted(from), oracle).rows())
+                        .as("%s with %s", query.formatted(from), run)
+                        .isEqualTo(oracle.answer(query.formatted("t")));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"n", "any_value(n)", "list(n ORDER BY n)", "sum(n::DOUBLE) OVER ()", "lag(n) OVER (ORDER BY n)"})
+    void joinDoesNotRestoreTheOrderOfFilesForOtherValues(String value) throws Exception {
+        assertThat(SPLIT.run("SELECT " + value + " FROM t JOIN t u USING (n)", oracle)
+                        .names())
+                .noneMatch(name -> name.contains("restore order"));
+    }
+
     /** DuckDB passes the inputs of a union to a grouping in an order of its own. */
     @ParameterizedTest
     @ValueSource(strings = {"()", "k", "ROLLUP (k)"})

@@ -52,6 +52,10 @@ class RandomQuerySimTest {
                 }
                 boolean isSorted = seed % 3 == 0;
                 String query = new RandomQueries(new Random(new SplittableRandom(seed).nextLong())).query(isSorted);
+                if (seed % 7 == 0) {
+                    // Row numbers make the joins and windows below them restore the order of their rows.
+                    query = "FROM (" + query + ") QUALIFY row_number() OVER () > 0";
+                }
                 QueryRun run = seed % 5 < 2
                         ? QueryRun.hashing(1_800)
                         : seed % 5 < 4 ? QueryRun.broadcasting(1_800) : QueryRun.DEFAULTS;

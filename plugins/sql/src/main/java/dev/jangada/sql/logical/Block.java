@@ -234,13 +234,11 @@ final class Block {
             boolean isPlain = !call.path("distinct").asBoolean()
                     && call.at("/order_bys/orders").isEmpty()
                     && call.path("arguments").size() <= 1;
-            // The rows in a frame of ROWS depend on the order of peers.
-            boolean countsRows = Stream.of("start", "end")
-                    .anyMatch(edge -> call.path(edge).asText().endsWith("ROWS"));
             boolean isExact = !result.hasEqualForms()
                     || columns.readBy(call.path("arguments")).stream().noneMatch(Column::hasEqualForms);
-            boolean ignoresOrder =
-                    (merge.isPresent() || Functions.COMMUTATIVE.contains(name)) && isExact && !countsRows;
+            boolean ignoresOrder = (merge.isPresent() || Functions.COMMUTATIVE.contains(name))
+                    && isExact
+                    && !Syntax.hasFrameOfRows(call);
             defined.add(new Plan.Call(
                     result,
                     expression,
@@ -274,8 +272,31 @@ final class Block {
                 call.putArray("partitions").addAll(Syntax.elements(partitions));
                 compute(inputs(call));
             }
-            plan = new Plan.Window(plan, keys, define(window.getValue()), partitions.isNull());
+            window(keys, window.getValue(), partitions.isNull());
         }
+    }
+
+    /** Adds calls with the same partitions. The first {@code ORDER BY} among them orders the result, and its row numbers break ties. */
+    private void window(List<Column> keys, List<ObjectNode> calls, boolean keepsOrder) throws IOException {
+        List<JsonNode> orders = calls.stream()
+                .map(call -> Syntax.elements(call.path("orders").deepCopy()))
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        Optional<ObjectNode> number = calls.stream()
+                .filter(call -> Syntax.function(call).equals("row_number")
+                        && call.path("arg_orders").isEmpty()
+                        && Syntax.elements(call.path("orders")).equals(orders))
+                .findFirst();
+        List<Plan.Call> defined = define(calls);
+        List<Plan.SortKey> order = number.isPresent()
+                ? List.of(Plan.SortKey.ascending(columns.readBy(number.get()).get(0)))
+                : sortKeys(
+                        orders,
+                        compute(orders.stream()
+                                .map(each -> each.path("expression"))
+                                .toList()));
+        plan = new Plan.Window(plan, keys, defined, order, keepsOrder);
     }
 
     /** Computes the select list, and applies {@code DISTINCT ON}, {@code ORDER BY} and {@code LIMIT}. */
@@ -326,7 +347,7 @@ final class Block {
     /** Keeps the first row of each key, and returns the columns that replace {@code all}. */
     private List<Column> distinct(List<Column> all, List<Column> keys, List<Plan.SortKey> written) {
         List<Plan.SortKey> order = new ArrayList<>(written);
-        order.add(new Plan.SortKey(Plan.Aggregate.ROW_NUMBER, "ASC NULLS LAST"));
+        order.add(Plan.SortKey.ascending(Plan.Aggregate.ROW_NUMBER));
         String sorted = " ORDER BY " + list(order, Plan.SortKey::sql);
         Map<Column, Plan.Call> firsts = new LinkedHashMap<>();
         all.stream().filter(column -> !keys.contains(column)).distinct().forEach(column -> {

@@ -62,8 +62,14 @@ public sealed interface Plan {
         public static final Column ROW_NUMBER = new Column("__number", "BIGINT");
     }
 
-    /** Adds the results of window functions with the same partitions. */
-    record Window(Plan input, List<Column> keys, List<Call> calls, boolean keepsOrder) implements Plan {}
+    /**
+     * Adds the results of window functions with the same partitions.
+     *
+     * @param order the order of the result within a partition, by columns of the input or of the calls
+     * @param keepsOrder whether the calls have neither {@code PARTITION BY} nor {@code ORDER BY}
+     */
+    record Window(Plan input, List<Column> keys, List<Call> calls, List<SortKey> order, boolean keepsOrder)
+            implements Plan {}
 
     /**
      * A call of an aggregate or a window function.
@@ -78,6 +84,10 @@ public sealed interface Plan {
 
     /** A column with a direction such as {@code ASC NULLS LAST}. */
     record SortKey(Column column, String direction) {
+        public static SortKey ascending(Column column) {
+            return new SortKey(column, "ASC NULLS LAST");
+        }
+
         public String sql() {
             return column.sql() + " " + direction;
         }

@@ -144,6 +144,12 @@ public final class Syntax {
         return node.path("function_name").asText().toLowerCase(Locale.ROOT);
     }
 
+    /** Returns whether a window function has a frame of {@code ROWS}, whose rows depend on the order of peers. */
+    static boolean hasFrameOfRows(JsonNode call) {
+        return call.path("start").asText().endsWith("ROWS")
+                || call.path("end").asText().endsWith("ROWS");
+    }
+
     /** Returns the outermost objects in a tree that satisfy a condition. */
     static List<ObjectNode> find(JsonNode tree, Predicate<JsonNode> condition) {
         if (tree instanceof ObjectNode object && condition.test(tree)) {

@@ -41,8 +41,12 @@ public final class Translator {
 
     private int opaqueInputs;
 
-    /** The operators of a query, and how they use the fields of its tables. */
-    public record Result(Plan.Output output, FieldUse fields) {}
+    /**
+     * The operators of a query, and how they use the fields of its tables.
+     *
+     * @param showsOrder whether a value shows the order of rows without stating one, as {@code last(x)} does
+     */
+    public record Result(Plan.Output output, FieldUse fields, boolean showsOrder) {}
 
     private Translator(Duck duck, BoundQuery query) throws IOException {
         this.tables = query.tables();
@@ -58,7 +62,8 @@ public final class Translator {
         Translator translator = new Translator(duck, query);
         Plan.Output output = translator.statement(query);
         translator.fields.use(output.columns());
-        return new Result(output, translator.fields.finish(translator.written));
+        return new Result(
+                output, translator.fields.finish(translator.written), ImplicitOrder.isUsedBy(translator.written));
     }
 
     private Plan.Output statement(BoundQuery query) throws IOException {

@@ -10,6 +10,7 @@ import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.logical.Expression;
 import dev.jangada.sql.logical.FieldUse;
 import dev.jangada.sql.logical.Plan;
+import dev.jangada.sql.logical.Translator;
 import dev.jangada.sql.table.Scan;
 import dev.jangada.sql.table.Table;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ public final class Distributor {
     private final Sizing sizing;
     private final List<String> dataSets;
     private final FieldUse fields;
+    private final boolean showsOrder;
     private final Exchanges exchanges;
     private final IdentityHashMap<Plan, Relation> shared = new IdentityHashMap<>();
 
@@ -50,10 +52,11 @@ public final class Distributor {
      * @param dataSets the names of the tables that are inputs of the staged operator, in its order
      * @param measured the results of the fragments that have run
      */
-    public Distributor(Sizing sizing, List<String> dataSets, FieldUse fields, List<Measurement> measured) {
+    public Distributor(Sizing sizing, List<String> dataSets, Translator.Result query, List<Measurement> measured) {
         this.sizing = sizing;
         this.dataSets = dataSets;
-        this.fields = fields;
+        this.fields = query.fields();
+        this.showsOrder = query.showsOrder();
         this.exchanges = new Exchanges(sizing, measured);
     }
 
@@ -97,7 +100,7 @@ public final class Distributor {
                             Plan.Limit.NONE)
                     .select(wanted, Map.of(), "WHERE " + filter.condition().sql());
         } else if (plan instanceof Plan.Join join) {
-            return join(join, wanted, needsOrder ? LeadingSide.of(join) : LeadingSide.NONE);
+            return join(join, wanted, needsOrder ? LeadingSide.of(join, showsOrder) : LeadingSide.NONE);
         } else if (plan instanceof Plan.Aggregate aggregate) {
             return aggregate(aggregate).select(wanted);
         } else if (plan instanceof Plan.Window window) {
@@ -189,38 +192,61 @@ public final class Distributor {
                                 .anyMatch(equal -> equal.sql().equals(values.getOrDefault(column, column.sql()))))
                         .collect(Collectors.toSet()))
                 .toList();
-        return input.select(result, values, "").withKeys(keys).select(wanted);
+        // A later sort by values would mix up the elements of a list.
+        return (needsOrder && compute.unnests() ? input.ordered() : input)
+                .select(result, values, "")
+                .withKeys(keys)
+                .select(wanted);
     }
 
     private Relation join(Plan.Join join, List<Column> wanted, LeadingSide leader) {
         List<Column> read = Branch.concat(wanted, join.condition().columns()).stream()
                 .filter(column -> !column.equals(join.mark()))
                 .toList();
+        // The other side orders the matches of a row.
+        boolean ordersBoth =
+                showsOrder && leader != LeadingSide.NONE && join.kind().returns(leader != LeadingSide.LEFT);
+        boolean leftLeads = leader == LeadingSide.LEFT;
         Relation right = place(
                 join.right(),
                 read.stream()
                         .filter(column -> !join.leftColumns().contains(column))
                         .toList(),
-                leader == LeadingSide.RIGHT);
+                ordersBoth || leader == LeadingSide.RIGHT);
         Relation left = place(
-                join.left(), read.stream().filter(join.leftColumns()::contains).toList(), leader == LeadingSide.LEFT);
-        boolean leftLeads = leader == LeadingSide.LEFT;
-        if (leader == LeadingSide.NONE || !(leftLeads ? left : right).hasOrder()) {
-            return new JoinPlacement(join, left, right, wanted, exchanges, sizing).place();
+                join.left(), read.stream().filter(join.leftColumns()::contains).toList(), ordersBoth || leftLeads);
+        Relation leading = leftLeads ? left : right;
+        Relation other = leftLeads ? right : left;
+        List<Column> positions = new ArrayList<>();
+        if (leader != LeadingSide.NONE && leading.hasOrder()) {
+            leading = exchanges.numbered(leading, Exchanges.POSITION);
+            positions.add(Exchanges.POSITION);
         }
-        Relation numbered = exchanges.numbered(leftLeads ? left : right);
+        if (ordersBoth && other.hasOrder()) {
+            other = exchanges.numbered(other, Exchanges.OTHER_POSITION);
+            positions.add(Exchanges.OTHER_POSITION);
+        }
         JoinPlacement placement = new JoinPlacement(
                 join,
-                leftLeads ? numbered : left,
-                leftLeads ? right : numbered,
-                Branch.concat(wanted, List.of(Exchanges.POSITION)),
+                leftLeads ? leading : other,
+                leftLeads ? other : leading,
+                Branch.concat(wanted, positions),
                 exchanges,
                 sizing);
         Relation rows = placement.place();
-        List<Plan.SortKey> position = List.of(new Plan.SortKey(Exchanges.POSITION, "ASC NULLS LAST"));
-        return (placement.hasKeptInPlace(numbered) ? rows.sorted(position, "") : exchanges.sort(rows, position))
+        if (positions.isEmpty()) {
+            return rows;
+        }
+        List<Plan.SortKey> order = ascending(positions);
+        return (placement.hasKeptInPlace(leading.hasOrder() ? leading : other)
+                        ? rows.sorted(order, "")
+                        : exchanges.sort(rows, order))
                 .map(each -> each.doing("restore order"))
                 .select(wanted);
+    }
+
+    private static List<Plan.SortKey> ascending(List<Column> columns) {
+        return columns.stream().map(Plan.SortKey::ascending).toList();
     }
 
     private static List<Column> withArguments(List<Column> columns, List<Plan.Call> calls) {
@@ -277,9 +303,16 @@ public final class Distributor {
     private Relation window(Plan.Window window, List<Column> wanted, boolean needsOrder) {
         Map<Column, String> values =
                 values(window.calls(), call -> call.expression().sql());
+        boolean sorts = needsOrder
+                && !window.keepsOrder()
+                && (showsOrder || !window.order().isEmpty());
+        List<Plan.SortKey> order = sorts ? Branch.concat(ascending(window.keys()), window.order()) : List.of();
+        List<Column> result =
+                Branch.concat(wanted, order.stream().map(Plan.SortKey::column).toList());
         List<Column> passed =
-                wanted.stream().filter(column -> !values.containsKey(column)).toList();
-        boolean dependsOnOrder = window.calls().stream().anyMatch(Plan.Call::dependsOnOrder);
+                result.stream().filter(column -> !values.containsKey(column)).toList();
+        boolean isStable = sorts && showsOrder;
+        boolean dependsOnOrder = isStable || window.calls().stream().anyMatch(Plan.Call::dependsOnOrder);
         Relation rows = place(
                 window.input(),
                 withArguments(Branch.concat(passed, window.keys()), window.calls()),
@@ -287,10 +320,18 @@ public final class Distributor {
         if (window.keys().isEmpty()) {
             rows = exchanges.gather(rows.hasOrder() ? rows.ordered() : rows, "window", "A window without PARTITION BY");
         }
-        rows = exchanges
-                .group(rows, window.keys(), dependsOnOrder)
-                .select(wanted, values, "")
-                .map(each -> each.doing("window"));
+        rows = exchanges.group(rows, window.keys(), dependsOnOrder);
+        if (isStable) {
+            List<Column> number = List.of(Exchanges.POSITION);
+            rows = rows.select(
+                    Branch.concat(rows.columns(), number), Map.of(Exchanges.POSITION, "row_number() OVER ()"), "");
+            result = Branch.concat(result, number);
+            order = Branch.concat(order, ascending(number));
+        }
+        rows = rows.select(result, values, "").map(each -> each.doing("window"));
+        if (sorts) {
+            return rows.sorted(order, "").select(wanted);
+        }
         return window.keepsOrder() ? rows : rows.unordered();
     }
 

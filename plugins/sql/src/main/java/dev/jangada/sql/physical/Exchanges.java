@@ -13,8 +13,10 @@ import java.util.Set;
 
 /** Moves rows between tasks. Each move ends a fragment. Used for one query, by one thread. */
 final class Exchanges {
-    /** The column that {@link #numbered} adds. */
+    /** The columns that {@link #numbered} adds. A join can need one for each side. */
     static final Column POSITION = new Column("__position", "BIGINT");
+
+    static final Column OTHER_POSITION = new Column("__other_position", "BIGINT");
 
     private static final int SAMPLES_PER_BUCKET = 200;
     private static final Column SORT_KEY = new Column("__key", "BLOB");
@@ -151,7 +153,8 @@ final class Exchanges {
         if (keys.isEmpty() || isInOneTask(rows)) {
             rows = gather(rows);
         } else if (!isGrouped(rows, keys) && needsOrder && rows.hasOrder()) {
-            return hash(numbered(rows), keys, 0).select(rows.columns(), Map.of(), "ORDER BY " + POSITION.sql());
+            return hash(numbered(rows, POSITION), keys, 0)
+                    .select(rows.columns(), Map.of(), "ORDER BY " + POSITION.sql());
         } else if (!isGrouped(rows, keys)) {
             rows = hash(rows, keys, 0);
         }
@@ -159,11 +162,11 @@ final class Exchanges {
     }
 
     /** Adds the position of each row, with which a later operator can restore their order. */
-    Relation numbered(Relation input) {
+    Relation numbered(Relation input, Column position) {
         Relation rows = input.branches().size() > 1 ? store(input.ordered()) : input.ordered();
         return rows.select(
-                Branch.concat(rows.columns(), List.of(POSITION)),
-                Map.of(POSITION, "(" + Fragment.TASK + " << 40) + row_number() OVER ()"),
+                Branch.concat(rows.columns(), List.of(position)),
+                Map.of(position, "(" + Fragment.TASK + " << 40) + row_number() OVER ()"),
                 "");
     }
 

@@ -7,19 +7,26 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
- * Says which input of a join gives the result its order. SQL leaves that order open, but users rely on it in two cases. They
- * take the first rows of a sorted subquery after a join, and they do not see that a scalar subquery is a join.
+ * Says which input of a join gives the result its order. SQL leaves that order open, but users rely on it in three cases. They
+ * take the first rows of a sorted subquery after a join, they do not see that a scalar subquery is a join, and they call a function
+ * such as {@code last} after a lookup.
  */
 enum LeadingSide {
     LEFT,
     RIGHT,
     NONE;
 
-    static LeadingSide of(Plan.Join join) {
-        if (join.kind().returns(true) && (isSorted(join.left()) || isOneRow(join.right()))) {
+    /** Chooses the side. If a value shows the order, the default is the side that an outer join preserves, or else the larger one. */
+    static LeadingSide of(Plan.Join join, boolean showsOrder) {
+        JoinKind kind = join.kind();
+        if (kind.returns(true) && (isSorted(join.left()) || isOneRow(join.right()))) {
             return LEFT;
+        } else if (kind.returns(false) && (isSorted(join.right()) || isOneRow(join.left()))) {
+            return RIGHT;
+        } else if (!showsOrder) {
+            return NONE;
         }
-        return join.kind().returns(false) && (isSorted(join.right()) || isOneRow(join.left())) ? RIGHT : NONE;
+        return kind.returns(true) && (kind.padsWithNulls(false) || !kind.padsWithNulls(true)) ? LEFT : RIGHT;
     }
 
     /** Returns whether rows have the order of an {@code ORDER BY}. */

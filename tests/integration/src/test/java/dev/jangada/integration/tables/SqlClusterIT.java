@@ -42,8 +42,8 @@ class SqlClusterIT {
     /** Each of two buckets has 150 MiB of text on either side, so the join spills. */
     private static final String SPILLING = """
             WITH wide AS MATERIALIZED (SELECT l_orderkey * 8 + l_linenumber AS id, l_suppkey, l_extendedprice / 7 AS price, l_comment || repeat('x', 500) AS text FROM lineitem),
-            joined AS MATERIALIZED (SELECT a.id, a.l_suppkey % 50 AS k, a.price * b.price AS price FROM wide a JOIN wide b ON a.id = b.id + 1 AND a.text <> b.text)
-            SELECT k, sum(price), first(id), hash(list(id)), sum(n * id) FROM (SELECT *, row_number() OVER (PARTITION BY k) AS n FROM joined) GROUP BY k
+            joined AS MATERIALIZED (SELECT a.id, a.l_suppkey %% 50 AS k, a.price * b.price AS price FROM wide a JOIN wide b ON a.id = b.id + 1 AND a.text <> b.text)
+            SELECT k, sum(price), first(id %1$s), hash(list(id %1$s)), sum(n * id) FROM (SELECT *, row_number() OVER (PARTITION BY k %1$s) AS n FROM joined) GROUP BY k
             UNION ALL SELECT 0, sum(price), 0, 0, 0 FROM joined
             UNION ALL (SELECT k, price, id, 0, 0 FROM joined LIMIT 1000)""";
 
@@ -149,11 +149,15 @@ class SqlClusterIT {
                 .isLessThanOrEqualTo(undisturbed.attempts().started() + 9);
     }
 
-    @Test
-    void joinThatSpillsGivesTheSameBytesAfterKillsAndOnOtherWorkers() throws Exception {
-        Job job = query(SPILLING).arg("memory", "192MiB").reducers(2);
-        Path calm = CLUSTER.data().resolve("calm");
-        Path disturbed = CLUSTER.data().resolve("disturbed");
+    /** The join restores the order of its inputs, unless the functions state an order. Here that order has only ties. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void joinThatSpillsGivesTheSameBytesAfterKillsAndOnOtherWorkers(boolean statesOrder) throws Exception {
+        Job job = query(SPILLING.formatted(statesOrder ? "ORDER BY id < 0" : ""))
+                .arg("memory", "192MiB")
+                .reducers(2);
+        Path calm = CLUSTER.data().resolve("calm-" + statesOrder);
+        Path disturbed = CLUSTER.data().resolve("disturbed-" + statesOrder);
         CLUSTER.client().run(job.output(calm));
         String larger = CLUSTER.workers().get(0);
         CLUSTER.cluster()

@@ -1,0 +1,33 @@
+package dev.jangada.sql.logical;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/**
+ * Finds the values that show the order of rows without stating one, such as {@code last(x)}. It looks at the user's text, because
+ * DuckDB's plans have calls of {@code first} and {@code row_number} for which any order will do.
+ */
+final class ImplicitOrder {
+    private ImplicitOrder() {}
+
+    /** Returns whether a syntax tree has such a value. */
+    static boolean isUsedBy(JsonNode written) {
+        return !Syntax.find(written, node -> isCall(node) || isDistinctOn(node)).isEmpty();
+    }
+
+    private static boolean isCall(JsonNode node) {
+        String name = Syntax.function(node);
+        boolean showsOrder = (Functions.POSITIONAL.contains(name) && !name.matches("any_value|arbitrary"))
+                || name.matches("(json|variant)_group_(array|object)|row_number|ntile|lag|lead|(first|last|nth)_value")
+                || Syntax.hasFrameOfRows(node);
+        return showsOrder
+                && !node.path("distinct").asBoolean()
+                && node.at("/order_bys/orders").isEmpty()
+                && node.path("orders").isEmpty()
+                && node.path("arg_orders").isEmpty();
+    }
+
+    /** An {@code ORDER BY} beside it often has only the keys, and then does not choose among the rows of a key. */
+    private static boolean isDistinctOn(JsonNode node) {
+        return !node.path("distinct_on_targets").isEmpty();
+    }
+}
