@@ -161,6 +161,64 @@ class QueriesTest {
         }
     }
 
+    /** Each query gives what DuckDB gives with the parts in angle brackets, which state the order of the files. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT p, lag(n) OVER w, lead(n, 2) OVER w, ntile(7) OVER w FROM e WINDOW w AS (PARTITION BY k <ORDER BY p>) <ORDER BY p>",
+                "SELECT p FROM e QUALIFY row_number() OVER (PARTITION BY k <ORDER BY p>) = 2 <ORDER BY p>",
+                "SELECT p FROM e QUALIFY row_number() OVER (PARTITION BY k <ORDER BY p>) = 1 <ORDER BY p>",
+                "SELECT sum(n) OVER (PARTITION BY k <ORDER BY p> ROWS 2 PRECEDING), rank() OVER (PARTITION BY k ROWS 2 PRECEDING) FROM e <ORDER BY p>",
+                "SELECT last_value(n <ORDER BY p>) OVER w, hash(list(n <ORDER BY p>) OVER w), sum(n) OVER w FROM e WINDOW w AS (PARTITION BY k) <ORDER BY p>",
+                "SELECT count(*) OVER (PARTITION BY k ROWS 2 PRECEDING EXCLUDE TIES) FROM e",
+                "SELECT rank() OVER (ORDER BY n), lag(n) OVER (PARTITION BY k <ORDER BY p>), lag(k) OVER (PARTITION BY n <ORDER BY p>) FROM e ORDER BY p",
+                "SELECT list(n <ORDER BY p>) FROM (FROM e QUALIFY n = max(n) OVER (PARTITION BY k))",
+                "SELECT list(x <ORDER BY p, i>) FROM e, unnest(l) WITH ORDINALITY u(x, i)",
+                "SELECT x, i FROM e LEFT JOIN unnest(l) WITH ORDINALITY u(x, i) ON true <ORDER BY p, i>",
+                "SELECT x FROM e, unnest(split(n || ' a ' || k, ' ')) <WITH ORDINALITY> u(x) <ORDER BY p, ordinality>",
+                "SELECT x FROM e, unnest([{a: n, b: l}, NULL]) <WITH ORDINALITY> u(x) <ORDER BY p, ordinality>",
+                "SELECT x, y FROM e, unnest(l) WITH ORDINALITY u(x, i), range(x % 3, 0, -1) r(y) <ORDER BY p, i, y DESC>",
+                "SELECT (SELECT list(x <ORDER BY i>) FROM unnest(l) WITH ORDINALITY u(x, i) WHERE x != 3) FROM e <ORDER BY p>",
+                "SELECT j.key, j.value FROM e, json_each(json_object('z', n, 'a', k)) j <ORDER BY p, j.id>",
+                "SELECT k, max(d) FROM e, range(DATE '2024-01-01', DATE '2024-04-01', if(k = 1, INTERVAL 1 MONTH, INTERVAL 30 DAY)) r(d) GROUP BY k ORDER BY k",
+                "SELECT DISTINCT n FROM (FROM e ORDER BY p DESC) <ORDER BY p DESC> LIMIT 5",
+                "SELECT DISTINCT ON (n) n, k FROM e <ORDER BY p>",
+                "SELECT list(n) FROM (SELECT DISTINCT n FROM e <ORDER BY p>)"
+            })
+    void anOrderThatIsNotStatedIsThatOfTheInput(String query) throws Exception {
+        // DuckDB's sorts are stable for a few rows.
+        oracle.table(
+                "e",
+                "SELECT range AS p, (hash(p) % 50)::INTEGER AS n, p % 7 AS k, if(p % 9 = 0, NULL, [n, 3, NULL, 1][:p % 5]) AS l FROM range(3000)",
+                3);
+        checkAgainst(query.replaceAll("<.*?>", ""), query.replaceAll("[<>]", ""), 30_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"k", "()", "ROLLUP (k)"})
+    void distinctValuesOfASortedSubqueryComeInItsOrder(String keys) throws Exception {
+        String query = "SELECT %s FROM (FROM t ORDER BY n DESC) GROUP BY " + keys + " ORDER BY 1, 2";
+        checkAgainst(
+                query.formatted("0, list(DISTINCT n // 3)"),
+                query.formatted("0, list_reverse_sort(list(DISTINCT n // 3))"),
+                600);
+        checkAgainst(
+                query.formatted("sum(n), list(DISTINCT n // 9), string_agg(DISTINCT n // 7) FILTER (n % 3 = 0)"),
+                query.formatted(
+                        "sum(n), list_reverse_sort(list(DISTINCT n // 9)), array_to_string(list_reverse_sort(list(DISTINCT n // 7) FILTER (n % 3 = 0)), ',')"),
+                600);
+    }
+
+    /** Checks that a query is distributed, and that it has the rows and the order that DuckDB gives for another. */
+    private void checkAgainst(String query, String explicit, int taskBytes) throws Exception {
+        List<List<String>> expected = oracle.answer(explicit);
+        for (QueryRun run : List.of(QueryRun.hashing(taskBytes), QueryRun.broadcasting(taskBytes), QueryRun.DEFAULTS)) {
+            var result = run.run(query, oracle);
+            assertThat(result.names()).as(query).noneMatch(name -> name.contains("compute in one task"));
+            assertThat(result.rows()).as("%s with %s", query, run).isEqualTo(expected);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"n", "any_value(n)", "list(n ORDER BY n)", "sum(n::DOUBLE) OVER ()", "lag(n) OVER (ORDER BY n)"})

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -86,6 +87,30 @@ final class Block {
         return trees.stream().map(tree -> columns.readBy(tree).get(0)).toList();
     }
 
+    /** Joins each row with the rows of a table function, and returns its columns. */
+    List<Column> lateral(JsonNode call, boolean withOrdinality) throws IOException {
+        List<Column> arguments = compute(inputs(call));
+        NotDistributable.unless(!Columns.hasCollation(call, arguments), "this use of a collation");
+        // DuckDB 2.0 fails on WITH ORDINALITY for json_each and json_tree. Their column "id" has the same order.
+        boolean isJson = Syntax.function(call).startsWith("json_");
+        Expression printed = columns.print(call);
+        Expression function = new Expression(printed.sql() + (isJson ? "" : " WITH ORDINALITY"), printed.columns());
+        List<Column> named = columns.describe(
+                "SELECT __rows.* FROM (" + Column.noRows(function.columns()) + "), " + function.sql() + " __rows");
+        List<Column> results = columns.like(named);
+        int ordinal = isJson ? named.stream().map(Column::name).toList().indexOf("id") : named.size() - 1;
+        if (Syntax.function(call).equals("unnest") && call.path("arguments").size() == 1 && results.size() == 2) {
+            Column list = arguments.get(0); // In the select list, unnest needs neither a join nor a sort.
+            Map<Column, Expression> values = new LinkedHashMap<>();
+            values.put(results.get(0), Expression.of("unnest(" + list.sql() + ")", list));
+            values.put(results.get(1), Expression.of("unnest(generate_series(1, len(" + list.sql() + ")))", list));
+            plan = new Plan.Compute(plan, values, true);
+        } else {
+            plan = new Plan.Lateral(plan, function, results, results.get(ordinal));
+        }
+        return isJson || withOrdinality ? results : results.subList(0, ordinal);
+    }
+
     void filter(JsonNode condition) throws IOException {
         List<Expression> implied = new ArrayList<>();
         List<Scan.Bound> bounds = new ArrayList<>();
@@ -121,6 +146,8 @@ final class Block {
         if (calls.isEmpty() && groups.isEmpty() && sets.isEmpty()) {
             return;
         }
+        plan = calls.stream().anyMatch(ImplicitOrder::isCall) ? asDistinct(plan) : plan;
+        boolean isSorted = PlanProperties.isSorted(plan);
         List<JsonNode> written = Syntax.elements(groups.deepCopy());
         NotDistributable.unless(
                 written.stream().noneMatch(key -> Syntax.is(key, "VALUE_CONSTANT")), "a grouping by position");
@@ -144,6 +171,9 @@ final class Block {
                 Syntax.replace(call, bits);
             }
         }
+        if (isSorted) {
+            keepFirstOccurrences(keys, calls);
+        }
         if (!keys.isEmpty()) {
             calls.forEach(Block::keepOrder);
         }
@@ -158,7 +188,7 @@ final class Block {
                     "an unknown aggregate");
         }
         plan = new Plan.Compute(
-                new Plan.Aggregate(plan, keys.stream().distinct().toList(), defined), derived, false);
+                new Plan.Aggregate(plan, keys.stream().distinct().toList(), defined, false), derived, false);
     }
 
     /** Makes the order of an aggregate's input explicit. When a grouping spills, DuckDB merges its partial results in another order. */
@@ -166,11 +196,51 @@ final class Block {
         if (Functions.POSITIONAL.contains(Syntax.function(call))
                 && !call.path("distinct").asBoolean()
                 && call.at("/order_bys/orders").isEmpty()) {
-            ObjectNode order = call.withArray("/order_bys/orders")
-                    .addObject()
-                    .put("type", "ASCENDING")
-                    .put("null_order", "NULLS LAST");
-            Syntax.replace(order.putObject("expression"), Plan.Aggregate.ROW_NUMBER);
+            addRowNumber(call.withArray("/order_bys/orders"));
+        }
+    }
+
+    private static void addRowNumber(ArrayNode orders) {
+        ObjectNode order = orders.addObject().put("type", "ASCENDING").put("null_order", "NULLS LAST");
+        Syntax.replace(order.putObject("expression"), Plan.ROW_NUMBER);
+    }
+
+    /** DuckDB plans most calls such as {@code list(DISTINCT x)} as two groupings. This lets the first keep the order of a sorted input. */
+    private static Plan asDistinct(Plan input) {
+        if (input instanceof Plan.Compute compute && !compute.unnests()) {
+            return new Plan.Compute(asDistinct(compute.input()), compute.values(), false);
+        }
+        return input instanceof Plan.Aggregate groups
+                        && groups.calls().isEmpty()
+                        && !groups.keys().isEmpty()
+                        && PlanProperties.isSorted(groups.input())
+                ? new Plan.Aggregate(groups.input(), groups.keys(), List.of(), true)
+                : input;
+    }
+
+    /** Replaces {@code DISTINCT} in calls such as {@code list} by a filter for the first row of each value, which keeps their order. */
+    private void keepFirstOccurrences(List<Column> keys, List<ObjectNode> calls) {
+        List<Plan.Call> filters = new ArrayList<>();
+        for (ObjectNode call : calls) {
+            List<Column> read = new ArrayList<>(columns.readBy(call));
+            if (Functions.POSITIONAL.contains(Syntax.function(call))
+                    && call.path("distinct").asBoolean()
+                    && call.at("/order_bys/orders").isEmpty()
+                    && !read.isEmpty()
+                    && !Columns.hasCollation(call, read)) {
+                read.addAll(keys);
+                String isFirst = "row_number() OVER (PARTITION BY " + list(read, Column::sql) + " ORDER BY "
+                        + Plan.ROW_NUMBER.sql() + ") = 1"
+                        + list(columns.readBy(call.path("filter")), written -> " AND " + written.sql());
+                read.add(Plan.ROW_NUMBER);
+                Column filter = columns.create("BOOLEAN", "");
+                filters.add(new Plan.Call(filter, new Expression(isFirst, read), Optional.empty(), true));
+                Syntax.replace(call.put("distinct", false).putObject("filter"), filter);
+            }
+        }
+        if (!filters.isEmpty()) {
+            List<Plan.SortKey> order = List.of(Plan.SortKey.ascending(Plan.ROW_NUMBER));
+            plan = new Plan.Window(plan, keys.stream().distinct().toList(), filters, order, false);
         }
     }
 
@@ -248,10 +318,15 @@ final class Block {
         return defined;
     }
 
-    /** Computes the window functions in some clauses. Those that keep the order of the rows come first. */
+    /** Computes the window functions in some clauses. Those that show the order of the input come before any that change it. */
     void windows(JsonNode later) throws IOException {
-        List<ObjectNode> calls =
-                Syntax.find(later, node -> node.path("class").asText().equals("WINDOW"));
+        Predicate<JsonNode> isWindow = node -> node.path("class").asText().equals("WINDOW");
+        windows(Syntax.find(later, isWindow.and(ImplicitOrder::isCall)));
+        windows(Syntax.find(later, isWindow));
+    }
+
+    /** Adds an operator for each partitioning. Calls that need no sort come first. */
+    private void windows(List<ObjectNode> calls) throws IOException {
         Map<JsonNode, List<ObjectNode>> byPartitions =
                 new LinkedHashMap<>(Map.of(NullNode.getInstance(), new ArrayList<>()));
         for (ObjectNode call : calls) {
@@ -285,9 +360,13 @@ final class Block {
                 .orElse(List.of());
         Optional<ObjectNode> number = calls.stream()
                 .filter(call -> Syntax.function(call).equals("row_number")
+                        && !orders.isEmpty()
                         && call.path("arg_orders").isEmpty()
                         && Syntax.elements(call.path("orders")).equals(orders))
                 .findFirst();
+        if (!keepsOrder) {
+            calls.stream().filter(ImplicitOrder::isCall).forEach(Block::keepOrderOfPartition);
+        }
         List<Plan.Call> defined = define(calls);
         List<Plan.SortKey> order = number.isPresent()
                 ? List.of(Plan.SortKey.ascending(columns.readBy(number.get()).get(0)))
@@ -297,6 +376,19 @@ final class Block {
                                 .map(each -> each.path("expression"))
                                 .toList()));
         plan = new Plan.Window(plan, keys, defined, order, keepsOrder);
+    }
+
+    /**
+     * Orders a window by its input, because the sort with which DuckDB forms partitions is not stable. All rows of a partition were peers
+     * before, so a frame that ended with the peers now ends with the partition. Other frames that refer to peers stay as they are.
+     */
+    private static void keepOrderOfPartition(ObjectNode call) {
+        String start = call.path("start").asText().replaceFirst("CURRENT_ROW_(RANGE|GROUPS)", "UNBOUNDED_PRECEDING");
+        String end = call.path("end").asText().replaceFirst("CURRENT_ROW_(RANGE|GROUPS)", "UNBOUNDED_FOLLOWING");
+        if (Stream.of(start, end).allMatch(bound -> bound.matches("UNBOUNDED_.*|.*_ROWS"))
+                && call.path("exclude_clause").asText().matches("NO_OTHER|CURRENT_ROW")) {
+            addRowNumber(call.put("start", start).put("end", end).putArray("orders"));
+        }
     }
 
     /** Computes the select list, and applies {@code DISTINCT ON}, {@code ORDER BY} and {@code LIMIT}. */
@@ -347,7 +439,7 @@ final class Block {
     /** Keeps the first row of each key, and returns the columns that replace {@code all}. */
     private List<Column> distinct(List<Column> all, List<Column> keys, List<Plan.SortKey> written) {
         List<Plan.SortKey> order = new ArrayList<>(written);
-        order.add(Plan.SortKey.ascending(Plan.Aggregate.ROW_NUMBER));
+        order.add(Plan.SortKey.ascending(Plan.ROW_NUMBER));
         String sorted = " ORDER BY " + list(order, Plan.SortKey::sql);
         Map<Column, Plan.Call> firsts = new LinkedHashMap<>();
         all.stream().filter(column -> !keys.contains(column)).distinct().forEach(column -> {
@@ -358,7 +450,7 @@ final class Block {
                     column,
                     new Plan.Call(columns.create(column.type(), column.collation()), first, Optional.empty(), true));
         });
-        plan = new Plan.Aggregate(plan, keys.stream().distinct().toList(), List.copyOf(firsts.values()));
+        plan = new Plan.Aggregate(plan, keys.stream().distinct().toList(), List.copyOf(firsts.values()), true);
         return all.stream()
                 .map(column -> firsts.containsKey(column) ? firsts.get(column).result() : column)
                 .toList();

@@ -24,7 +24,7 @@ final class Columns {
     Columns(Duck duck, Syntax syntax) {
         this.duck = duck;
         this.syntax = syntax;
-        byName.put(Plan.Aggregate.ROW_NUMBER.name(), Plan.Aggregate.ROW_NUMBER);
+        byName.put(Plan.ROW_NUMBER.name(), Plan.ROW_NUMBER);
     }
 
     Column create(String type, String collation) {

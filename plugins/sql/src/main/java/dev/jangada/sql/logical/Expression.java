@@ -10,7 +10,7 @@ public record Expression(String sql, List<Column> columns) {
         return new Expression(column.sql(), List.of(column));
     }
 
-    static Expression of(String sql, Column... columns) {
+    public static Expression of(String sql, Column... columns) {
         return new Expression(sql, List.of(columns));
     }
 

@@ -14,11 +14,12 @@ final class ImplicitOrder {
         return !Syntax.find(written, node -> isCall(node) || isDistinctOn(node)).isEmpty();
     }
 
-    private static boolean isCall(JsonNode node) {
+    /** Returns whether a node calls such an aggregate or window function. */
+    static boolean isCall(JsonNode node) {
         String name = Syntax.function(node);
         boolean showsOrder = (Functions.POSITIONAL.contains(name) && !name.matches("any_value|arbitrary"))
                 || name.matches("(json|variant)_group_(array|object)|row_number|ntile|lag|lead|(first|last|nth)_value")
-                || Syntax.hasFrameOfRows(node);
+                || (Syntax.hasFrameOfRows(node) && !name.matches(".*rank.*|cume_dist"));
         return showsOrder
                 && !node.path("distinct").asBoolean()
                 && node.at("/order_bys/orders").isEmpty()

@@ -13,6 +13,8 @@ import java.util.Set;
  * group their input. The consumer says which columns it needs. Immutable.
  */
 public sealed interface Plan {
+    /** A column that a {@link Call} can read, although its input lacks it. It increases from each row of a group or partition to the next. */
+    Column ROW_NUMBER = new Column("__number", "BIGINT");
 
     /** Some columns of an operator, in order. A column may occur twice. */
     record Output(Plan plan, List<Column> columns) {}
@@ -56,11 +58,20 @@ public sealed interface Plan {
     /** An equality of two columns of the same type. */
     record Key(Column left, String operator, Column right) {}
 
-    /** Groups rows. Without keys, the result has exactly one row. */
-    record Aggregate(Plan input, List<Column> keys, List<Call> calls) implements Plan {
-        /** A column that calls can read, although the input lacks it. It increases from each row of a group to the next. */
-        public static final Column ROW_NUMBER = new Column("__number", "BIGINT");
-    }
+    /**
+     * Joins each row with the rows that a table function returns for it.
+     *
+     * @param function the call, as it would appear in a {@code FROM} clause
+     * @param ordinal the result that increases from each row of a call to the next
+     */
+    record Lateral(Plan input, Expression function, List<Column> results, Column ordinal) implements Plan {}
+
+    /**
+     * Groups rows. Without keys, the result has exactly one row.
+     *
+     * @param isDistinct whether it only removes duplicates, so that the remaining rows can keep their order
+     */
+    record Aggregate(Plan input, List<Column> keys, List<Call> calls, boolean isDistinct) implements Plan {}
 
     /**
      * Adds the results of window functions with the same partitions.

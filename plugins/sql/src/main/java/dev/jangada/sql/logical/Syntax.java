@@ -189,7 +189,10 @@ public final class Syntax {
                     : value.isNull() || value.asText().matches("|false");
             NotDistributable.unless(
                     isUnset || field.getKey().matches("type|" + known),
-                    "a " + field.getKey().replace('_', ' '));
+                    "a "
+                            + field.getKey()
+                                    .replace("modifiers", "set operation with ORDER BY or LIMIT")
+                                    .replace('_', ' '));
         }
     }
 

@@ -225,14 +225,19 @@ public final class Translator {
         }
         NotDistributable.unless(!table.hasNonNull("sample"), "a sample");
         Plan.Output output = table(table);
+        return new Block(columns, output.plan(), scope(table, output.columns()));
+    }
+
+    /** Returns the columns of a table reference by their qualified names. */
+    private static Map<String, Column> scope(JsonNode table, List<Column> all) {
         Map<String, Column> scope = new HashMap<>();
-        for (int i = 0; i < output.columns().size(); i++) {
+        for (int i = 0; i < all.size(); i++) {
             scope.put(
                     table.path("alias").asText() + "."
                             + table.path("column_name_alias").path(i).asText(),
-                    output.columns().get(i));
+                    all.get(i));
         }
-        return new Block(columns, output.plan(), scope);
+        return scope;
     }
 
     /** Translates a table reference other than a join, without its sample. */
@@ -277,6 +282,9 @@ public final class Translator {
                 .findAny()
                 .orElseThrow(() -> new NotDistributable("a join of the kind " + name));
         Block left = from(node.path("left"));
+        if (node.path("ref_type").asText().equals("CROSS") && isLateralFunction(node.path("right"))) {
+            return lateral(left, node.path("right"));
+        }
         Block right = from(node.path("right"));
         Map<String, Column> scope = new HashMap<>(left.scope());
         scope.putAll(right.scope());
@@ -289,6 +297,22 @@ public final class Translator {
         }
         Expression on = condition.isNull() ? Expression.of("true") : columns.print(condition);
         return new Block(columns, new Plan.Join(kind, left.plan(), right.plan(), leftColumns, on, keys, mark), scope);
+    }
+
+    private static boolean isLateralFunction(JsonNode table) {
+        return Functions.GENERATORS.contains(Syntax.function(table.path("function")))
+                && !table.hasNonNull("sample")
+                && table.at("/function/arguments/0/expression").has("column_names");
+    }
+
+    private Block lateral(Block left, JsonNode table) throws IOException {
+        List<Column> results = left.lateral(
+                fields.use(left.resolve(table.path("function"))),
+                table.path("with_ordinality").asText().equals("WITH_ORDINALITY"));
+        NotDistributable.unless(table.path("column_name_alias").size() == results.size(), "a lateral join");
+        Map<String, Column> scope = scope(table, results);
+        scope.putAll(left.scope());
+        return new Block(columns, left.plan(), scope);
     }
 
     /** Computes both sides of each equality before the join, with their casts: equal numbers of different types have different hashes. */

@@ -10,6 +10,7 @@ import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.logical.Expression;
 import dev.jangada.sql.logical.FieldUse;
 import dev.jangada.sql.logical.Plan;
+import dev.jangada.sql.logical.PlanProperties;
 import dev.jangada.sql.logical.Translator;
 import dev.jangada.sql.table.Scan;
 import dev.jangada.sql.table.Table;
@@ -101,8 +102,10 @@ public final class Distributor {
                     .select(wanted, Map.of(), "WHERE " + filter.condition().sql());
         } else if (plan instanceof Plan.Join join) {
             return join(join, wanted, needsOrder ? LeadingSide.of(join, showsOrder) : LeadingSide.NONE);
+        } else if (plan instanceof Plan.Lateral lateral) {
+            return lateral(lateral, wanted, needsOrder);
         } else if (plan instanceof Plan.Aggregate aggregate) {
-            return aggregate(aggregate).select(wanted);
+            return aggregate(aggregate, needsOrder).select(wanted);
         } else if (plan instanceof Plan.Window window) {
             return window(window, wanted, needsOrder);
         } else if (plan instanceof Plan.Sort sort) {
@@ -204,8 +207,11 @@ public final class Distributor {
                 .filter(column -> !column.equals(join.mark()))
                 .toList();
         // The other side orders the matches of a row.
-        boolean ordersBoth =
-                showsOrder && leader != LeadingSide.NONE && join.kind().returns(leader != LeadingSide.LEFT);
+        boolean ordersBoth = (showsOrder
+                        || PlanProperties.expands(join.right(), join.left())
+                        || PlanProperties.expands(join.left(), join.right()))
+                && leader != LeadingSide.NONE
+                && join.kind().returns(leader != LeadingSide.LEFT);
         boolean leftLeads = leader == LeadingSide.LEFT;
         Relation right = place(
                 join.right(),
@@ -245,34 +251,80 @@ public final class Distributor {
                 .select(wanted);
     }
 
+    private Relation lateral(Plan.Lateral lateral, List<Column> wanted, boolean needsOrder) {
+        List<Column> results = lateral.results();
+        List<Column> read = Branch.concat(wanted, lateral.function().columns()).stream()
+                .filter(column -> !results.contains(column))
+                .toList();
+        Relation input = place(lateral.input(), read, needsOrder);
+        // Without the row number, DuckDB would make one call for arguments that only compare equal, such as 1 month and
+        // 30 days.
+        String join = ", LATERAL (SELECT *, " + Plan.ROW_NUMBER.sql() + " AS __caller FROM "
+                + lateral.function().sql() + " __rows(" + list(results, Column::sql) + "))";
+        String order = " ORDER BY __caller, " + lateral.ordinal().sql();
+        return needsOrder
+                ? withRowNumber(input.ordered()).select(wanted, Map.of(), join + order)
+                : withRowNumber(input).select(wanted, Map.of(), join).unordered();
+    }
+
+    /** Numbers the rows of each task. */
+    private static Relation withRowNumber(Relation rows) {
+        return rows.select(
+                Branch.concat(rows.columns(), List.of(Plan.ROW_NUMBER)),
+                Map.of(Plan.ROW_NUMBER, "row_number() OVER ()"),
+                "");
+    }
+
     private static List<Plan.SortKey> ascending(List<Column> columns) {
         return columns.stream().map(Plan.SortKey::ascending).toList();
     }
 
+    /** Returns the columns that an operator needs from its input. It adds the row number itself. */
     private static List<Column> withArguments(List<Column> columns, List<Plan.Call> calls) {
-        return Branch.concat(
-                columns,
-                calls.stream()
-                        .flatMap(call -> call.expression().columns().stream())
-                        .toList());
+        return Stream.concat(columns.stream(), calls.stream().flatMap(call -> call.expression().columns().stream()))
+                .filter(column -> !column.equals(Plan.ROW_NUMBER))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean readRowNumber(List<Plan.Call> calls) {
+        return calls.stream().anyMatch(call -> call.expression().columns().contains(Plan.ROW_NUMBER));
     }
 
     private static Map<Column, String> values(List<Plan.Call> calls, Function<Plan.Call, String> value) {
         return calls.stream().collect(Collectors.toMap(Plan.Call::result, value));
     }
 
-    private Relation aggregate(Plan.Aggregate aggregate) {
+    /** Places a grouping. {@code DISTINCT} keeps the order of its input in the same cases as a join. */
+    private Relation aggregate(Plan.Aggregate aggregate, boolean needsOrder) {
         List<Column> keys = aggregate.keys();
         List<Plan.Call> calls = aggregate.calls();
+        boolean keepsOrder = needsOrder && aggregate.isDistinct() && (showsOrder || PlanProperties.isSorted(aggregate));
+        boolean dependsOnOrder =
+                keys.stream().anyMatch(Column::hasEqualForms) || calls.stream().anyMatch(Plan.Call::dependsOnOrder);
+        Relation rows = place(aggregate.input(), withArguments(keys, calls), keepsOrder || dependsOnOrder);
+        if (!keepsOrder || !rows.hasOrder()) {
+            return aggregate(rows, keys, calls, dependsOnOrder);
+        }
+        Column position = Exchanges.OTHER_POSITION;
+        Plan.Call first = new Plan.Call(
+                position, Expression.of("min(" + position.sql() + ")", position), Optional.of("min"), false);
+        return restoreOrder(
+                aggregate(
+                        exchanges.numbered(rows, position), keys, Branch.concat(calls, List.of(first)), dependsOnOrder),
+                position);
+    }
+
+    private Relation restoreOrder(Relation rows, Column position) {
+        return exchanges.sort(rows, ascending(List.of(position))).map(each -> each.doing("restore order"));
+    }
+
+    private Relation aggregate(Relation input, List<Column> keys, List<Plan.Call> calls, boolean needsOrder) {
         List<Column> result =
                 Branch.concat(keys, calls.stream().map(Plan.Call::result).toList());
         String grouping = "GROUP BY " + (keys.isEmpty() ? "()" : list(keys, Column::sql));
-        boolean needsOrder =
-                keys.stream().anyMatch(Column::hasEqualForms) || calls.stream().anyMatch(Plan.Call::dependsOnOrder);
         Map<Column, String> values = values(calls, call -> call.expression().sql());
-        List<Column> read = new ArrayList<>(withArguments(keys, calls));
-        boolean numbersRows = read.remove(Plan.Aggregate.ROW_NUMBER);
-        Relation rows = place(aggregate.input(), read, needsOrder);
+        Relation rows = input;
         if (!exchanges.isGrouped(rows, keys)
                 && calls.stream().allMatch(call -> call.merge().isPresent())) {
             rows = (needsOrder ? rows.ordered() : rows)
@@ -292,10 +344,7 @@ public final class Distributor {
                     "An aggregate without keys whose partial results cannot be merged");
         }
         rows = exchanges.group(rows, keys, needsOrder);
-        if (numbersRows) {
-            rows = rows.select(
-                    withArguments(keys, calls), Map.of(Plan.Aggregate.ROW_NUMBER, "row_number() OVER ()"), "");
-        }
+        rows = readRowNumber(calls) ? withRowNumber(rows) : rows;
         rows = rows.select(result, values, grouping).unordered().map(each -> each.doing("aggregate"));
         return keys.isEmpty() ? rows.withRows(1).map(oneRow -> oneRow.with(oneRow.sql(), true)) : rows;
     }
@@ -303,15 +352,18 @@ public final class Distributor {
     private Relation window(Plan.Window window, List<Column> wanted, boolean needsOrder) {
         Map<Column, String> values =
                 values(window.calls(), call -> call.expression().sql());
+        boolean readsNumber = readRowNumber(window.calls());
         boolean sorts = needsOrder
                 && !window.keepsOrder()
-                && (showsOrder || !window.order().isEmpty());
-        List<Plan.SortKey> order = sorts ? Branch.concat(ascending(window.keys()), window.order()) : List.of();
+                && (showsOrder || readsNumber || !window.order().isEmpty());
+        boolean isStable = sorts && (showsOrder || readsNumber);
+        List<Plan.SortKey> order = Branch.concat(
+                sorts ? Branch.concat(ascending(window.keys()), window.order()) : List.of(),
+                ascending(isStable ? List.of(Plan.ROW_NUMBER) : List.of()));
         List<Column> result =
                 Branch.concat(wanted, order.stream().map(Plan.SortKey::column).toList());
         List<Column> passed =
                 result.stream().filter(column -> !values.containsKey(column)).toList();
-        boolean isStable = sorts && showsOrder;
         boolean dependsOnOrder = isStable || window.calls().stream().anyMatch(Plan.Call::dependsOnOrder);
         Relation rows = place(
                 window.input(),
@@ -320,17 +372,14 @@ public final class Distributor {
         if (window.keys().isEmpty()) {
             rows = exchanges.gather(rows.hasOrder() ? rows.ordered() : rows, "window", "A window without PARTITION BY");
         }
-        rows = exchanges.group(rows, window.keys(), dependsOnOrder);
-        if (isStable) {
-            List<Column> number = List.of(Exchanges.POSITION);
-            rows = rows.select(
-                    Branch.concat(rows.columns(), number), Map.of(Exchanges.POSITION, "row_number() OVER ()"), "");
-            result = Branch.concat(result, number);
-            order = Branch.concat(order, ascending(number));
-        }
+        // Without an order of its own, a window is like a lookup. Its row numbers then count through all tasks.
+        boolean restores = sorts && showsOrder && window.order().isEmpty() && rows.hasOrder();
+        rows = exchanges.group(
+                restores ? exchanges.numbered(rows, Plan.ROW_NUMBER) : rows, window.keys(), dependsOnOrder);
+        rows = !restores && (isStable || readsNumber) ? withRowNumber(rows) : rows;
         rows = rows.select(result, values, "").map(each -> each.doing("window"));
         if (sorts) {
-            return rows.sorted(order, "").select(wanted);
+            return (restores ? restoreOrder(rows.unordered(), Plan.ROW_NUMBER) : rows.sorted(order, "")).select(wanted);
         }
         return window.keepsOrder() ? rows : rows.unordered();
     }
