@@ -17,14 +17,18 @@ final class ImplicitOrder {
     /** Returns whether a node calls such an aggregate or window function. */
     static boolean isCall(JsonNode node) {
         String name = Syntax.function(node);
-        boolean showsOrder = (Functions.POSITIONAL.contains(name) && !name.matches("any_value|arbitrary"))
-                || name.matches("(json|variant)_group_(array|object)|row_number|ntile|lag|lead|(first|last|nth)_value")
-                || (Syntax.hasFrameOfRows(node) && !name.matches(".*rank.*|cume_dist"));
-        return showsOrder
-                && !node.path("distinct").asBoolean()
-                && node.at("/order_bys/orders").isEmpty()
-                && node.path("orders").isEmpty()
-                && node.path("arg_orders").isEmpty();
+        boolean isPositional = (Functions.POSITIONAL.contains(name) && !name.matches("any_value|arbitrary"))
+                || name.matches("(json|variant)_group_(array|object)|row_number|ntile|lag|lead|(first|last|nth)_value");
+        boolean ordersArguments = !node.at("/order_bys/orders").isEmpty()
+                || !node.path("arg_orders").isEmpty();
+        // The order decides which rows are in such a frame, whatever a function does with them. Only plain ranks ignore
+        // it.
+        boolean countsRows = Syntax.hasFrameOfRows(node) && (ordersArguments || !name.matches(".*rank.*|cume_dist"));
+        return node.path("orders").isEmpty()
+                && (countsRows
+                        || (isPositional
+                                && !ordersArguments
+                                && !node.path("distinct").asBoolean()));
     }
 
     /** An {@code ORDER BY} beside it often has only the keys, and then does not choose among the rows of a key. */

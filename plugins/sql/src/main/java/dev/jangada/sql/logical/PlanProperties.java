@@ -1,7 +1,9 @@
 package dev.jangada.sql.logical;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 
 /** Derives facts about the rows of an operator from the operators below it. Thread-safe. */
@@ -10,17 +12,7 @@ public final class PlanProperties {
 
     /** Returns whether rows have the order of an {@code ORDER BY}. */
     public static boolean isSorted(Plan plan) {
-        return isSorted(plan, Collections.newSetFromMap(new IdentityHashMap<>()));
-    }
-
-    /** Visits each join once. A chain of common table expressions can reach it on exponentially many paths. */
-    private static boolean isSorted(Plan plan, Set<Plan> visited) {
-        Plan source = source(plan, true);
-        if (source instanceof Plan.Join join && visited.add(join)) {
-            return (join.kind().returns(true) && isSorted(join.left(), visited))
-                    || (join.kind().returns(false) && isSorted(join.right(), visited));
-        }
-        return source instanceof Plan.Sort;
+        return operands(plan).stream().anyMatch(operand -> source(operand, true) instanceof Plan.Sort);
     }
 
     /** Returns whether there is at most one row. */
@@ -38,11 +30,51 @@ public final class PlanProperties {
      * Returns whether one side of a join generates rows for the other. For a query such as {@code FROM t, unnest(f(x))}, DuckDB groups
      * {@code t} by {@code x}, unnests a list for each group, and joins the elements with {@code t}.
      */
-    @SuppressWarnings("ReferenceEquality") // Both sides read the same operator, and equals can take exponential time.
-    public static boolean expands(Plan side, Plan other) {
-        return source(side, true) instanceof Plan.Aggregate groups
-                && !(source(side, false) instanceof Plan.Aggregate)
-                && source(groups.input(), true) == source(other, true);
+    public static boolean expands(Plan elements, Plan table) {
+        Set<Plan> tables = expandedTables(elements);
+        return operands(table).stream().anyMatch(operand -> tables.contains(source(operand, true)));
+    }
+
+    /** Returns whether an operator has such elements, which a later join will bring to their table. */
+    public static boolean isExpansion(Plan plan) {
+        return !expandedTables(plan).isEmpty();
+    }
+
+    private static Set<Plan> expandedTables(Plan plan) {
+        List<Plan> operands = operands(plan);
+        Set<Plan> tables = identitySet();
+        for (Plan operand : operands) {
+            if (source(operand, true) instanceof Plan.Aggregate groups
+                    && groups.calls().isEmpty()
+                    && !(source(operand, false) instanceof Plan.Aggregate)) {
+                tables.add(source(groups.input(), true));
+            }
+        }
+        operands.forEach(operand -> tables.remove(source(operand, true)));
+        return tables;
+    }
+
+    /**
+     * Returns an operator, and the inputs whose rows reach it through joins and unions. Each of those is visited once, because a chain of
+     * common table expressions can lead to it on exponentially many paths.
+     */
+    private static List<Plan> operands(Plan plan) {
+        List<Plan> all = new ArrayList<>(List.of(plan));
+        Set<Plan> visited = identitySet();
+        for (int i = 0; i < all.size(); i++) {
+            Plan source = source(all.get(i), true);
+            if (source instanceof Plan.Union union && visited.add(union)) {
+                all.addAll(union.inputs());
+            } else if (source instanceof Plan.Join join && visited.add(join)) {
+                all.addAll(join.kind().returns(true) ? List.of(join.left()) : List.of());
+                all.addAll(join.kind().returns(false) ? List.of(join.right()) : List.of());
+            }
+        }
+        return all;
+    }
+
+    private static Set<Plan> identitySet() {
+        return Collections.newSetFromMap(new IdentityHashMap<>());
     }
 
     /** Skips the operators that keep the order of rows, other than {@code LIMIT 1}. */

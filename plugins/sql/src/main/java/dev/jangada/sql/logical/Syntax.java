@@ -77,7 +77,7 @@ public final class Syntax {
                         .isEmpty()) {
             throw new FormatException(
                     sql.matches("(?is).*\\bpivot(_wider)?\\b.*")
-                            ? "the text must be one query, and a PIVOT must list its values: write ON column IN ('a', 'b')"
+                            ? "a PIVOT must list its values, or it counts as several queries: write ON column IN ('a', 'b')"
                             : "the text must be exactly one query, and cannot change files or settings: use WITH for a view, --output for COPY, and 'jangada plan sql' for EXPLAIN");
         }
         String remedy = ": give the files as a table, as in sales=PATH, and write FROM sales";
