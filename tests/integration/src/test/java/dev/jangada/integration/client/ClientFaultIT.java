@@ -318,8 +318,8 @@ class ClientFaultIT {
         List<JobStatus> seen = Collections.synchronizedList(new ArrayList<>());
         CompletableFuture<JobStatus> watched = CompletableFuture.supplyAsync(() -> job.watch(seen::add), background);
         for (int failover = 1; failover <= 5; failover++) {
-            String leader = cluster.leader();
             int before = job.status().failovers();
+            String leader = cluster.leader();
             cluster.kill(leader);
             cluster.awaitThat("the job is led by another", () -> job.status().failovers() > before);
             cluster.start(leader);

@@ -291,10 +291,12 @@ class ClusterIT {
 
             JobHandle job = jangada.submit(count(text, "disturbed", gate));
             await().atMost(Timeouts.LONG).until(() -> committed(job.status(), Stage.MAP) == 3);
+            // An overloaded machine causes further elections, which must not cost an attempt either.
+            int failovers = job.status().failovers();
             String leader =
                     jangada.masters().leader().map(MastersStatus.Master::id).orElseThrow();
             cluster("kill", leader);
-            await().atMost(Timeouts.LONG).until(() -> job.status().failovers() == 1);
+            await().atMost(Timeouts.LONG).until(() -> job.status().failovers() > failovers);
             assertThat(committed(job.status(), Stage.MAP)).isEqualTo(3);
             Files.createFile(gate);
             JobStatus end = job.await(Timeouts.LONG);
@@ -303,7 +305,8 @@ class ClusterIT {
                     .isEqualTo(Outputs.parts(directory.resolve("undisturbed")));
             assertThat(end.attempts().started())
                     .isEqualTo(undisturbed.attempts().started());
-            assertThat(job.explain().findings()).anyMatch(finding -> finding.contains(leader));
+            assertThat(job.explain().findings())
+                    .anyMatch(finding -> finding.contains(end.failovers() == 1 ? leader : "elections in total"));
             cluster("restart", leader);
             assertThat(cluster("status")).doesNotContain("STOPPED");
             assertNodesHaveTheDefaults();

@@ -293,15 +293,13 @@ class StepsIT {
             }
             HealthProbe health = new HealthProbe(masters, List.of("m1", "m2", "m3"), List.of());
             JobHandle stormy = jangada.submit(ranks("stormy"));
-            int lost = 0;
             for (int iteration = 2; iteration <= ITERATIONS; iteration += 2) {
                 Gate gate = gate("stormy").number(iteration);
                 await().atMost(Timeouts.LONG).until(gate::isReached);
+                int failovers = stormy.status().failovers();
                 String leader = leader(jangada);
                 cluster.kill(leader);
-                lost++;
-                int failovers = lost;
-                await().atMost(Timeouts.LONG).until(() -> stormy.status().failovers() == failovers);
+                await().atMost(Timeouts.LONG).until(() -> stormy.status().failovers() > failovers);
                 cluster.launch(leader);
                 // Otherwise the next kill would leave no majority until this master has started.
                 assertThat(health.awaitHealthy(Timeouts.LONG)).isEmpty();
