@@ -62,6 +62,7 @@ class TableFilesTest {
                 "1\t2\n3\t4\n5\t6\n",
                 "a,b\n1, \"x\n1,y\"\n2, \"x\n2,y\"\n",
                 "a\n1\n\n3\n\n4\n",
+                "2.2.2;1.2.20\n",
                 "title\n\na,b\n1,2\n3,4\n"
             })
     void csvCanBeSplitAnywhere(String content) throws Exception {
@@ -72,9 +73,9 @@ class TableFilesTest {
 
     @Test
     void csvColumnsAreMatchedByName() throws Exception {
-        Files.writeString(file("1.csv"), "a,b\n1,x\n2,y\n");
-        Files.writeString(file("2.csv"), "b,a\n\"u,v\",3\nw,4\n");
-        oracle.execute("COPY (SELECT 5 AS a, 'z' AS b) TO " + literal(file("3.csv.gz")));
+        Files.writeString(file("1.csv"), "a,b\na1,x\na2,y\n");
+        Files.writeString(file("2.csv"), "b,a\n\"u,v\",a3\nw,a4\n");
+        oracle.execute("COPY (SELECT 'a5' AS a, 'z' AS b) TO " + literal(file("3.csv.gz")));
         check("csv", 9, 0);
         oracle.check(QueryRun.DEFAULTS, "SELECT last(a) FROM t", true);
         oracle.check(QueryRun.DEFAULTS, "SELECT last(a), list(a) FROM t GROUP BY a <> b", true);
@@ -253,6 +254,9 @@ class TableFilesTest {
             csv  | # | 2020-01-01 10:00:00 | 2020-01-02T10:00:00.5Z | 2020-01-02 10:00:00+03
             csv  | # | 2020-01-01 10:00:00 | 2020-01-02 10:00:00+00:00 | 2020-01-02 10:00:00 America/Lima
             csv  | # | 10:00:00 | 10:00:00.5 | 10:00:00+03
+            csv  | # | `` | 12 Main Street | 100.25
+            csv  | # | `` | text | -5
+            csv  | # | `` | text | 31/01/2020
             json | "#" | 2020-01-01 | 2020-01-02 | 2020-01-02 10:30:00
             json | {"order": 1, "a, (\\"b": [["#"]], "s": "10:00:00+03"} | 2020-01-01 10:00:00 | 2020-01-02 10:00:00 | 2020-01-02 10:00:00-00:30
             json | "#" | 2020-01-01 | 2020-01-02 | 25/01/20
@@ -274,6 +278,67 @@ class TableFilesTest {
         String[] option = remedy.split("=", -1);
         oracle.table("t", directory.resolve("t"), format, ", " + option[0] + " = " + option[1])
                 .check(QueryRun.DEFAULTS.with("t." + option[0], option[1]), query, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.csv", "3.csv"})
+    void csvColumnThatStartsEmptyInOneFileIsNotComparedAsText(String sparse) throws Exception {
+        String empty = "k,v\n" + "1,\n".repeat(25_000);
+        Files.writeString(file(sparse), empty);
+        Files.writeString(file("2.csv"), "k,v\n2,9.5\n3,100.25\n");
+        oracle.table("t", directory.resolve("t"), "csv", "");
+        oracle.check(QueryRun.DEFAULTS, "SELECT sum(k) FROM t", true);
+        String query = "SELECT max(v) FROM t";
+        oracle.assertRefused(QueryRun.DEFAULTS, query, "2.csv", "9.5", "t.sample_size=-1");
+        for (String option : List.of("t.ignore_errors", "t.union_by_name")) {
+            oracle.assertRefused(QueryRun.DEFAULTS.with(option, "true"), query, "9.5", "t.sample_size=-1");
+        }
+        oracle.assertRefused(
+                QueryRun.DEFAULTS, "SELECT sum(V) FROM t", "could not be detected", "t.types", "sum(VARCHAR)");
+        for (var answer : Map.of("sample_size=-1", "100.25", "types={'v': 'VARCHAR'}", "9.5", "all_varchar=true", "9.5")
+                .entrySet()) {
+            String[] option = answer.getKey().split("=", -1);
+            assertThat(QueryRun.DEFAULTS
+                            .with("t." + option[0], option[1])
+                            .run(query, oracle)
+                            .rows())
+                    .as(answer.getKey())
+                    .containsExactly(List.of(answer.getValue()));
+        }
+        Files.writeString(file(sparse), empty.replaceFirst("1,", "1,text"));
+        oracle.check(QueryRun.DEFAULTS, query, true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20_478, 20_479, 20_480, 20_481})
+    void firstCsvNumberMayBeAtTheEndOfTheSample(int empty) throws Exception {
+        Files.writeString(file("1.csv"), "k,v\n" + "1,\n".repeat(empty) + "2,9.5\n".repeat(5_000));
+        oracle.table("t", directory.resolve("t"), "csv", "");
+        String query = "SELECT max(v), typeof(max(v)) FROM t";
+        if (oracle.answer(query).toString().contains("VARCHAR")) {
+            oracle.assertRefused(QueryRun.DEFAULTS, query, "9.5");
+        } else {
+            oracle.check(QueryRun.DEFAULTS, query, true);
+        }
+    }
+
+    @Test
+    void numbersAreNotComparedAsTextIfAnotherCsvFileHasTextInTheirPosition() throws Exception {
+        Files.writeString(file("1.csv"), "Name of it,v\nx,9\n");
+        Files.writeString(file("2.csv"), "v,name of it\n100,7\n200,y\n");
+        oracle.table("t", directory.resolve("t"), "csv", ", union_by_name = true");
+        oracle.assertRefused(QueryRun.DEFAULTS, "SELECT max(v) FROM t", "t.union_by_name=true");
+        oracle.check(QueryRun.DEFAULTS, "SELECT min(#1) FROM t", true);
+        oracle.check(QueryRun.DEFAULTS.with("t.union_by_name", "true"), "SELECT max(v) FROM t", true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"00701", "10.0.0.1", "555-0100"})
+    void csvTextThatLooksLikeANumberStaysText(String value) throws Exception {
+        Files.writeString(file("1.csv"), "k,v\n1,\n");
+        Files.writeString(file("2.csv"), "k,v\n" + ("2," + value + "\n").repeat(25_000));
+        check("csv");
+        oracle.check(QueryRun.DEFAULTS, "SELECT max(v) FROM t", true);
     }
 
     /** The plan decides whether DuckDB casts the text of a field or its value. */

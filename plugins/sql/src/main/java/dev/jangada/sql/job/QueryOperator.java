@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 /** Plans the stages of a query. The first planning attempt surveys the tables and binds the query. Immutable. */
 public record QueryOperator(Query query, ResultSink sink) implements StagedOperator {
     /** Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could alter them. */
-    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 7";
+    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 8";
 
     /** The masters accept 64 KiB between two steps, and the engine needs some of that. */
     private static final int MAX_STATE_BYTES = 52 << 10;
@@ -149,6 +149,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                             dataSet.getKey(),
                             Table.Kind.DATA_SET,
                             columns,
+                            List.of(),
                             List.of(),
                             List.of(),
                             size,

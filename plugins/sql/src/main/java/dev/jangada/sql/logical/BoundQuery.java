@@ -16,7 +16,9 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.Util;
 
@@ -54,7 +56,7 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
                     + ", hive_partitioning = false, bound_schema = " + Column.schema(table.columns())
                     + (distinct.isEmpty() ? "" : ", column_statistics = MAP {" + distinct + "}") + ")");
         }
-        duck.check(text);
+        check(duck, text, tables.keySet());
         List<Column> result = duck.describe("FROM query(" + literal(text) + ")");
         String exported;
         try {
@@ -66,6 +68,27 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
             exported = "";
         }
         return new BoundQuery(text, exported, List.copyOf(tables.keySet()), result);
+    }
+
+    /** Binds the query. If a column whose type was not detected may be the cause of an error, the message says so first. */
+    private static void check(Duck duck, String text, Set<Table> tables) throws IOException {
+        try {
+            duck.check(text);
+        } catch (FormatException e) {
+            String error = String.valueOf(e.getMessage());
+            for (Table table : tables) {
+                for (String column : table.undetected()) {
+                    if (error.lines().findFirst().orElse("").contains("VARCHAR")
+                            && text.toLowerCase(Locale.ROOT).contains(column.toLowerCase(Locale.ROOT))) {
+                        throw new FormatException(
+                                "the column %s is VARCHAR only because its type could not be detected: %s (--read on the command line). %s"
+                                        .formatted(identifier(column), table.remedyForUndetected(), error),
+                                e);
+                    }
+                }
+            }
+            throw e;
+        }
     }
 
     /** Writes a file whose footer claims a number of rows. DuckDB 2.0 ignores the option {@code explicit_cardinality}. */

@@ -22,6 +22,9 @@ record Conversion(Table table, String column) {
     /** A cast takes 25-01-20 for a day in the first century. */
     private static final String SHORT_YEAR = "%1$s LIKE '__-%%' OR %1$s LIKE '__/%%'";
 
+    /** A number, a date or a time in any common notation. As text, 9.5 would be greater than 100.25. */
+    private static final String NUMERIC = literal("\\s*[-+]?[.,]?\\d[-+\\d.,:/ eETZ]*");
+
     /** Returns the column as a CSV or JSON reader must deliver it, with text in place of each value that is checked. */
     Column asText(Column stored) {
         return stored.withTextFor(String.join("|", losses().keySet()));
@@ -64,7 +67,15 @@ record Conversion(Table table, String column) {
 
     /** Returns an expression that converts a column as it was read. With {@code ignore_errors}, invalid text becomes null. */
     String of(Column read, Column wanted) {
-        if (read.type().equals(wanted.type())) {
+        if (table.undetected().contains(column)) {
+            return "CASE WHEN regexp_full_match(%1$s, %2$s) THEN error(%3$s || %1$s || %4$s) ELSE %1$s END"
+                    .formatted(
+                            read.sql(),
+                            NUMERIC,
+                            literal("the column " + read.sql()
+                                    + " is text only because its type could not be detected, but has the value "),
+                            literal(": " + table.remedyForUndetected()));
+        } else if (read.type().equals(wanted.type())) {
             return read.sql();
         }
         String value = (table.isSet("ignore_errors") ? "TRY_" : "")

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  *
  * @param stored the columns in the files
  * @param declared the names of the stored columns whose types the user has given
+ * @param undetected the names of the CSV columns that are text only because DuckDB could not detect their types
  * @param fromPaths the columns whose values come from the paths of the files
  * @param size the estimated rows, and the stored bytes
  * @param pieces the number of files, or of parts of a data set
@@ -34,6 +35,7 @@ public record Table(
         Kind kind,
         List<Column> stored,
         List<String> declared,
+        List<String> undetected,
         List<Column> fromPaths,
         Size size,
         int pieces,
@@ -65,6 +67,12 @@ public record Table(
     /** Returns whether a column is the same for all rows of a file. */
     public boolean comesFromPath(String column) {
         return fromPaths.stream().anyMatch(each -> each.name().equalsIgnoreCase(column));
+    }
+
+    /** Returns what a user can do about a column in {@link #undetected}. */
+    public String remedyForUndetected() {
+        return "give the option %1$s.sample_size=-1 if its first rows are empty, %1$s.union_by_name=true if the files order their columns differently, or its type with %1$s.types"
+                .formatted(name);
     }
 
     boolean isSet(String option) {

@@ -71,7 +71,7 @@ public final class TableSurvey {
 
     /** The options that are true or false, and that our own code looks at. */
     private static final Set<String> SWITCHES =
-            Set.of("filename", "hive_partitioning", "ignore_errors", "union_by_name");
+            Set.of("all_varchar", "filename", "hive_partitioning", "ignore_errors", "union_by_name");
 
     private static final List<String> DIALECT =
             List.of("delim", "quote", "escape", "comment", "skip", "header", "dateformat", "timestampformat");
@@ -148,7 +148,8 @@ public final class TableSurvey {
                 .toArray();
         if (filled.length == 0) {
             throw new FormatException(
-                    "the table " + name + " has no file with any content, so its columns are unknown: check its path");
+                    "the table " + name
+                            + " has no file with any content, so its columns are unknown: check its path, or write it as Parquet if it is a result that may be empty");
         }
         planning.open(input, filled[0], FORMAT, file -> kind = kindOf(file));
         for (ListedFile file : files) {
@@ -174,6 +175,8 @@ public final class TableSurvey {
         String detected = Table.reader(kind, samples, sampling);
         List<Column> stored = duck.describe("FROM " + detected);
         String header = kind == Table.Kind.CSV ? fixDialect(stored) : "";
+        List<String> declared = declared(stored);
+        List<String> undetected = kind == Table.Kind.CSV ? undetected(stored, declared) : List.of();
         options.keySet().removeAll(DETECTION);
         if (kind == Table.Kind.JSON) {
             fixJsonLayout(detected, stored);
@@ -184,7 +187,8 @@ public final class TableSurvey {
                 name,
                 kind,
                 stored,
-                declared(stored),
+                declared,
+                undetected,
                 fromPaths(files),
                 size,
                 files.size(),
@@ -224,6 +228,36 @@ public final class TableSurvey {
         List<Column> keys = duck.describe("SELECT unnest(#1)" + from);
         return names.filter(each -> keys.stream().map(Column::name).anyMatch(each::equalsIgnoreCase))
                 .toList();
+    }
+
+    /**
+     * Returns the names of the CSV columns that are text although no file on its own has text in them. DuckDB chooses text if the first
+     * rows of a long file have no value. It also merges the types of files by position, even if their headers have another order.
+     */
+    private List<String> undetected(List<Column> stored, List<String> declared) throws IOException {
+        if (isSet("all_varchar")) {
+            return List.of();
+        }
+        List<String> left = stored.stream()
+                .filter(column -> column.type().equals("VARCHAR") && !declared.contains(column.name()))
+                .map(Column::name)
+                .collect(Collectors.toCollection(ArrayList::new));
+        Map<String, String> lenient = new TreeMap<>(options);
+        lenient.put("ignore_errors", "true"); // A task reports a bad row, with its file and line.
+        // The date format of one column could turn the text of another into dates.
+        lenient.keySet()
+                .removeIf(
+                        option -> option.equals("types") || (option.endsWith("format") && !given.containsKey(option)));
+        long rows = Math.max(1, sampledRows() - 1); // DuckDB's sample includes the header.
+        String limit = sampledRows() == Long.MAX_VALUE ? "" : " LIMIT " + rows;
+        for (int i = 0; i < samples.size() && !left.isEmpty(); i++) {
+            duck.rows(
+                            "SELECT name FROM (SELECT bool_or(typeof(COLUMNS(*)) = 'VARCHAR' AND COLUMNS(*) IS NOT NULL) FROM (FROM "
+                                    + Table.reader(kind, List.of(samples.get(i)), lenient) + limit
+                                    + ")) UNPIVOT (has_text FOR name IN (*)) WHERE has_text")
+                    .forEach(row -> left.removeIf(row.get(0)::equalsIgnoreCase));
+        }
+        return List.copyOf(left);
     }
 
     private boolean isSet(String option) {
