@@ -154,6 +154,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                     .setParameters(port.parameters())
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
+            RaftSettings.setAppendTimeout(started.getProperties(), configuration.tuning());
             this.division = started.getDivision(groupId);
             port.guard(division);
             started.start();

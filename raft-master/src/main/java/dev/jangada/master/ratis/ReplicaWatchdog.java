@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * Monitors the local Ratis replica from its own thread, and handles failures that Ratis does not report.
  *
  * <p>It samples the time of the last leader contact, detects leadership that was lost without a notification, and steps
- * down a leader that never becomes ready. It reconnects to silent masters, and warns about a nearly full disk or a
- * stalled apply thread.
+ * down a leader that never becomes ready. It adjusts the election timeout, reconnects to silent masters, and warns
+ * about a nearly full disk or a stalled apply thread.
  *
  * <p>It also ends the process when Ratis has closed the replica. Ratis does that on a disk failure, and would leave the
  * rest of the process running.
@@ -65,6 +65,7 @@ final class ReplicaWatchdog {
     private final StallDetector applying = new StallDetector(APPLY_TIMEOUT, System.nanoTime());
     private final StallDetector gettingReady;
     private final LeadershipTransfer transfer;
+    private final ElectionTimeout electionTimeout;
     private int ticks;
     private int ticksSinceDeath;
     private int ticksSinceClose;
@@ -83,6 +84,7 @@ final class ReplicaWatchdog {
         this.tracker = tracker;
         this.leaderContact = leaderContact;
         this.transfer = transfer;
+        this.electionTimeout = new ElectionTimeout(division, configuration.tuning());
         this.gettingReady =
                 new StallDetector(configuration.tuning().reconnects().leaderless(), System.nanoTime());
         this.removal = removal;
@@ -132,6 +134,7 @@ final class ReplicaWatchdog {
         leaderContact.sample(
                 info.getRoleInfoProto(), info.getLeaderId() != null, tracker.readyTerm() != 0, System.nanoTime());
         tracker.reconcile(info.isLeader(), info.getCurrentTerm());
+        electionTimeout.adjust(System.nanoTime());
         if (ticks % TICKS_BETWEEN_STALL_CHECKS == 0) {
             reconnect(info);
             stepDownIfNeverReady(info);

@@ -89,7 +89,9 @@ final class MasterProblems {
                             + leader.map(master -> " and " + master.getId() + " reports that it is the leader")
                                     .orElse("")
                             + ".")
-                    .setRemedy("An election takes a few seconds. If this persists, check the ports of the masters:")
+                    .setRemedy(
+                            "An election takes a few seconds. On slow disks or overloaded machines, raise the masters' "
+                                    + "--timeout-scale. Otherwise check their ports:")
                     .build();
         }
         String unreached = self + " does not reach "

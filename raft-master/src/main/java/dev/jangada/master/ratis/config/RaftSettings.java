@@ -55,13 +55,23 @@ public final class RaftSettings {
         return properties;
     }
 
+    /**
+     * Sets the timeout of appends in the properties of a server that is built but not started. Ratis has one setting
+     * for votes and appends. It reads it for votes when the server is built, and for appends in each term.
+     */
+    public static void setAppendTimeout(RaftProperties properties, RaftTuning tuning) {
+        RaftServerConfigKeys.Rpc.setRequestTimeout(
+                properties, millis(tuning.electionTimeoutMin().multipliedBy(2)));
+    }
+
     private static void setTimeouts(RaftProperties properties, RaftTuning tuning) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(tuning.electionTimeoutMin()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(tuning.electionTimeoutMax()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(tuning.firstElectionMin()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(tuning.firstElectionMax()));
+        // The server takes this as the deadline of its requests for votes. A candidate cancels them when it gives up.
         RaftServerConfigKeys.Rpc.setRequestTimeout(
-                properties, millis(tuning.electionTimeoutMin().multipliedBy(2)));
+                properties, millis(tuning.electionTimeoutMax().multipliedBy(ElectionBackoff.FACTOR_MAX)));
         // Without a pre-vote, a master that is cut off raises its term at every timeout. When it returns, its higher
         // term deposes a healthy leader.
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);

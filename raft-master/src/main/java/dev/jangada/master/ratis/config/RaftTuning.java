@@ -7,7 +7,7 @@ import java.time.Duration;
  * docs/internals/formats/log.md for the size limits that depend on each other.
  *
  * @param electionTimeoutMin the lower bound of the randomized election timeout
- * @param electionTimeoutMax the upper bound of the election timeout
+ * @param electionTimeoutMax the upper bound of the election timeout, before any {@link ElectionBackoff}
  * @param firstElectionMin the lower bound for the first election after a start
  * @param firstElectionMax the upper bound for the first election after a start
  * @param stepDownAfter how long a leader may go without hearing from a majority

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests I/O errors and slow writes on the disk of one of three running masters. No state may be lost. */
+/** Tests I/O errors and slow writes on the disks of three masters. No state may be lost. */
 @Tag("processes")
 @Tag("nightly")
 class MasterStorageIT {
@@ -71,6 +71,24 @@ class MasterStorageIT {
             }
             group.awaitEqual("m1", "m2", "m3");
             assertThat(group.runs("m3")).isTrue();
+        }
+    }
+
+    /** A vote needs two syncs, so it takes longer than the usual election timeout. */
+    @Test
+    void mastersWhoseEverySyncIsSlowElectALeaderAtTheStartAndAfterALoss() {
+        try (ServerGroup group = group(directory.resolve("m3"))) {
+            for (String master : List.of("m1", "m2", "m3")) {
+                group.startUnder(strace("delay_enter=600000"), master, "--bootstrap");
+            }
+            String first = group.leader();
+            try (Jangada client = Jangada.connect(group.api())) {
+                client.submit(Job.builtIn("noop"));
+                group.kill(first);
+                group.leaderOtherThan(first);
+                client.submit(Job.builtIn("noop"));
+                assertThat(client.jobs(0)).hasSize(2);
+            }
         }
     }
 }
