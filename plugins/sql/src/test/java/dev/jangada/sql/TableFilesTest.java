@@ -333,6 +333,21 @@ class TableFilesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"NA", "['NA', '-']"})
+    void emptyCsvFieldsBesideAnotherNullDoNotTurnNumbersIntoText(String nulls) throws Exception {
+        Files.writeString(file("1.csv"), "k,v\na,\n,9\nb,NA\nNA,100\n");
+        oracle.table("t", directory.resolve("t"), "csv", ", nullstr = 'NA'");
+        oracle.check(QueryRun.DEFAULTS.with("t.nullstr", nulls), "SELECT count(k) FROM t", true);
+        String query = "SELECT max(v) FROM t";
+        oracle.assertRefused(QueryRun.DEFAULTS.with("t.nullstr", nulls), query, "t.nullstr=['NA', '']");
+        assertThat(QueryRun.DEFAULTS
+                        .with("t.nullstr", "['NA', '']")
+                        .run(query, oracle)
+                        .rows())
+                .containsExactly(List.of("100"));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"00701", "10.0.0.1", "555-0100"})
     void csvTextThatLooksLikeANumberStaysText(String value) throws Exception {
         Files.writeString(file("1.csv"), "k,v\n1,\n");

@@ -74,7 +74,7 @@ record Conversion(Table table, String column) {
                             NUMERIC,
                             literal("the column " + read.sql()
                                     + " is text only because its type could not be detected, but has the value "),
-                            literal(": " + table.remedyForUndetected()));
+                            literal(": " + table.remedyForUndetected(column)));
         } else if (read.type().equals(wanted.type())) {
             return read.sql();
         }

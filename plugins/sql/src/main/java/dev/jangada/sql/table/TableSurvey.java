@@ -244,6 +244,10 @@ public final class TableSurvey {
                 .collect(Collectors.toCollection(ArrayList::new));
         Map<String, String> lenient = new TreeMap<>(options);
         lenient.put("ignore_errors", "true"); // A task reports a bad row, with its file and line.
+        // In DuckDB, nullstr turns empty fields into text. They are no evidence either.
+        lenient.computeIfPresent(
+                "nullstr",
+                (option, value) -> "flatten([[''], " + (value.startsWith("[") ? value : "[" + value + "]") + "])");
         // The date format of one column could turn the text of another into dates.
         lenient.keySet()
                 .removeIf(
