@@ -146,15 +146,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         RaftPort port = new RaftPort(selfId, configuration.security(), configuration.refusals(), machine::syncVote);
         RaftServer started = null;
         try {
-            started = RaftServer.newBuilder()
-                    .setServerId(selfId)
-                    .setGroup(RaftPeers.group(groupId, directory.identity().founders()))
-                    .setStateMachine(machine)
-                    .setProperties(RaftSettings.of(configuration, directory.raftDirectory()))
-                    .setParameters(port.parameters())
-                    .setOption(RaftStorage.StartupOption.RECOVER)
-                    .build();
-            RaftSettings.setAppendTimeout(started.getProperties(), configuration.tuning());
+            started = buildServer(configuration, machine, port);
             this.division = started.getDivision(groupId);
             port.guard(division);
             started.start();
@@ -180,6 +172,20 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             throw e;
         }
         LOG.info("replica started cluster={} master={} raft={}", cluster, master, self.raftAddress());
+    }
+
+    private RaftServer buildServer(RatisConfiguration configuration, CoordinatorStateMachine machine, RaftPort port)
+            throws IOException {
+        RaftServer built = RaftServer.newBuilder()
+                .setServerId(selfId)
+                .setGroup(RaftPeers.group(groupId, directory.identity().founders()))
+                .setStateMachine(machine)
+                .setProperties(RaftSettings.of(configuration, directory.raftDirectory()))
+                .setParameters(port.parameters())
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .build();
+        RaftSettings.setAppendTimeout(built.getProperties(), configuration.tuning());
+        return built;
     }
 
     private CoordinatorStateMachine.ProcessContext processContext(RatisConfiguration configuration) {
