@@ -18,6 +18,10 @@ A notebook or a program with several jobs uses a session::
         counts = session.read_text("books").flat_map(str.split).count_by_value().collect()
 """
 
+from . import _versions
+
+_versions.check_python()
+
 from ._aggregates import Aggregates
 from ._builder import JobBuilder
 from ._calls import Options

@@ -18,12 +18,11 @@ from typing import Any, Iterable, Iterator, Mapping
 import pyarrow as pa  # type: ignore
 import pyarrow.parquet as pq  # type: ignore
 
-from . import _calls, _columns, _functions, _task, _values
+from . import _calls, _columns, _functions, _task, _values, _versions
 from ._errors import DefinitionError
 from ._task import describe
 
-if int(pa.__version__.split(".")[0]) < 14:
-    raise DefinitionError(f"pyarrow {pa.__version__} is too old: install version 14 or later")
+_versions.check(pa, DefinitionError)
 
 FORMATS = ("arrow", "pandas", "numpy")
 
@@ -534,6 +533,7 @@ def _to_numpy(column: Any) -> Any:
     """Lists of one length become a matrix. Integers with missing values, nested values and times with a zone stay exact, as objects."""
     import numpy as np
 
+    _versions.check(np, DefinitionError)
     column = column.combine_chunks() if isinstance(column, pa.ChunkedArray) else column
     if _kind(column.type) == "list" and not column.null_count and len(set(column.value_lengths().to_pylist())) == 1:
         flat = _to_numpy(column.flatten())
@@ -594,6 +594,7 @@ def to_pandas(table: Any) -> Any:
     """Integers with missing values get the nullable types of pandas, because floats would round large ones."""
     import pandas as pd  # type: ignore
 
+    _versions.check(pd, DefinitionError)
     frame = table.to_pandas(integer_object_nulls=True, ignore_metadata=True, use_threads=False)
     for index, column in enumerate(table.columns):
         if column.null_count and pa.types.is_integer(column.type):

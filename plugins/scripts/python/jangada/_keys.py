@@ -1,4 +1,6 @@
-"""Encodes keys. Keys that are equal in Python get equal bytes, and the bytes sort as the keys do in Python.
+"""Encodes keys. Two keys get equal bytes if and only if they are equal in Python, and the bytes sort as the keys do.
+
+A value for which we cannot tell is refused. The exceptions are NaN and NaT, each of which is one key, as in pandas and Spark.
 
 A key is never decoded, except for a plain string: any other key also travels inside its value. The first byte names the kind,
 so keys that Python cannot compare sort by their kinds, with None first.
@@ -6,16 +8,19 @@ so keys that Python cannot compare sort by their kinds, with None first.
 
 from __future__ import annotations
 
+import collections
 import dataclasses
 import datetime
 import decimal
 import enum
+import functools
+import inspect
 import math
 import numbers
 import pathlib
 import struct
 import uuid
-from typing import Any, Iterator
+from typing import Any, Iterator, Mapping
 
 from ._task import describe
 
@@ -28,6 +33,19 @@ _EXACT_INTEGERS = 2**53
 _MICROSECOND = datetime.timedelta(microseconds=1)
 _EPOCH = datetime.datetime(1970, 1, 1)
 _EPOCH_IN_UTC = _EPOCH.replace(tzinfo=datetime.timezone.utc)
+#: The libraries whose subclasses of built-in types compare as those types do.
+_KNOWN_LIBRARIES = frozenset("builtins collections datetime _datetime decimal enum numpy pandas pathlib pendulum uuid".split())
+
+#: The names of the classes that the job has shipped by value, by their ids, and the other classes that keys have had.
+_shipped_names: Mapping[int, str] = {}
+_classes: dict[str, type] = {}
+
+
+def register(names: Mapping[int, str]) -> None:
+    """Sets the unique names of the classes of the job whose keys are encoded next."""
+    global _shipped_names
+    _shipped_names = names
+    _classes.clear()
 
 
 def encode(key: Any, sorts: bool = False) -> bytes:
@@ -39,7 +57,11 @@ def encode(key: Any, sorts: bool = False) -> bytes:
     Raises:
         TypeError: If the value cannot be a key.
     """
-    return STRING + key.encode("utf-8", "surrogatepass") if isinstance(key, str) else _nested(key, sorts)
+    if not isinstance(key, str):
+        return _nested(key, sorts)
+    if type(key) is not str and _has_own_equality(type(key)):
+        raise _refusal(key)
+    return STRING + key.encode("utf-8", "surrogatepass")
 
 
 def has_none(key: Any) -> bool:
@@ -72,6 +94,8 @@ def _nested(key: Any, sorts: bool) -> bytes:
     kind = type(key)
     if kind is int and 0 <= key <= _EXACT_INTEGERS:
         return _NUMBER(b"2", key, b"=")
+    if kind is not str and kind is not tuple and _has_own_equality(kind):
+        return _dataclass(key, sorts)
     if isinstance(key, str):
         return STRING + _terminated(key.encode("utf-8", "surrogatepass"))
     if isinstance(key, (tuple, list)):
@@ -132,32 +156,68 @@ def _other(key: Any, sorts: bool) -> bytes:
     kind = type(key)
     if kind.__module__ == "numpy" and getattr(key, "shape", None) == () and key.dtype.kind in "biufMm" and key.itemsize <= 8:
         if key.dtype.kind in "Mm" and type(key.item()) is int:  # Python has no unit this fine.
-            nanoseconds = key.astype(key.dtype.kind + "8[ns]").astype("int64").item()
-            return (b"e" if key.dtype.kind == "M" else b"i") + (nanoseconds + 2**79).to_bytes(10, "big")
+            nanoseconds = key.astype(key.dtype.kind + "8[ns]")
+            if nanoseconds.astype(key.dtype) != key:
+                raise TypeError(f"the {kind.__name__} {describe(key)} cannot be a key: convert it with astype(str)")
+            return (b"e" if key.dtype.kind == "M" else b"i") + (nanoseconds.astype("int64").item() + 2**79).to_bytes(10, "big")
         return _nested(key.item(), sorts)
     if isinstance(key, uuid.UUID):
         return b"u" + key.bytes
+    if isinstance(key, pathlib.PureWindowsPath):
+        return b"q" + _nested([part.lower() for part in key.parts], sorts)
     if isinstance(key, pathlib.PurePath):
         return b"p" + _nested(key.parts, sorts)
     if isinstance(key, enum.Enum) and not sorts:
-        return b"n" + _nested((kind.__qualname__, key.value), True)
-    if isinstance(key, (frozenset, set, dict)) and not sorts:
+        return b"n" + _nested((_class_name(key), key.value), True)
+    if isinstance(key, (frozenset, set, dict)) and not sorts and not isinstance(key, collections.OrderedDict):
         letter, items = (b"y", key.items()) if isinstance(key, dict) else (b"z", key)
         return letter + b"".join(sorted([_nested(item, sorts) for item in items])) + b"\0"
+    raise _refusal(key)
+
+
+@functools.lru_cache(maxsize=256)
+def _has_own_equality(kind: type) -> bool:
+    """Returns whether a class compares its objects in a way that its built-in base does not tell. A dataclass does."""
+    owner = next(each for each in kind.__mro__ if "__eq__" in vars(each))
+    return owner.__module__.partition(".")[0] not in _KNOWN_LIBRARIES or hasattr(owner, "__dataclass_params__")
+
+
+def _dataclass(key: Any, sorts: bool) -> bytes:
+    kind = type(key)
     options = getattr(kind, "__dataclass_params__", None)
     if options is not None and options.eq and (options.order or not sorts):
         if all(_is_generated(getattr(kind, name)) for name in (("__eq__", "__lt__") if sorts else ("__eq__",))):
-            return b"o" + _nested((kind.__qualname__, _fields(key)), sorts)
+            return b"o" + _nested((_class_name(key), _fields(key)), sorts)
+    raise _refusal(key)
+
+
+def _class_name(key: Any) -> str:
+    """Returns a name that only the class of this key has. Objects of two classes are unequal, even if the classes look alike."""
+    kind = type(key)
+    name = _shipped_names.get(id(kind)) or f"{kind.__module__}:{kind.__qualname__}"
+    if _classes.setdefault(name, kind) is not kind:
+        raise TypeError(
+            f"the {kind.__name__} {describe(key)} cannot be a key, because another key has another class of that name and is"
+            " never equal to it: define the class once, outside the function"
+        )
+    return name
+
+
+def _refusal(key: Any) -> TypeError:
     advice = "use a str, bytes, a number, a date or time, None, or a tuple or dataclass of these"
     if hasattr(key, "tolist"):
         advice = "convert it with tolist()"
-    elif isinstance(key, (frozenset, set, dict, enum.Enum)):
-        advice = "it has no order, so sort by a value or a tuple"
-    elif options is not None:
+    elif hasattr(key, "__dataclass_params__"):
         advice = "use a tuple, or a dataclass with generated comparisons, which has order=True if it is sorted"
+    elif isinstance(key, collections.OrderedDict):
+        advice = "use dict(key) to ignore its order, or tuple(key.items()) to compare it"
     elif isinstance(key, numbers.Number):
         advice = "convert it to an int, a float or a Decimal"
-    raise TypeError(f"the {kind.__name__} {describe(key)} cannot be a key: {advice}")
+    elif _has_own_equality(type(key)):
+        advice = "its class has its own __eq__, so use the value that it compares, such as a str or a tuple"
+    elif isinstance(key, (frozenset, set, dict, enum.Enum)):
+        advice = "it has no order, so sort by a value or a tuple"
+    return TypeError(f"the {type(key).__name__} {describe(key)} cannot be a key: {advice}")
 
 
 def _fields(key: Any) -> tuple:
@@ -165,4 +225,6 @@ def _fields(key: Any) -> tuple:
 
 
 def _is_generated(method: Any) -> bool:
-    return getattr(getattr(method, "__code__", None), "co_filename", "") == "<string>"
+    """The module dataclasses compiles a method inside a function. A script of ``python -c`` has the same file name."""
+    code = getattr(method, "__code__", None)
+    return code is not None and code.co_filename == "<string>" and bool(code.co_flags & inspect.CO_NESTED)

@@ -25,7 +25,7 @@ from typing import Any, Iterator, MutableMapping, NamedTuple
 
 from . import _calls, _task
 from ._errors import DefinitionError
-from ._values import PROTOCOL, SCALARS, cloudpickle
+from ._values import PROTOCOL, SCALARS, BasePickler
 
 _ATOMS = SCALARS | {bytes, complex, type(...), type(NotImplemented)}
 _CACHED = type(functools.lru_cache(len))
@@ -349,7 +349,7 @@ class _Walk:
 
     def _reduced(self, value: Any, kind: type) -> None:
         try:
-            reducer = cloudpickle.Pickler.dispatch_table.get(kind) or copyreg.dispatch_table.get(kind)  # type: ignore[attr-defined]
+            reducer = BasePickler.dispatch_table.get(kind) or copyreg.dispatch_table.get(kind)  # type: ignore[attr-defined]
             parts = reducer(value) if reducer else value.__reduce_ex__(PROTOCOL - 1)
         except Exception as error:
             reason = error if isinstance(error, DefinitionError) else f"it cannot be pickled ({error})"

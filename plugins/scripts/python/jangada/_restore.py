@@ -23,7 +23,7 @@ from typing import Any, Iterable, Iterator, NamedTuple
 
 from . import _values
 from ._errors import DefinitionError
-from ._values import PROTOCOL, cloudpickle
+from ._values import PROTOCOL, BasePickler
 
 #: Ends the path of the functions that the script has registered with a generic function. No attribute has this name.
 _REGISTRY = "<registry>"
@@ -52,7 +52,7 @@ def _member(module: str, *path: str) -> Any:
     return value
 
 
-class _Pickler(cloudpickle.Pickler):
+class _Pickler(BasePickler):
     """Refers by name to the objects of which a process must have only one."""
 
     def __init__(self, file: Any, singletons: dict[int, tuple]) -> None:

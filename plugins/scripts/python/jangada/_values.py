@@ -6,14 +6,18 @@ function produces it, so the function may reuse its objects.
 
 from __future__ import annotations
 
+import ast
+import collections
+import dataclasses
 import datetime
 import decimal
+import itertools
 import pickle
 import struct
 import types
 from typing import Any
 
-from . import _keys
+from . import _keys, _versions
 from ._errors import DefinitionError
 from ._task import describe
 
@@ -21,6 +25,7 @@ try:
     import cloudpickle
 except ImportError as _error:
     raise ImportError("jangada needs the package cloudpickle: install it with pip install cloudpickle") from _error
+_versions.check(cloudpickle)
 
 SCALARS = frozenset((str, int, float, bool, type(None)))
 IMMUTABLE = SCALARS | {bytes, decimal.Decimal, datetime.date, datetime.datetime, datetime.time, datetime.timedelta}
@@ -40,6 +45,7 @@ def register(definitions: dict[str, Any]) -> None:
     """Sets the definitions of the job whose records are converted next."""
     global _definitions, _names
     _definitions, _names = definitions, {id(each): name for name, each in definitions.items()}
+    _keys.register(_names)
 
 
 def definition(name: str) -> Any:
@@ -48,7 +54,41 @@ def definition(name: str) -> Any:
     return _definitions[name]
 
 
-class _Pickler(cloudpickle.Pickler):
+#: The names of the objects that the module dataclasses recognizes by their identity, such as MISSING and the kinds of fields.
+_MARKERS = {id(value): name for name, value in vars(dataclasses).items() if type(value).__module__ == "dataclasses"}
+
+
+def _marker(name: str) -> Any:
+    return getattr(dataclasses, name)
+
+
+def _reduce_count(count: Any) -> tuple:
+    """Python 3.14 no longer pickles an ``itertools.count``. Only its text shows its position and its step."""
+    return itertools.count, ast.literal_eval(repr(count)[len("count") : -1] + ",)")
+
+
+class BasePickler(cloudpickle.Pickler):
+    """The base of all our picklers. It makes a copied class behave like its original, with every version of cloudpickle.
+
+    cloudpickle before 3.0 copies the marker of a field, after which a dataclass has no fields. All its objects would then be one
+    key, and ``dataclasses.asdict`` would return nothing. Later versions still copy ``MISSING``.
+    """
+
+    dispatch_table = collections.ChainMap({itertools.count: _reduce_count}, cloudpickle.Pickler.dispatch_table)
+
+    def reducer_override(self, value: Any) -> Any:
+        if id(value) in _MARKERS:
+            return _marker, (_MARKERS[id(value)],)
+        reduced = super().reducer_override(value)
+        if reduced is not NotImplemented and reduced[0].__name__ == "_make_skeleton_class":
+            # cloudpickle before 2.2.1 creates a class with its slots and without its module. typing.NamedTuple refuses both.
+            namespace = reduced[1][3]
+            namespace.pop("__slots__", None)
+            namespace.setdefault("__module__", value.__module__)
+        return reduced
+
+
+class _Pickler(BasePickler):
     """Pickles records. In fast mode it ignores which objects are identical, so equal records have equal bytes."""
 
     def __init__(self, is_fast: bool) -> None:

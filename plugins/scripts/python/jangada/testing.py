@@ -22,7 +22,6 @@ from typing import Any, Callable, Iterable, Mapping, NamedTuple
 
 from . import _builder, _files, _plan, _shipping, _tables, _task, _text, _values
 from ._errors import DefinitionError
-from ._values import cloudpickle
 
 __all__ = ["LocalResult", "run_local"]
 
@@ -77,7 +76,7 @@ def _copy(chain: Any) -> Any:
     """Copies functions with their variables. Classes stay the same, because unpickling one would change the original."""
     classes: list = []
 
-    class Pickler(cloudpickle.Pickler):
+    class Pickler(_values.BasePickler):
         def persistent_id(self, value: Any) -> int | None:
             if not isinstance(value, type) and value is not os.environ and type(value) is not object:
                 return None

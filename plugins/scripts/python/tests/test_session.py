@@ -1,4 +1,4 @@
-"""Tests that run jobs in one session. They need the command jangada, and some need pyarrow and pandas."""
+"""Tests that run jobs in one session. They need the command jangada, pyarrow and pandas."""
 
 import asyncio
 import collections
@@ -7,7 +7,7 @@ import datetime
 import functools
 import glob
 import gzip
-import importlib.util
+import importlib
 import json
 import linecache
 import os
@@ -22,7 +22,6 @@ from unittest import mock
 import jangada
 from jangada import DefinitionError, JobFailed
 
-needs_pyarrow = unittest.skipUnless(importlib.util.find_spec("pyarrow") and importlib.util.find_spec("pandas"), "needs pyarrow and pandas")
 session: jangada.Session
 
 
@@ -213,7 +212,6 @@ class BadDataTest(SessionTest):
             self.assertEqual(len(self.lines("calls")), expected)
 
 
-@needs_pyarrow
 class ArrowTest(SessionTest):
     def setUp(self):
         super().setUp()
@@ -301,7 +299,6 @@ class ArrowTest(SessionTest):
         self.assert_table("out", self.table)
 
 
-@needs_pyarrow
 @unittest.skipUnless(os.environ.get("JANGADA_CORPORA"), "needs the corpora")
 class CorpusTest(SessionTest):
     def test_records_equal_those_of_pyarrow_before_and_after_writing(self):
@@ -328,7 +325,6 @@ class CorpusTest(SessionTest):
         self.assertEqual(refused, [])
 
 
-@needs_pyarrow
 class SqlTest(SessionTest):
     def test_queries_read_files_data_sets_and_each_other(self):
         sales = self.file("sales.csv", "name,cents\nana,5\nrui,NA\nana,7\nbo,1\n")

@@ -1,10 +1,11 @@
 """Tests of keys, values, calls and hashes that need no Java."""
 
 import asyncio
+import collections
 import dataclasses
 import datetime
+import enum
 import gzip
-import importlib.util
 import itertools
 import os
 import pathlib
@@ -64,6 +65,48 @@ class KeysTest(unittest.TestCase):
 
         with self.assertRaisesRegex(TypeError, "cannot be a key"):
             _keys.encode(Folded("a"))
+
+    def test_keys_share_a_group_exactly_if_they_are_equal(self):
+        def look_alike(module, *fields):
+            kind = dataclasses.make_dataclass("Key", fields, frozen=True)
+            kind.__module__ = module
+            return kind
+
+        class Text(str):
+            pass
+
+        one, other = look_alike("one", "a"), look_alike("other", "a")
+        noted = look_alike("noted", "a", ("note", str, dataclasses.field(compare=False)))
+        colors = [enum.Enum("Color", "RED GREEN", module=module) for module in ("one", "other")]
+        pair = collections.namedtuple("pair", "a b")
+        keys = [None, 0, False, 1, 1.0, Decimal(1), "1", Text("1"), b"1", (1,), [1], (1, 2), pair(1, 2), {1}, frozenset([1]), {1: None}]
+        keys += [one(1), one(1.0), one(2), one(one(1)), other(1), noted(1, "x"), noted(1, "y"), *colors[0], *colors[1]]
+        keys += [pathlib.PurePosixPath("a"), pathlib.PureWindowsPath("a"), pathlib.PureWindowsPath("A"), "a", ("a",)]
+        keys += [datetime.date(1970, 1, 1), datetime.datetime(1970, 1, 1), datetime.time(0), datetime.timedelta(0)]
+        _values.register({})
+        for first, second in itertools.product(keys + [(key, 0) for key in keys], repeat=2):
+            self.assertEqual(_keys.encode(first) == _keys.encode(second), first == second, (first, second))
+
+    def test_subclass_with_its_own_equality_is_refused(self):
+        for base, value in [(str, "a"), (int, 1), (tuple, (1,)), (dict, {1: 2})]:
+            key = type("Strict", (base,), {"__eq__": lambda self, other: self is other})(value)
+            for each in (key, (key,)):
+                with self.subTest(each), self.assertRaisesRegex(TypeError, "cannot be a key"):
+                    _keys.encode(each)
+        with self.assertRaisesRegex(TypeError, r"use dict\(key\)"):
+            _keys.encode(collections.OrderedDict(a=1, b=2))
+
+    def test_classes_with_one_name_are_different_keys(self):
+        one, other = [dataclasses.make_dataclass("Key", ["a"], frozen=True) for _ in range(2)]
+        counts = result(lambda all: all.map(lambda number: (one if number else other)(1)).count_by_value().values(), [0, 1, 1])
+        self.assertCountEqual(counts.output, ["1", "2"])
+
+    def test_class_that_each_call_defines_is_refused(self):
+        def key(number):
+            return dataclasses.make_dataclass("Key", ["a"], frozen=True)(1)
+
+        with self.assertRaisesRegex(Exception, "define the class once"):
+            result(lambda all: all.key_by(key).sum().values(), [1, 2])
 
     def test_rows_can_be_distinct(self):
         self.assertEqual(len(result(lambda rows: rows.distinct(), [{"a": 1, "b": [2]}, {"b": [2], "a": 1.0}, {"a": 1}]).output), 2)
@@ -227,7 +270,6 @@ class HabitsTest(unittest.TestCase):
 
         self.assertEqual(result(define, [1]).output, ["'1'", "'2'"])
 
-    @unittest.skipUnless(importlib.util.find_spec("pyarrow"), "needs pyarrow")
     def test_column_of_mixed_kinds_is_refused(self):
         from jangada import _arrow
 
