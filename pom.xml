@@ -130,7 +130,7 @@
       Generated protobuf code is exempt, and its packages count as unannotated for NullAway.
     -->
     <checks.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.jangada -XepOpt:NullAway:UnannotatedSubPackages=dev\.jangada\.protocol\.v[0-9]+ -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${checks.jspecify-mode}</checks.errorprone>
-    <!-- Error Prone checks tests only in -Pnightly, because loading it for each module takes longer than most tests. -->
+    <!-- Error Prone checks tests only in the long form of a suite, because loading it for each module takes longer than most tests. -->
     <checks.errorprone.tests>-proc:none</checks.errorprone.tests>
 
     <!-- Plugins. -->
@@ -166,18 +166,27 @@
          and Surefire fails on output from the thread that prints it. -->
     <test.runner.jvm>-XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading</test.runner.jvm>
     <argLine>${test.jvm} -XX:+UseSerialGC ${test.runner.jvm}</argLine>
-    <!-- Options for executor JVMs in tests. -Pnightly uses the defaults that users get. -->
+    <!-- Options for executor JVMs in tests. The long form uses the defaults that users get. -->
     <test.executor.jvm>${test.jvm}</test.executor.jvm>
     <!-- The script that starts Jangada processes in tests. If it is empty, they use the test's class path. -->
     <test.launcher></test.launcher>
     <!-- Makes -DskipTests skip the integration tests too. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- The test tags that a normal build excludes. -Pnightly excludes none. -->
-    <excludedGroups>nightly</excludedGroups>
-    <!-- Tells tests to use more seeds or more masters. -Pnightly sets it. -->
-    <test.nightly>false</test.nightly>
-    <!-- Defaults for clusters in tests, which start faster this way. -Pnightly uses the defaults that users get. -->
+    <!-- The tests to run. tests/suite sets both. See TestSelection in tests/support. -->
+    <test.tier>build</test.tier>
+    <test.suites/>
+    <test.integration.classes>**/*SmokeIT.java</test.integration.classes>
+    <!-- The tests of mvn verify see only a few programs and Maven's JDK. See BuildSetup in tests/support. -->
+    <test.programs>${maven.multiModuleProjectDirectory}/target/test-programs</test.programs>
+    <test.path>${test.programs}</test.path>
+    <test.java>${java.home}</test.java>
+    <!-- A shell may have these from the README or a tutorial. They would send the tests to another cluster or store. -->
+    <test.hidden.variables>JANGADA_MASTERS,JANGADA_WAREHOUSE,HADOOP_CLASSPATH,HADOOP_CONF_DIR</test.hidden.variables>
+    <!-- The test JVMs write their results here, for the summary at the end of the build. -->
+    <test.results>${maven.multiModuleProjectDirectory}/target/test-results</test.results>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- Defaults for clusters in tests, which start faster this way. The long form uses the defaults that users get. -->
     <test.security>none</test.security>
     <test.sandbox>none</test.sandbox>
     <!-- Where sandboxed jobs may write. Many tests hold or observe their jobs through temporary files. -->
@@ -1033,7 +1042,9 @@
           </includes>
           <forkedProcessTimeoutInSeconds>${test.jvm.timeout.seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
-            <test.nightly>${test.nightly}</test.nightly>
+            <test.tier>${test.tier}</test.tier>
+            <test.suites>${test.suites}</test.suites>
+            <test.results>${test.results}</test.results>
             <test.timeout>${test.timeout}</test.timeout>
             <test.timeout.scale>${test.timeout.scale}</test.timeout.scale>
             <test.version>${project.version}</test.version>
@@ -1043,23 +1054,28 @@
           <!-- In a POSIX locale a JVM cannot name files beyond ASCII. -->
           <environmentVariables>
             <LC_ALL>C.UTF-8</LC_ALL>
+            <PATH>${test.path}</PATH>
+            <JANGADA_JAVA_HOME>${test.java}</JANGADA_JAVA_HOME>
             <TEST_JVM_ID>${test.jvm.id} unit ${surefire.forkNumber}</TEST_JVM_ID>
           </environmentVariables>
+          <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
         </configuration>
       </plugin>
-      <!-- FooIT: starts processes; after packaging. -->
+      <!-- FooIT and FooSmokeIT start processes, and run after packaging. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <includes>
-            <include>**/*IT.java</include>
+            <include>${test.integration.classes}</include>
           </includes>
           <forkCount>${test.processes}</forkCount>
           <forkedProcessTimeoutInSeconds>${test.jvm.timeout.seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
             <jangada.launcher>${test.launcher}</jangada.launcher>
             <test.version>${project.version}</test.version>
-            <test.nightly>${test.nightly}</test.nightly>
+            <test.tier>${test.tier}</test.tier>
+            <test.suites>${test.suites}</test.suites>
+            <test.results>${test.results}</test.results>
             <test.timeout>${test.timeout}</test.timeout>
             <test.timeout.scale>${test.timeout.scale}</test.timeout.scale>
           </systemPropertyVariables>
@@ -1073,8 +1089,11 @@
             <JANGADA_SANDBOX>${test.sandbox}</JANGADA_SANDBOX>
             <JANGADA_ALLOW_WRITE>${test.writable}</JANGADA_ALLOW_WRITE>
             <LC_ALL>C.UTF-8</LC_ALL>
+            <PATH>${test.path}</PATH>
+            <JANGADA_JAVA_HOME>${test.java}</JANGADA_JAVA_HOME>
             <TEST_JVM_ID>${test.jvm.id} integration ${surefire.forkNumber}</TEST_JVM_ID>
           </environmentVariables>
+          <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
         </configuration>
         <executions>
           <execution>
@@ -1229,12 +1248,57 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs all tests, including the long ones, with the default settings that users get. -->
+    <!-- A suite sees all installed programs. -->
     <profile>
-      <id>nightly</id>
+      <id>suites</id>
+      <activation>
+        <property>
+          <name>test.tier</name>
+        </property>
+      </activation>
       <properties>
-        <excludedGroups></excludedGroups>
-        <test.nightly>true</test.nightly>
+        <test.integration.classes>**/*IT.java</test.integration.classes>
+        <test.path>${env.PATH}</test.path>
+        <test.java/>
+      </properties>
+    </profile>
+    <!-- A test that -Dtest or -Dit.test names runs whatever its tier. -->
+    <profile>
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tier>any</test.tier>
+        <test.path>${env.PATH}</test.path>
+        <test.java/>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tier>any</test.tier>
+        <test.path>${env.PATH}</test.path>
+        <test.java/>
+      </properties>
+    </profile>
+    <!-- The long form of a suite has the default settings that users get. -->
+    <profile>
+      <id>long-form</id>
+      <activation>
+        <property>
+          <name>test.tier</name>
+          <value>long</value>
+        </property>
+      </activation>
+      <properties>
         <test.jvm.timeout.seconds>10800</test.jvm.timeout.seconds>
         <checks.errorprone.tests>${checks.errorprone} -XepDisableAllWarnings</checks.errorprone.tests>
         <test.security>certificates</test.security>

@@ -17,6 +17,7 @@
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
     <!-- This order leaves the short tests for the end, when fewer tests can run in parallel. -->
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
+    <test.launcher.arguments>--prepare</test.launcher.arguments>
     <duckdb.system>linux</duckdb.system>
   </properties>
 
@@ -254,7 +255,12 @@
             <configuration>
               <skip>${skipITs}</skip>
               <executable>${test.launcher}</executable>
-              <commandlineArgs>--version</commandlineArgs>
+              <commandlineArgs>${test.launcher.arguments}</commandlineArgs>
+              <environmentVariables>
+                <JANGADA_JAVA_HOME>${test.java}</JANGADA_JAVA_HOME>
+              </environmentVariables>
+              <!-- Commands also work without the archive. -->
+              <successCodes>0,1</successCodes>
             </configuration>
           </execution>
         </executions>
@@ -273,6 +279,7 @@
       </activation>
       <properties>
         <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada.cmd</test.launcher>
+        <test.launcher.arguments>--version</test.launcher.arguments>
         <duckdb.system>windows</duckdb.system>
       </properties>
     </profile>

@@ -45,6 +45,7 @@
     <profile>
       <id>simulate</id>
       <properties>
+        <test.tier>any</test.tier>
         <sim.minutes>10</sim.minutes>
         <sim.seed>1000000</sim.seed>
         <test.timeout>30 d</test.timeout>

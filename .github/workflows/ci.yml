@@ -4,9 +4,6 @@ on:
   push:
     branches: [main]
   pull_request:
-  # Scheduled and manual runs include the nightly tests.
-  schedule:
-    - cron: '17 3 * * *'
   workflow_dispatch:
 
 permissions:
@@ -19,7 +16,7 @@ concurrency:
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 350 || 90 }}
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -31,10 +28,16 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - name: Use the oldest Maven that we declare, with the oldest Java
+        if: matrix.java == 17
+        run: |
+          mvn -B -q -N dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.8.7:tar.gz:bin "-DoutputDirectory=$RUNNER_TEMP"
+          echo "$RUNNER_TEMP/apache-maven-3.8.7/bin" >>"$GITHUB_PATH"
+      - uses: mamba-org/setup-micromamba@v2
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Build and test
-        run: .ci/run ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '-Pnightly' || '' }}
+        run: .ci/run
       - name: Keep the test reports of a failed build
         if: failure()
         uses: actions/upload-artifact@v4
@@ -66,12 +69,12 @@ jobs:
       - name: Give Python jobs their library
         if: runner.os == 'macOS'
         run: |
-          python3 -m venv "$RUNNER_TEMP/python"
-          "$RUNNER_TEMP/python/bin/pip" install cloudpickle
-          echo "$RUNNER_TEMP/python/bin" >>"$GITHUB_PATH"
+          python=$HOME/.cache/jangada-test-tools/python-newest
+          python3 -m venv "$python"
+          "$python/bin/pip" install cloudpickle
       - name: Test LocalRun, embedded runs and the command
         run: >-
-          mvn -B -ntp verify -pl tests/integration -am -Dchecks.skip=true -DexcludedGroups=
+          mvn -B -ntp verify -pl tests/integration -am -Dchecks.skip=true
           -Dtest=none -Dit.test=LaptopIT
           -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
       - name: Keep the test reports of a failed build

@@ -28,10 +28,14 @@ jobs:
           java-version: 25
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run -Pnightly
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/run
       - uses: actions/upload-pages-artifact@v3
         with:
           path: target/site
+
+  long:
+    uses: ./.github/workflows/long.yml
 
   check:
     runs-on: ubuntu-24.04
@@ -71,7 +75,7 @@ jobs:
           if-no-files-found: error
 
   publish:
-    needs: [test, check, scan, build]
+    needs: [test, long, check, scan, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     environment: release

@@ -70,7 +70,13 @@
 
   <profiles>
     <profile>
-      <id>nightly</id>
+      <id>long-form</id>
+      <activation>
+        <property>
+          <name>test.tier</name>
+          <value>long</value>
+        </property>
+      </activation>
       <properties>
         <!-- The randomized tests run for minutes in this profile, which is long enough for the C2 compiler to pay. -->
         <argLine>-XX:+UseParallelGC ${test.runner.jvm}</argLine>

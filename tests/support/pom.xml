@@ -12,7 +12,7 @@
   <!-- Every module with a src/test folder depends on this one, so its own tests are in tests/integration. -->
   <artifactId>jangada-test-support</artifactId>
   <name>Jangada Test Support</name>
-  <description>What the tests of all modules share: timeouts, the check for leaked processes, and the list of slow tests</description>
+  <description>What the tests of all modules share: tiers and suites, tools, timeouts, the check for leaked processes, and the summary</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -29,11 +29,15 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
     <profile>
-      <id>slowest-tests</id>
+      <id>build-setup</id>
       <activation>
         <property>
           <name>maven.test.skip</name>
@@ -47,15 +51,18 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>print-slowest-tests-at-exit</id>
+                <id>set-up-tests</id>
                 <phase>test</phase>
                 <goals>
                   <goal>java</goal>
                 </goals>
                 <configuration>
-                  <mainClass>dev.jangada.testsupport.SlowestTests</mainClass>
+                  <mainClass>dev.jangada.testsupport.BuildSetup</mainClass>
                   <arguments>
-                    <argument>${maven.multiModuleProjectDirectory}</argument>
+                    <argument>${test.results}</argument>
+                    <argument>${test.tier}</argument>
+                    <argument>${test.programs}</argument>
+                    <argument>${project.build.outputDirectory}</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -25,6 +25,7 @@ import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -44,7 +45,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -172,7 +172,7 @@ class ConsoleExtensionIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void leadershipMovesWhileTasksRunAndNothingRunsAgain() throws Exception {
         try (TestGroup group = TestGroup.startWithConsoles(3, directory, ConsoleExtension::new)) {
             NoOpWorker worker = new NoOpWorker("w1", 2, 6, 1, group.addresses());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.JobDefinition;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testsupport.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,6 +49,7 @@ class ExamplesInLocalRunTest {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @Slow
     void bothGiveTheSame(ExampleCase each) throws Exception {
         JobDefinition definition = each.definition();
         Path base = Files.createDirectory(directory.resolve("in"));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.ZstdOutputStream;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.testsupport.Slow;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -185,6 +186,7 @@ class InputMatrixTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("cells")
+    @Slow
     void theOutputIsRight(Form form, Job job) throws Exception {
         Files.writeString(directory.resolve(form.file()), form.bytes(), ISO_8859_1);
         for (long splitBytes : new long[] {0, 499, 61}) {

@@ -2,9 +2,8 @@ package dev.jangada.examples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
-import java.io.IOException;
+import dev.jangada.testsupport.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,19 +21,13 @@ class ReferencesIT {
     @MethodSource("cases")
     void referencesProduceTheExpectedOutputs(ExampleCase each) throws Exception {
         Path script = ExampleCase.REFERENCE.resolve(each.job() + ".py");
-        List<String> command = new ArrayList<>(List.of("python3", "-B", script.toString()));
+        List<String> command = new ArrayList<>(List.of(Tool.PYTHON3.require().toString(), "-B", script.toString()));
         command.addAll(each.inputs());
         each.arguments().forEach((name, value) -> command.addAll(List.of("--arg", name + "=" + value)));
-        Process process;
-        try {
-            process = new ProcessBuilder(command)
-                    .directory(ExampleCase.DATA.toFile())
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-        } catch (IOException e) {
-            abort("there is no python3 here, so the reference of " + each.job() + " was not run: " + e.getMessage());
-            return;
-        }
+        Process process = new ProcessBuilder(command)
+                .directory(ExampleCase.DATA.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         List<String> lines = new String(process.getInputStream().readAllBytes(), UTF_8)
                 .lines()
                 .map(ExampleCase::sameNumbers)

@@ -3,6 +3,7 @@ package dev.jangada.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.testsupport.LongForm;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,7 +37,7 @@ class ModelCheckerSimTest {
     /** Validates the state reduction: states with the same canonical form must have successors with the same forms. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("nightly")
+    @LongForm
     void equivalentStatesHaveEquivalentSuccessors(boolean isDeterministic) {
         compare(ModelState.begin(isDeterministic, CRASHES, 0));
         compare(ModelState.begin(isDeterministic, 0, TERMS));

@@ -2,6 +2,8 @@ package dev.jangada.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +17,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>With {@code -Dmutants.full=true} it searches longer, also plants all pairs, and rewrites the table on the
  * verification page.
  */
+@Slow
 class MutantsSimTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Path PAGE = ROOT.resolve("docs/internals/verification.md");
@@ -63,7 +65,7 @@ class MutantsSimTest {
 
     /** Slow, because it must find every check that catches the mask alone. */
     @Test
-    @Tag("nightly")
+    @LongForm
     void maskedMutantIsCaughtByACheckThatDoesNotSeeItsMask() throws IOException {
         for (Mutant mutant : mutants().stream().filter(Mutant::isMasked).toList()) {
             assertThat(unmasked(mutant)).as(mutant.name()).isPresent();

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Lists the unshaded jars of a Hadoop installation. It is not a module: HadoopConfigurationIT resolves it in the nightly build. -->
+<!-- Lists the unshaded jars of a Hadoop installation. It is not a module: HadoopConfigurationIT resolves it in the long form of its suite. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
 

@@ -6,6 +6,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.testsupport.Slow;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks for random record classes that encodings preserve order, and that encodings and text lines round-trip. */
+@Slow
 class RecordTypeSimTest {
     private static final long SEED = 20261222;
     private static final int CLASSES = 60;

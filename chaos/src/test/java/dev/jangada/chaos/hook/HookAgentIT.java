@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.chaos.hook.Hook.Position;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the agent in a child process, on every installed JDK. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class HookAgentIT {
     private static final String STEP = "dev.jangada.chaos.hook.Hooked#step";
 

@@ -9,6 +9,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
 import dev.jangada.client.WorkerStatus;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class JangadaClusterIT {
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2);
@@ -37,7 +38,7 @@ class JangadaClusterIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void aWorkerThatIsCutOffIsSuspectedAndItsWorkRunsElsewhere() {
 
         JobHandle job = cluster.submit(pause("fenced", 4, 5000).withoutSpeculation());

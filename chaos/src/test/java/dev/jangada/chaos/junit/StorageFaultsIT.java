@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.chaos.hook.Hook;
 import dev.jangada.chaos.hook.Hook.Position;
 import dev.jangada.client.Job;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -42,14 +43,14 @@ class StorageFaultsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:storage-fsync-error")
     void aFollowerEndsWhenASyncOfItsLogFails() throws IOException {
         assertEndsOnAFailedSync(cluster.followers().get(0), "follower");
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:storage-fsync-error")
     void aLeaderEndsWhenASyncOfItsLogFailsAndAnotherLeads() throws IOException {
         assertEndsOnAFailedSync(cluster.leader(), "leader");

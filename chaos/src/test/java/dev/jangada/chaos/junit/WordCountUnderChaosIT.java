@@ -11,6 +11,7 @@ import dev.jangada.chaos.hook.Hook;
 import dev.jangada.chaos.hook.Hook.Position;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class WordCountUnderChaosIT {
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2);

@@ -3,6 +3,7 @@ package dev.jangada.chaos.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +19,10 @@ class LoopDiskIT {
     /** Otherwise the next power cut would fill the disk again, and its node could not start. */
     @Test
     void roomThatWasMadeOutlastsAPowerCut() throws IOException {
+        Tool.LOOP_DISKS.require();
         assumeTrue(
                 LoopDisk.unavailableReason().isEmpty(),
-                () -> "SKIPPED: no disk can be made here, for " + LoopDisk.unavailableReason());
+                () -> "no disk can be made here, for " + LoopDisk.unavailableReason());
         Path place = directory.resolve("place");
         try (LoopDisk disk = LoopDisk.mount(directory.resolve("image"), BYTES, place)) {
             disk.fill();

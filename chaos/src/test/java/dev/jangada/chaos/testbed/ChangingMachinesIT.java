@@ -4,7 +4,6 @@ import static dev.jangada.api.type.Type.LONG;
 import static dev.jangada.api.type.Type.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.api.HostDependent;
@@ -78,7 +77,7 @@ class ChangingMachinesIT {
 
     @BeforeAll
     static void start() throws IOException {
-        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        TestBedRequirement.check();
         cluster = TestBedCluster.create(directory, new LocalCluster.Size(1, 2, 2, "process"));
         // The sandboxes of w2 see its later mounts, as under systemd. Those of w1 keep the mounts that they began with.
         cluster.host("w2").shell("mount --make-shared " + cluster.data());
@@ -231,7 +230,7 @@ class ChangingMachinesIT {
 
     @Test
     void jobSurvivesAWorkerWhoseMountHangs() throws IOException {
-        assumeTrue(Files.exists(Path.of("/dev/fuse")), "SKIPPED: a mount that hangs needs /dev/fuse");
+        assumeTrue(Files.exists(Path.of("/dev/fuse")), "a mount that hangs needs /dev/fuse");
         // No process reads the requests of this file system.
         cluster.host("w1")
                 .shell("exec 3<>/dev/fuse && mount -i -c -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0 hanging "

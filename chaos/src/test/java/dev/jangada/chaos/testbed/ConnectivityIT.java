@@ -2,7 +2,6 @@ package dev.jangada.chaos.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.client.Jangada;
@@ -11,6 +10,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.OutputPart;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,13 +21,12 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cuts links and fills a disk on separate hosts. The workers have the default address and port. */
-@Tag("nightly")
+@LongForm
 class ConnectivityIT {
     private static final int PAGES = 20_000;
     private static final int REDUCERS = 4;
@@ -40,7 +39,7 @@ class ConnectivityIT {
 
     @BeforeAll
     static void start() throws IOException {
-        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        TestBedRequirement.check();
         cluster = TestBedCluster.create(directory, new LocalCluster.Size(3, 2, 2, "process"));
         cluster.start();
         client = Jangada.connect(cluster.masterAddresses());

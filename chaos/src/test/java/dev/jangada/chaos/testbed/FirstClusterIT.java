@@ -2,9 +2,9 @@ package dev.jangada.chaos.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.jangada.chaos.system.CommandResult;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows docs/tutorials/first-cluster.md on empty hosts. Then it makes typical mistakes, which {@code jangada doctor}
  * must report.
  */
-@Tag("nightly")
+@LongForm
 class FirstClusterIT {
     private static final List<String> HOSTS = List.of("m1", "m2", "m3", "w1", "w2", "admin");
     private static final Pattern BLOCK = Pattern.compile("```sh\n# On (.*?)\n(.*?)```", Pattern.DOTALL);
@@ -35,7 +34,7 @@ class FirstClusterIT {
 
     @Test
     void pageLeadsToAFirstJobAndDoctorNamesMistakes() throws IOException {
-        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        TestBedRequirement.check();
         String whole = Files.readString(Path.of("../docs/tutorials/first-cluster.md"));
         String page = whole.substring(0, whole.indexOf("## S3 instead of NFS"));
         try (TestBed bed = TestBed.create(directory, directory.resolve("shared"), HOSTS)) {

@@ -1,7 +1,6 @@
 package dev.jangada.chaos.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Named.named;
 
 import dev.jangada.chaos.check.Loss;
@@ -13,6 +12,7 @@ import dev.jangada.chaos.inject.NodeFaults;
 import dev.jangada.chaos.testbed.PageRankTrial.Fault;
 import dev.jangada.chaos.testbed.PageRankTrial.Outcome;
 import dev.jangada.cli.cluster.LocalCluster;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -30,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs PageRank on separate hosts under each kind of fault, and prints a table of the cost of each fault. */
-@Tag("nightly")
+@LongForm
 class PageRankOnHostsIT {
     private static final List<String> MASTERS = List.of("m1", "m2", "m3");
 
@@ -43,7 +42,7 @@ class PageRankOnHostsIT {
 
     @BeforeAll
     static void runUndisturbed() throws Exception {
-        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        TestBedRequirement.check();
         cluster = TestBedCluster.create(directory, new LocalCluster.Size(MASTERS.size(), 2, 2, "process"));
         trial = new PageRankTrial(cluster, 20_000, 6);
         cluster.start();

@@ -2,11 +2,11 @@ package dev.jangada.chaos.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.jangada.chaos.system.CommandResult;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.client.Jangada;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +32,7 @@ class SharedPathsIT {
 
     @BeforeAll
     static void start() throws IOException {
-        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        TestBedRequirement.check();
         cluster = TestBedCluster.create(directory.resolve("a"), new LocalCluster.Size(1, 2, 2, "process"));
         cluster.start();
         sharedInput = Files.writeString(cluster.data().resolve("in"), "to be or not to be\n")
@@ -93,7 +92,7 @@ class SharedPathsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void clientWithoutTheStoragePutsAndGetsObjects() throws IOException {
         // Random data does not compress, so the table is large enough to need several reads.
         client().shell("head -c 600000 /dev/urandom | base64 | cat -n | tr -d ' ' > /tmp/rows");
@@ -109,7 +108,7 @@ class SharedPathsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void inputThatOneWorkerLacksIsRefusedUnlessItIsUploaded() throws IOException {
         client().shell("echo mine > /tmp/partly");
         cluster.host("w1").shell("echo other > /tmp/partly");
@@ -121,7 +120,7 @@ class SharedPathsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void removalOfWhatEachHostHasForItselfIsRefused() throws IOException {
         client().shell("mkdir /tmp/old");
 
@@ -129,7 +128,7 @@ class SharedPathsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void jobOfSeveralStepsWithCheckpointsReadsSharedAndUploadedInputsAlike() throws IOException {
         client().shell("printf 'a b\\nb c\\nc a\\nc b\\n' | tr ' ' '\\t' | tee /tmp/links > " + shared("links"));
         String options = " --arg iterations=2 --arg tolerance=0 --reduce-tasks 4 --checkpoint-every 1ms --output ";
@@ -143,14 +142,14 @@ class SharedPathsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void homeThatEachWorkerHasForItselfIsRefused() throws IOException {
         assertThat(fails("data", "put", "lost", sharedInput, "--warehouse", "/tmp/home"))
                 .contains("'lost' is not shared", "w1 on host w1", "w2 on host w2");
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void clientWithoutTheStorageSaysThatItMeansThatOfTheWorkers() throws IOException {
         String run = "umount " + cluster.data() + " && JANGADA_MASTERS=" + TestBedCluster.CREDENTIALS
                 + " jangada run wordcount " + sharedInput + " --output " + shared("remote");
@@ -165,7 +164,7 @@ class SharedPathsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void uploadMayHave256MebibytesAndNoMore() throws IOException {
         client().shell("yes 1234567 | head -c 268435456 > /tmp/large && echo > /tmp/more");
 
@@ -177,7 +176,7 @@ class SharedPathsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void workerThatJoinsAfterTheSubmitDoesNotWriteToItsOwnDisk() throws Exception {
         try (TestBedCluster late =
                         TestBedCluster.create(directory.resolve("b"), new LocalCluster.Size(1, 1, 2, "process"));

@@ -1,7 +1,6 @@
 package dev.jangada.chaos.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.inject.NetworkFaults;
@@ -12,6 +11,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.MastersStatus.Failover;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +35,7 @@ class SilentLeaderIT {
 
     @BeforeAll
     static void requireBed() {
-        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        TestBedRequirement.check();
     }
 
     private TestBedCluster cluster() throws IOException {
@@ -59,7 +58,7 @@ class SilentLeaderIT {
 
     /** The target is a median of 3 s. Times depend on the machine, so they are printed and not asserted. */
     @Test
-    @Tag("nightly")
+    @LongForm
     void measuresTheTimeUntilTheNextAssignment() throws Exception {
         try (TestBedCluster cluster = cluster();
                 Jangada client = Jangada.connect(cluster.masterAddresses())) {

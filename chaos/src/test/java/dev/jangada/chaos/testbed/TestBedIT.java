@@ -2,7 +2,6 @@ package dev.jangada.chaos.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.jangada.chaos.system.Signals;
 import dev.jangada.testsupport.Timeouts;
@@ -25,7 +24,7 @@ class TestBedIT {
 
     @BeforeAll
     static void requireBed() {
-        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        TestBedRequirement.check();
     }
 
     private static TestBed bed(Path directory, String... hosts) throws IOException {

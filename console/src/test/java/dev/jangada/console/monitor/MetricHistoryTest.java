@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.protocol.v1.MetricHistoryResponse;
 import dev.jangada.protocol.v1.MetricSample;
+import dev.jangada.testsupport.Slow;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ class MetricHistoryTest {
     }
 
     @Test
+    @Slow
     void sizeStopsGrowingAfterAWeek() {
         record(history, START, START + 8 * 24 * HOUR, 0, 1);
         long bytes = history.bytes();
@@ -40,6 +42,7 @@ class MetricHistoryTest {
     }
 
     @Test
+    @Slow
     void largeClusterLosesOldRowsOfWorkersButNotOfTheCluster() {
         record(history, START, START + HOUR / 2, 1_000, 2);
         assertThat(history.bytes()).isLessThanOrEqualTo(3L * MetricHistory.MAX_BYTES_PER_RESOLUTION);

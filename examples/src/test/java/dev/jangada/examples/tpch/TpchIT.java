@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.examples.EngineRun;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -119,7 +119,7 @@ class TpchIT {
         assertSame(query, run(query, data("0.01", "parquet"), 1 << 20), expected(query));
     }
 
-    @Tag("nightly")
+    @LongForm
     @ParameterizedTest
     @MethodSource("queries")
     void csvGivesTheExpectedResultAlsoInLocalRun(int query) throws Exception {
@@ -137,7 +137,7 @@ class TpchIT {
         assertSame(query, parse(local.run().output()), expected(query));
     }
 
-    @Tag("nightly")
+    @LongForm
     @ParameterizedTest
     @MethodSource("queries")
     void bothFormatsGiveTheResultOfDuckDb(int query) throws Exception {

@@ -10,6 +10,7 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
+import dev.jangada.testsupport.Tier;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * decisions, the invariants must hold, a refusal must change nothing, and every job must eventually end.
  */
 class CoordinatorSimTest {
-    private static final int RUNS = Integer.getInteger("sim.runs", 40);
+    private static final int RUNS = Integer.getInteger("sim.runs", Tier.isLongForm() ? 200 : 15);
     private static final int COMMANDS = 600;
     private static final int ENOUGH = 20_000;
 

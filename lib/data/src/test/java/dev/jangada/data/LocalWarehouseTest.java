@@ -11,6 +11,7 @@ import dev.jangada.data.Transaction.Mode;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.support.ParallelRequests;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -225,7 +225,7 @@ class LocalWarehouseTest extends WarehouseContract {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void thousandPartsAreKnownFromOneRead() throws IOException {
         write(home(), Mode.CREATE, 1_000, many(2_000)).publish(home());
         SteppedStorage storage = new SteppedStorage(-1, () -> {});
@@ -236,7 +236,7 @@ class LocalWarehouseTest extends WarehouseContract {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void warehouseHoldsTenThousandDataSets() throws IOException {
         ParallelRequests.each(IntStream.range(0, 10_000).boxed().toList(), ParallelRequests.DEFAULT_PARALLELISM, i -> {
             home().data("set" + i, Integer.class, Integer.class).putAll(Map.of(i, i));

@@ -11,6 +11,7 @@ import dev.jangada.api.function.AggregateFunction;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.storage.memory.InMemoryStorage;
+import dev.jangada.testsupport.Slow;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Files;
@@ -162,6 +163,7 @@ class AggregationTest {
 
     @ParameterizedTest
     @EnumSource
+    @Slow
     void shufflesOneRecordForEachKeyAndTaskWithAnyMemory(Program program) throws Exception {
         InMemoryStorage ample = new InMemoryStorage();
         Counters counters = run(program, ample, 64 << 20);

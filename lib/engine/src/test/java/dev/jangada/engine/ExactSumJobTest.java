@@ -11,6 +11,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.text.ShortestDigits;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testsupport.Slow;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Path;
@@ -77,6 +78,7 @@ class ExactSumJobTest {
 
     @ParameterizedTest
     @CsvSource({"7,1000000", "7,9000", "1500,70000", "9000,1000000"})
+    @Slow
     void sumsAndMeansAreThoseOfBigDecimal(int keys, int splitBytes) throws Exception {
         write(keys);
         assertThat(run(job -> read(job).sum(), splitBytes))

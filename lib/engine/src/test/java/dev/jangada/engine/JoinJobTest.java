@@ -7,6 +7,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Tsv;
 import dev.jangada.storage.memory.InMemoryStorage;
+import dev.jangada.testsupport.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -125,6 +126,7 @@ class JoinJobTest {
 
     @ParameterizedTest
     @CsvSource({"1,0", "3,0", "3,40000000"})
+    @Slow
     void joinResultCanBeGroupedWithOrWithoutBroadcastJoin(int reducers, int longest) throws Exception {
         splitBytes = longest == 0 ? 700 : 1 << 24;
         users.add(new User("x".repeat(longest), 0));

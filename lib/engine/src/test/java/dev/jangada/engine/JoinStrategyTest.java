@@ -12,6 +12,7 @@ import dev.jangada.engine.task.Counters;
 import dev.jangada.planner.physical.JoinLimits;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testsupport.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -215,6 +216,7 @@ class JoinStrategyTest {
     }
 
     @Test
+    @Slow
     void loopInvariantSideIsSortedOnce() throws Exception {
         long[] mapInput = new long[2];
         for (int extra = 0; extra < 2; extra++) {

@@ -11,6 +11,8 @@ import dev.jangada.planner.PhysicalStep;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tier;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
@@ -25,8 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that random one-step programs give the same bytes, in the same order, in the engine and in {@link LocalRun}.
  * {@code programs.DifferentialSimTest} covers programs with several steps.
  */
+@Slow
 class LocalRunSimTest {
-    private static final int SEEDS = Boolean.getBoolean("test.nightly") ? 200 : 60;
+    private static final int SEEDS = Tier.isLongForm() ? 200 : 60;
 
     @TempDir
     private Path work;

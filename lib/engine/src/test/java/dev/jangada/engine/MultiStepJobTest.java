@@ -15,6 +15,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testsupport.Slow;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -66,6 +67,7 @@ class MultiStepJobTest {
     }
 
     @Test
+    @Slow
     void broadcastOfMoreThan64MiBIsRejected() {
         JobDefinition job = all -> {
             Broadcast<List<byte[]>> large = all.generate(1)

@@ -11,6 +11,7 @@ import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PlanPrinter;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testsupport.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,6 +70,7 @@ class ReduceSideJoinTest {
     }
 
     @Test
+    @Slow
     void eitherSideCanComeFromTheReduceTasks() throws Exception {
         long seed = 0;
         for (var grouping : GROUPINGS) {

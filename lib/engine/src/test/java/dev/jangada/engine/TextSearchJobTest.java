@@ -9,6 +9,8 @@ import dev.jangada.api.function.TextSearch;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.storage.memory.InMemoryStorage;
+import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tier;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -55,11 +57,12 @@ class TextSearchJobTest {
     }
 
     @Test
+    @Slow
     void theSameLinesAndCountersForEveryCut() throws Exception {
         long seed = 20261217;
         System.out.println("TextSearchJobTest seed " + seed);
         Random random = new Random(seed);
-        int rounds = Boolean.getBoolean("test.nightly") ? 300 : 100;
+        int rounds = Tier.isLongForm() ? 300 : 100;
         for (int round = 0; round < rounds; round++) {
             StringBuilder text = new StringBuilder();
             for (int i = random.nextInt(60); i > 0; i--) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.api.Command;
 import dev.jangada.api.function.TaskContext;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -312,7 +312,7 @@ class RunningCommandIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void scriptsCanBeUnpackedWhileOtherThreadsStartCommands() throws Exception {
         Map<String, Path> files = Map.of("run", Files.writeString(directory.resolve("run"), "#!/bin/sh\ncat\n"));
         Callable<List<String>> once = () -> {

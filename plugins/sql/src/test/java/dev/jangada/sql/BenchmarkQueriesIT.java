@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.testsupport.LongForm;
 import io.trino.tpcds.Results;
 import io.trino.tpcds.Session;
 import io.trino.tpcds.Table;
@@ -22,7 +23,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,7 +108,7 @@ class BenchmarkQueriesIT {
     }
 
     @TestFactory
-    @Tag("nightly")
+    @LongForm
     Stream<DynamicTest> tpcds() throws Exception {
         Path source = DuckDbSource.resolve("extension/tpcds/dsdgen");
         Oracle oracle = new Oracle(directory);
@@ -139,7 +139,7 @@ class BenchmarkQueriesIT {
 
     /** The real table cannot be a dependency. These rows have its columns, and values that the queries look for. */
     @TestFactory
-    @Tag("nightly")
+    @LongForm
     Stream<DynamicTest> clickBench() throws Exception {
         Path source = DuckDbSource.resolve("benchmark/clickbench/queries");
         Oracle oracle = new Oracle(directory);

@@ -11,11 +11,7 @@ final class DuckDbSource {
     /** Returns a path in the tree, or skips the test. */
     static Path resolve(String path) {
         String root = System.getProperty("duckdb.source", "");
-        if (root.isEmpty()) {
-            System.err.println(
-                    "SKIPPED: -Dduckdb.source does not name a clone of DuckDB, so " + path + " is not tested");
-        }
-        assumeTrue(!root.isEmpty(), "-Dduckdb.source is not set");
+        assumeTrue(!root.isEmpty(), "-Dduckdb.source does not name a clone of DuckDB");
         return Path.of(root, path);
     }
 }

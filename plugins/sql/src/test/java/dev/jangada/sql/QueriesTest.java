@@ -6,6 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Slow;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -15,7 +17,6 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of rows, types, fallbacks, sizes and mistakes. */
+@Slow
 class QueriesTest {
     private static final QueryRun SPLIT = QueryRun.hashing(600);
 
@@ -355,7 +357,7 @@ class QueriesTest {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void joinAndSortOfTenTimesTheMemoryFinish() throws Exception {
         oracle.table("wide", "SELECT range AS id, md5(range::VARCHAR) AS text FROM range(5500000)", 4);
         QueryRun run = QueryRun.DEFAULTS.with("memory", "128MiB");

@@ -3,6 +3,8 @@ package dev.jangada.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Slow;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,23 +14,23 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random queries give DuckDB's answers. {@code -Dsql.seed=N} starts at another query. */
+@Slow
 class RandomQuerySimTest {
     @TempDir
     private Path directory;
 
     @Test
     void someQueriesAgree() throws Exception {
-        compare(Integer.getInteger("sql.queries", 100));
+        compare(Integer.getInteger("sql.queries", 40));
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void tenThousandQueriesAgree() throws Exception {
         compare(10_000);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.testsupport.LongForm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -18,7 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the queries of DuckDB's own test files, with each table in several Parquet files. The statements of a file build its tables
  * in another database. A query counts if it reads a table, and DuckDB answers it on the files. {@code -Dsql.tests} selects other directories.
  */
-@Tag("nightly")
+@LongForm
 class SqlLogicIT {
     private static final String DIRECTORIES =
             "aggregate,collate,cte,filter,join,limit,order,pivot,projection,setops,subquery,topn,types,window";

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.testsupport.Tier;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -63,9 +64,7 @@ class CorpusIT {
     static void findCorpora() {
         corpora = Path.of(System.getProperty("jangada.corpora", ""));
         if (!Files.isDirectory(corpora.resolve("parquet/data"))) {
-            System.err.println(
-                    "SKIPPED: -Djangada.corpora does not name the directory with the files of other systems");
-            abort("SKIPPED: -Djangada.corpora does not name the directory with the files of other systems");
+            abort("-Djangada.corpora does not name the directory with the files of other systems");
         }
     }
 
@@ -270,9 +269,7 @@ class CorpusIT {
         for (Path file : files(".", ".*\\.(parquet|avro)")) {
             if (Files.size(file) < 30_000) {
                 ReaderFuzzTest.mutate(
-                        file.getFileName().toString(),
-                        Files.readAllBytes(file),
-                        Boolean.getBoolean("test.nightly") ? 300 : 10);
+                        file.getFileName().toString(), Files.readAllBytes(file), Tier.isLongForm() ? 300 : 10);
             }
         }
     }

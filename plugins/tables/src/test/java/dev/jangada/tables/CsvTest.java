@@ -9,6 +9,7 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -249,6 +250,7 @@ class CsvTest {
 
     /** The texts make quoted fields look like rows, so that a reader cannot tell from nearby bytes where it is. */
     @Test
+    @Slow
     void everySplitSizeGivesTheWrittenRecords() throws IOException {
         List<List<String>> alphabets = List.of(
                 List.of("\n"),
@@ -281,6 +283,7 @@ class CsvTest {
 
     /** Random bytes have every kind of syntax error. Ranges must still agree with one reader, on good and on bad rows. */
     @Test
+    @Slow
     void everySplitSizeAgreesOnMalformedFiles() throws IOException {
         Random random = new Random(2);
         for (int round = 0; round < 60; round++) {

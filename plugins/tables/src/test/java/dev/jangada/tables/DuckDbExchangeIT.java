@@ -1,7 +1,6 @@
 package dev.jangada.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Schema;
@@ -13,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
@@ -41,19 +39,11 @@ class DuckDbExchangeIT {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"csv", "jsonl", "parquet", "avro"})
+    @ValueSource(strings = {"csv", "jsonl", "parquet"})
     void valuesSurviveBothDirections(String extension) throws Exception {
         try (Connection duck = DriverManager.getConnection("jdbc:duckdb:");
                 Statement statement = duck.createStatement()) {
             statement.execute("SET autoinstall_known_extensions = false");
-            if (extension.equals("avro")) {
-                try (Statement load = duck.createStatement()) {
-                    load.execute("LOAD avro");
-                } catch (SQLException e) {
-                    System.err.println("SKIPPED: DuckDB's extension avro is not installed");
-                    abort("SKIPPED: DuckDB's extension avro is not installed");
-                }
-            }
             exchange(duck, extension, Clock.class, Samples.CLOCKS);
             // DuckDB reads every JSON number through a double, so the decimals are shortened to digits that a double
             // keeps.

@@ -11,6 +11,7 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.formats.ByteArrayRange;
+import dev.jangada.testsupport.Tier;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
@@ -79,7 +80,7 @@ class ReaderFuzzTest {
                 Map.of("f.csv", csv(), "f.jsonl", jsonl(), "f.avro", avro(), "f.parquet", parquet());
         for (var format : seeds.entrySet()) {
             for (byte[] file : format.getValue().toList()) {
-                mutate(format.getKey(), file, Boolean.getBoolean("test.nightly") ? 5_000 : 200);
+                mutate(format.getKey(), file, Tier.isLongForm() ? 5_000 : 200);
             }
         }
     }

@@ -12,13 +12,13 @@ import dev.jangada.storage.routing.Storages;
 import dev.jangada.tables.Samples.Clock;
 import dev.jangada.tables.Samples.Flat;
 import dev.jangada.tables.Samples.Nested;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Spark reads a published output in each format that we write, and converts each into all others. We then read those. A value that either side
  * misreads would differ in a format that the other wrote. Spark runs in its own JVM, from {@code tests/spark}.
  */
-@Tag("nightly")
+@LongForm
 class SparkExchangeIT {
 
     private static final Path PROJECT = Path.of("../../tests/spark");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.formats.ByteArrayRange;
 import dev.jangada.tables.Samples.Nested;
 import dev.jangada.tables.inspect.TableSurvey;
+import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -58,6 +59,7 @@ class SuggestionTest {
     }
 
     @Test
+    @Slow
     void findsHeadersAndPreambles() throws Exception {
         assertThat(csv(
                         "1,2.5,Rio\n2,3.5,Porto\n",
@@ -138,6 +140,7 @@ class SuggestionTest {
     }
 
     @Test
+    @Slow
     void wideTablesCompile() throws Exception {
         for (int columns : new int[] {125, 130, 250}) {
             csv(wide(columns, "c#") + "\n" + wide(columns, "#"), "{" + wide(columns, "'c#':#") + "}");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ class WhereTest {
 
     /** The files are small, so that the statistics of Parquet often decide. */
     @Test
+    @Slow
     void textConditionsSelectWhatTheMethodsOfStringSelect() throws IOException {
         Random random = new Random(1);
         Map<String, TableOutput> outputs = Map.of(

@@ -24,6 +24,7 @@ import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SavedStep;
 import dev.jangada.protocol.v1.SavedTaskRequeued;
 import dev.jangada.protocol.v1.SavedWorker;
+import dev.jangada.testsupport.Slow;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,7 @@ class StateCodecTest {
             Codecs.of(HistoryEntry.class, SavedHistoryEntry.getDefaultInstance());
 
     @Test
+    @Slow
     void everyComponentOfTheStateSurvivesASnapshot() throws Exception {
         RecordFiller filler = new RecordFiller();
         for (int round = 0; round < 20; round++) {

@@ -32,12 +32,13 @@ import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummaries;
 import dev.jangada.protocol.v1.SavedSummaries;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Slow;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs loops through the core, and checks what their summaries keep and how large they get. */
@@ -125,6 +126,7 @@ class StepSummariesTest {
     }
 
     @Test
+    @Slow
     void longLoopStaysWithinItsLimitAndKeepsItsTotalsAndItsSlowestRound() {
         Job job = submit();
         int iterations = 3_000;
@@ -147,7 +149,7 @@ class StepSummariesTest {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void summariesOfAllJobsShareOneLimit() {
         for (int jobs = 0; jobs < 14; jobs++) {
             Job job = submit();

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.LongForm;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("nightly")
+@LongForm
 class ApiServerIT {
     @Test
     void callerThatNeverFinishesItsHandshakeIsDisconnected() throws Exception {

@@ -6,6 +6,7 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
+import dev.jangada.testsupport.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests that log traffic stays bounded when all workers reconnect at once after a leader change. */
+@Slow
 class LeaderStormTest {
     private static final int WORKERS = 3_000;
     private static final int JOBS = 900;

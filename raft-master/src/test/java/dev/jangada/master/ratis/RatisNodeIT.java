@@ -18,6 +18,7 @@ import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -144,7 +144,7 @@ class RatisNodeIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void proposalsBeyondTheBoundEndTheTerm() throws Exception {
         try (TestGroup group = TestGroup.started(base, 1, RaftTuning.single())) {
             RatisNode leader = group.leader();

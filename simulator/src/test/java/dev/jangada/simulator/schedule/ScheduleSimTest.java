@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.simulator.Campaign;
 import dev.jangada.simulator.check.Coverage;
+import dev.jangada.testsupport.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * Runs a fixed range of schedules, alternating between safety and liveness mode. {@code -Dsim.seed=N -Dsim.schedules=M}
  * selects another range, and {@code mvn -Psimulate -Dsim.minutes=M} runs for a given time.
  */
+@Slow
 class ScheduleSimTest {
     private static final long SEED = Long.getLong("sim.seed", 1L);
     private static final long SCHEDULES = Long.getLong("sim.schedules", 600L);

@@ -1,9 +1,10 @@
 package dev.jangada.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,9 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>The builds download from Maven Central into {@code target/downloads}. They do not use the user's local repository.
  */
-@Tag("nightly")
+@LongForm
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class ApplicationsIT {
     private static final Path DOWNLOADS = Path.of("target/downloads").toAbsolutePath();
@@ -154,13 +153,9 @@ class ApplicationsIT {
     }
 
     private static void gradle(Path project, String task) throws Exception {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(entry -> Files.isExecutable(Path.of(entry, "gradle"))),
-                "gradle is not on the PATH");
         run(
                 project,
-                "gradle",
+                Tool.GRADLE.require().toString(),
                 "--no-daemon",
                 "--quiet",
                 "--gradle-user-home=" + DOWNLOADS.resolve("gradle"),
@@ -203,7 +198,7 @@ class ApplicationsIT {
         }
     }
 
-    /** Finds a JDK through the variable that GitHub's runners set, or beside the JDK of this test. */
+    /** Finds a JDK through the variable that GitHub's runners set, beside the JDK of this test, or among the tools. */
     private static String java(int version) throws IOException {
         String named = System.getenv("JAVA_HOME_" + version + "_X64");
         try (Stream<Path> siblings =
@@ -215,7 +210,7 @@ class ApplicationsIT {
                 }
             }
         }
-        return Assumptions.abort("JDK " + version + " is not installed");
+        return Tool.valueOf("JDK_" + version).require().toString();
     }
 
     private static Path copy(String name) throws IOException {

@@ -24,14 +24,14 @@ import javax.tools.ToolProvider;
  * @param type the qualified name of the test class
  * @param method the name of the method
  * @param startsProcesses whether the method or its class has {@code @Tag("processes")}
- * @param isNightly whether the method or its class has {@code @Tag("nightly")}
+ * @param isLong whether the method or its class has {@code @LongForm}
  */
 record CoveringTest(
-        String scenario, String module, String type, String method, boolean startsProcesses, boolean isNightly) {
+        String scenario, String module, String type, String method, boolean startsProcesses, boolean isLong) {
     private static final Pattern TAG = Pattern.compile("@Tag\\(\\s*\"([^\"]+)\"\\s*\\)");
     private static final String SCENARIO = "scenario:";
     private static final String PROCESSES = "processes";
-    private static final String NIGHTLY = "nightly";
+    private static final String LONG_FORM = "LongForm";
     private static final String CONTAINERS = "containers";
 
     /** Finds all covering tests in {@code files}, in file order. */
@@ -57,9 +57,9 @@ record CoveringTest(
         return found;
     }
 
-    /** Returns whether the test runs in every build, on any machine. */
-    boolean isOfEachBuild() {
-        return !isNightly && !where().equals(CONTAINERS);
+    /** Returns whether the test runs for every change, in {@code mvn verify} or the short form of a suite. */
+    boolean runsForEachChange() {
+        return !isLong && !where().equals(CONTAINERS);
     }
 
     /** Describes the environment in which the test runs. */
@@ -71,6 +71,11 @@ record CoveringTest(
             return "simulator";
         }
         return type.endsWith("IT") ? "servers in one process" : "fast test";
+    }
+
+    private static boolean isLongForm(ModifiersTree modifiers) {
+        return modifiers.getAnnotations().stream()
+                .anyMatch(each -> each.getAnnotationType().toString().equals(LONG_FORM));
     }
 
     private static List<String> tags(ModifiersTree modifiers) {
@@ -89,7 +94,7 @@ record CoveringTest(
         private final String packageName;
         private final List<CoveringTest> found;
         private boolean classStartsProcesses;
-        private boolean classIsNightly;
+        private boolean classIsLong;
 
         Finder(String module, CompilationUnitTree unit, List<CoveringTest> found) {
             this.module = module;
@@ -100,14 +105,14 @@ record CoveringTest(
         @Override
         public Void visitClass(ClassTree node, String outer) {
             boolean startedBefore = classStartsProcesses;
-            boolean nightlyBefore = classIsNightly;
+            boolean longBefore = classIsLong;
             classStartsProcesses |= tags(node.getModifiers()).contains(PROCESSES);
-            classIsNightly |= tags(node.getModifiers()).contains(NIGHTLY);
+            classIsLong |= isLongForm(node.getModifiers());
             String name =
                     outer.isEmpty() ? packageName + "." + node.getSimpleName() : outer + "$" + node.getSimpleName();
             super.visitClass(node, name);
             classStartsProcesses = startedBefore;
-            classIsNightly = nightlyBefore;
+            classIsLong = longBefore;
             return null;
         }
 
@@ -117,10 +122,10 @@ record CoveringTest(
             for (String tag : tags) {
                 if (tag.startsWith(SCENARIO)) {
                     boolean processes = classStartsProcesses || tags.contains(PROCESSES);
-                    boolean nightly = classIsNightly || tags.contains(NIGHTLY);
+                    boolean isLong = classIsLong || isLongForm(node.getModifiers());
                     String method = node.getName().toString();
                     found.add(new CoveringTest(
-                            tag.substring(SCENARIO.length()), module, type, method, processes, nightly));
+                            tag.substring(SCENARIO.length()), module, type, method, processes, isLong));
                 }
             }
             return null;

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 
 /** The table of scenarios in {@code docs/internals/verification.md}: one line for each, with the tests that cover it. */
 record ScenarioTable(List<Scenario> scenarios, List<CoveringTest> tests) {
-    /** Returns the scenarios that only nightly tests cover. An ordinary build would miss a regression in them. */
-    List<String> coveredByNightOnly() {
+    /** Returns the scenarios that only the long forms cover. CI would accept a change that breaks them. */
+    List<String> coveredByLongFormsOnly() {
         return scenarios.stream()
                 .filter(scenario ->
-                        !of(scenario).isEmpty() && of(scenario).stream().allMatch(CoveringTest::isNightly))
+                        !of(scenario).isEmpty() && of(scenario).stream().allMatch(CoveringTest::isLong))
                 .map(Scenario::id)
                 .toList();
     }
@@ -50,12 +50,12 @@ record ScenarioTable(List<Scenario> scenarios, List<CoveringTest> tests) {
 
     private String summary() {
         String elsewhere = scenarios.stream()
-                .filter(scenario -> !of(scenario).isEmpty() && !isCovered(scenario, CoveringTest::isOfEachBuild))
+                .filter(scenario -> !of(scenario).isEmpty() && !isCovered(scenario, CoveringTest::runsForEachChange))
                 .map(Scenario::what)
                 .collect(Collectors.joining("; "));
-        return count(CoveringTest::isOfEachBuild) + " of " + scenarios.size()
-                + " scenarios are covered with every build, "
-                + count(test -> test.isOfEachBuild() && test.startsProcesses())
+        return count(CoveringTest::runsForEachChange) + " of " + scenarios.size()
+                + " scenarios are covered for every change, "
+                + count(test -> test.runsForEachChange() && test.startsProcesses())
                 + " of them by tests that start real processes."
                 + (elsewhere.isEmpty() ? "" : " Only in containers, which need a Docker engine: " + elsewhere + ".");
     }
@@ -85,7 +85,7 @@ record ScenarioTable(List<Scenario> scenarios, List<CoveringTest> tests) {
             String name = test.type().substring(test.type().lastIndexOf('.') + 1) + "." + test.method();
             String what = lines.isEmpty() ? scenario.what() : "";
             lines.add("| " + what + " | `" + name + "` (" + test.module() + ") | " + test.where()
-                    + (test.isNightly() ? ", nightly" : "") + " | "
+                    + (test.isLong() ? ", long form" : "") + " | "
                     + result.apply(test) + " |");
         }
         return lines;

@@ -21,8 +21,8 @@ class VerificationPageTest {
         assertThat(table.unknownTags())
                 .as("tags that name no scenario of scenarios.txt")
                 .isEmpty();
-        assertThat(table.coveredByNightOnly())
-                .as("scenarios that no build covers")
+        assertThat(table.coveredByLongFormsOnly())
+                .as("scenarios that only a long form covers")
                 .isEmpty();
 
         Path page = project.resolve("docs/internals/verification.md");
@@ -83,9 +83,9 @@ class VerificationPageTest {
         assertThat(found.get(0).where()).isEqualTo("processes");
     }
 
-    /** A scenario needs a test in the ordinary build, because the nightly profile runs only after a change is merged. */
+    /** A scenario needs a test in CI, because the long forms run only after a change is merged. */
     @Test
-    void scenariosOfNightlyAndOfContainerTestsAreListed() {
+    void scenariosOfLongAndOfContainerTestsAreListed() {
         List<Scenario> scenarios = Scenario.parse(List.of("ROW Worker", "a | a dies", "b | b dies"));
         ScenarioTable table = new ScenarioTable(
                 scenarios,
@@ -93,12 +93,12 @@ class VerificationPageTest {
                         new CoveringTest("a", "chaos", "p.BreakIT", "dies", true, true),
                         new CoveringTest("b", "chaos", "p.docker.ContainersIT", "dies", true, false)));
 
-        assertThat(table.coveredByNightOnly()).containsExactly("a");
+        assertThat(table.coveredByLongFormsOnly()).containsExactly("a");
         assertThat(table.lines(each -> "passed"))
                 .contains(
-                        "0 of 2 scenarios are covered with every build, 0 of them by tests that start real processes."
+                        "0 of 2 scenarios are covered for every change, 0 of them by tests that start real processes."
                                 + " Only in containers, which need a Docker engine: a dies; b dies.",
-                        "| a dies | `BreakIT.dies` (chaos) | processes, nightly | passed |");
+                        "| a dies | `BreakIT.dies` (chaos) | processes, long form | passed |");
     }
 
     @Test
@@ -112,7 +112,7 @@ class VerificationPageTest {
         assertThat(table.unknownTags()).containsExactly("T.x: scenario:d");
         assertThat(table.lines(each -> "passed"))
                 .contains(
-                        "1 of 3 scenarios are covered with every build, 1 of them by tests that start real processes.",
+                        "1 of 3 scenarios are covered for every change, 1 of them by tests that start real processes.",
                         "| a dies | *no test yet* | | |",
                         "| b dies | *no machine has it* | | |",
                         "| c dies | `BreakIT.dies` (chaos) | processes | passed |");

@@ -3,14 +3,14 @@ package dev.jangada.storage;
 import dev.jangada.integration.storage.HdfsServer;
 import dev.jangada.storage.hadoop.HdfsPaths;
 import dev.jangada.storage.local.LocalPartTreeTest;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 
 /** Runs the tests of trees and of outputs with other files against HDFS. */
-@Tag("nightly")
+@LongForm
 class HdfsPartTreeIT extends LocalPartTreeTest {
 
     private static final AtomicInteger DIRECTORIES = new AtomicInteger();

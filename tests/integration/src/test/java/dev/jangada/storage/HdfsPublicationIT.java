@@ -8,16 +8,16 @@ import dev.jangada.integration.storage.LossyNameNode;
 import dev.jangada.storage.hadoop.HdfsPaths;
 import dev.jangada.storage.local.LocalPublicationTest;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the file system publication tests against HDFS. */
-@Tag("nightly")
+@LongForm
 class HdfsPublicationIT extends LocalPublicationTest {
 
     private static final AtomicInteger DIRECTORIES = new AtomicInteger();

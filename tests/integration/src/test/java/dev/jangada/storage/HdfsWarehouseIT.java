@@ -2,11 +2,11 @@ package dev.jangada.storage;
 
 import dev.jangada.data.WarehouseContract;
 import dev.jangada.integration.storage.HdfsServer;
+import dev.jangada.testsupport.LongForm;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 
 /** Tests named data sets in HDFS. */
-@Tag("nightly")
+@LongForm
 class HdfsWarehouseIT extends WarehouseContract {
     private final HdfsServer server = HdfsServer.shared();
 

@@ -7,6 +7,7 @@ import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.loader.UserClassLoader;
 import dev.jangada.protocol.v1.JobCode;
+import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * <p>A case consists of members of the job's class, statements of {@code define}, and the arguments of a {@code map}.
  * The edit replaces {@code 11} with {@code 12}, and {@code <<old~new>>} with its second part.
  */
+@Slow
 class EditedSourceTest {
     private static final String JOB = """
             import dev.jangada.api.*;

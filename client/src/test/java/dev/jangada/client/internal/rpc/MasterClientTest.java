@@ -21,6 +21,7 @@ import dev.jangada.protocol.v1.JobResponse;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
+import dev.jangada.testsupport.Slow;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -64,6 +65,7 @@ class MasterClientTest {
     }
 
     @Test
+    @Slow
     void slowLeaderIsNotAbandoned() throws IOException {
         CompletableFuture<String> notice = new CompletableFuture<>();
         MasterAddresses slow = start(new ClientGrpc.ClientImplBase() {
@@ -127,6 +129,7 @@ class MasterClientTest {
     }
 
     @Test
+    @Slow
     void uploadThatMakesProgressOutlastsTheTimeout() throws IOException {
         SlowReceiver master = new SlowReceiver();
         try (MasterClient client = new MasterClient(start(master), Duration.ofSeconds(8))) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.jangada.master.view.JobView;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.testsupport.Slow;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the sentences and estimates for simulated jobs with what the simulation did. */
+@Slow
 class SentencesSimTest {
     private static final int RUNS = Integer.getInteger("sim.runs", 120);
     private static final String TIME = "(\\d+ min \\d+ s|[\\d.]+ s|\\d+ ms)";

@@ -11,6 +11,7 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.state.ClusterImage;
 import dev.jangada.core.state.Invariants;
+import dev.jangada.testsupport.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -138,6 +139,7 @@ class RetentionTest {
     }
 
     @Test
+    @Slow
     void thousandsOfSmallJobsDisplaceNeitherAFailureNorAnotherUserAndStopGrowing() {
         WorkerRef worker = world.worker("w1");
         world.submitAs("ana");

@@ -3,6 +3,7 @@ package dev.jangada.engine.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import dev.jangada.testsupport.Slow;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,7 @@ class SortBufferTest {
     }
 
     @Test
+    @Slow
     void staysWithinItsBudgetWhenRecordSizesChange() {
         for (int pairBytes : new int[] {SMALL, LARGE, SMALL, LARGE}) {
             allocatedByFilling(pairBytes);

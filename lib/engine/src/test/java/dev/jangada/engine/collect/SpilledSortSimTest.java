@@ -12,6 +12,8 @@ import dev.jangada.engine.run.SegmentReader;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,8 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks spills and multi-pass merges of difficult keys against a plain stable sort. */
+@Slow
 class SpilledSortSimTest {
-    private static final int SEEDS = Boolean.getBoolean("test.nightly") ? 60 : 30;
+    private static final int SEEDS = Tier.isLongForm() ? 60 : 30;
     private static final int MAX_PAIRS = 3000;
     private static final int GIANT = 300_000;
     private static final byte[] ALPHABET = {0, 1, 'a', (byte) 0xfe, (byte) 0xff};

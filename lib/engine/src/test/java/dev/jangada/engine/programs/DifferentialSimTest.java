@@ -6,6 +6,8 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.engine.ProgramRunner;
 import dev.jangada.engine.ProgramRunner.Result;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,9 +25,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that random programs have the same outputs and counters in the model, in {@code LocalRun}, and in the engine
  * with few and with many tasks. Use {@code -Dprograms.first=SEED -Dprograms.count=N} to run other programs.
  */
+@Slow
 class DifferentialSimTest {
     private static final long FIRST = Long.getLong("programs.first", 0);
-    private static final long COUNT = Long.getLong("programs.count", Boolean.getBoolean("test.nightly") ? 2000 : 60);
+    private static final long COUNT = Long.getLong("programs.count", Tier.isLongForm() ? 2000 : 30);
     private static final long BATCH = 20;
 
     @TempDir

@@ -19,6 +19,8 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Slow;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,7 +33,6 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,19 +123,20 @@ class KeySamplerTest {
 
     @ParameterizedTest
     @EnumSource
+    @Slow
     void smallFileIsDividedEvenly(Layout layout) throws Exception {
         assertEven("8 MB, " + layout, ranges(layout, 8, 1000));
     }
 
     @ParameterizedTest
     @EnumSource
-    @Tag("nightly")
+    @LongForm
     void largeFileIsDividedEvenly(Layout layout) throws Exception {
         assertEven("1 GB, " + layout, ranges(layout, 1000, 1000));
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void summarizedSampleIsDividedEvenly() throws Exception {
         assertEven("8 MB, RANDOM", ranges(Layout.RANDOM, 8, 10_000));
     }

@@ -6,11 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -23,6 +26,14 @@ import java.util.zip.ZipFile;
  * @param environment the environment variables
  */
 public record HadoopInstallation(Map<String, String> environment) {
+    /** The oldest release that Jangada works with. Hadoop 3.0 lacks {@code PathOutputCommitterFactory}. */
+    public static final String OLDEST_VERSION = "3.1";
+
+    private static final Pattern MINOR_VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
+
+    /** The client jars of older releases do not contain these libraries, which an installation has elsewhere. */
+    private static final String UNSHADED_LIBRARIES = "(commons-logging|htrace-core).*";
+
     private static final String HOME = "HADOOP_HOME";
     private static final String CLASS_PATH = "HADOOP_CLASSPATH";
     private static final String MAPREDUCE = "org/apache/hadoop/mapred/MapTask.class";
@@ -57,7 +68,29 @@ public record HadoopInstallation(Map<String, String> environment) {
     public List<Path> clientClassPath() throws IOException {
         List<String> entries = namedEntries();
         home().ifPresent(directory -> entries.add(directory + "/share/hadoop/client/*"));
-        return expand(entries);
+        List<Path> classPath = new ArrayList<>(expand(entries));
+        if (home().isPresent()) {
+            expand(List.of(home().get() + "/share/hadoop/common/lib/*")).stream()
+                    .filter(jar -> String.valueOf(jar.getFileName()).matches(UNSHADED_LIBRARIES))
+                    .forEach(classPath::add);
+        }
+        requireSupported(version(classPath).orElse(OLDEST_VERSION));
+        return classPath;
+    }
+
+    /** A version of an unknown form is accepted, because a vendor may have its own. */
+    private static void requireSupported(String version) throws IOException {
+        if (Arrays.compare(numbers(version), numbers(OLDEST_VERSION)) < 0) {
+            throw new IOException("Hadoop " + version + " is too old: set " + HOME + " to Hadoop " + OLDEST_VERSION
+                    + " or later, which also runs programs that were compiled for earlier releases");
+        }
+    }
+
+    private static int[] numbers(String version) {
+        Matcher parts = MINOR_VERSION.matcher(version);
+        return parts.lookingAt()
+                ? new int[] {Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2))}
+                : numbers(OLDEST_VERSION);
     }
 
     /**
@@ -82,6 +115,7 @@ public record HadoopInstallation(Map<String, String> environment) {
             throw new IOException("no Hadoop installation was found: put the command hadoop on the PATH, set " + HOME
                     + ", or set " + CLASS_PATH + " to the output of \"hadoop classpath\"");
         }
+        requireSupported(version.get());
         return new MapReduce(expand(entries), version.get());
     }
 

@@ -88,9 +88,6 @@ class LocalListingTest {
     @Test
     void namesBeyondAsciiSortByBytesNotByChars() throws IOException {
         boolean nameable = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
-        if (!nameable) {
-            System.err.println("SKIPPED namesBeyondAsciiSortByBytesNotByChars: the locale has no UTF-8");
-        }
         assumeTrue(nameable, "the locale has no UTF-8");
         file("in/\uFF5E", "");
         file("in/\uD83D\uDE00", "");
@@ -325,9 +322,6 @@ class LocalListingTest {
         Path secret = Files.createDirectory(directory.resolve("in/secret"));
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("---------"));
         boolean allPowerful = Files.isReadable(secret);
-        if (allPowerful) {
-            System.err.println("SKIPPED unreadableInputIsAnError: this user may read everything (root)");
-        }
         assumeFalse(allPowerful, "this user may read everything (root)");
 
         assertRefused("in", "in/secret: permission denied");

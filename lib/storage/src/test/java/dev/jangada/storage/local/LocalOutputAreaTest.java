@@ -267,9 +267,6 @@ class LocalOutputAreaTest {
         Path locked = Files.createDirectory(directory.resolve("locked"));
         Files.setPosixFilePermissions(locked, PosixFilePermissions.fromString("r-xr-xr-x"));
         boolean allPowerful = Files.isWritable(locked);
-        if (allPowerful) {
-            System.err.println("SKIPPED unwritableParentIsAClearError: this user may write everywhere (root)");
-        }
         assumeFalse(allPowerful, "this user may write everywhere (root)");
 
         assertThatThrownBy(() -> area(locked.resolve("out"), "j").prepare(false))

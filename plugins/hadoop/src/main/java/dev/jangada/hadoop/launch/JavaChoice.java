@@ -36,10 +36,6 @@ final class JavaChoice {
                         .mapToInt(Integer::parseInt)
                         .toArray()
                 : FIRST_FOR_ANY_JAVA;
-        if (numbers[0] < 3) {
-            throw new IOException("Hadoop " + version + " is too old: install Hadoop 3, which also runs programs that"
-                    + " were compiled for Hadoop 2");
-        }
         boolean isOld = Arrays.compare(numbers, FIRST_FOR_ANY_JAVA) < 0;
         int newest = isOld ? MAX_JAVA_OF_OLD_HADOOP : Integer.MAX_VALUE;
         String chosen = environment.getOrDefault(VARIABLE, "");

@@ -3,10 +3,12 @@ package dev.jangada.hadoop.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.jangada.storage.support.HadoopInstallation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -49,6 +51,22 @@ class HadoopJvmTest {
         assertThat(HadoopJvm.find(Map.of("PATH", path, "HADOOP_CLASSPATH", directory + "/named/*"))
                         .classPath())
                 .containsExactly(named);
+    }
+
+    @Test
+    void hadoopBeforeTheOldestTestedOneIsRefused() throws IOException {
+        for (String version : List.of("2.10.2", "3.0.3")) {
+            Map<String, String> environment =
+                    Map.of("HADOOP_CLASSPATH", hadoopJar(version, version).toString());
+            String refusal = "Hadoop " + version + " is too old: set HADOOP_HOME to Hadoop 3.1 or later";
+
+            assertThatIOException()
+                    .isThrownBy(() -> HadoopJvm.find(environment))
+                    .withMessageContaining(refusal);
+            assertThatIOException()
+                    .isThrownBy(new HadoopInstallation(environment)::clientClassPath)
+                    .withMessageContaining(refusal);
+        }
     }
 
     @Test

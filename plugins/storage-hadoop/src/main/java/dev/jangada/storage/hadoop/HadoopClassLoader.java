@@ -44,7 +44,7 @@ final class HadoopClassLoader extends URLClassLoader {
         try {
             classPath = installation.clientClassPath();
         } catch (IOException e) {
-            throw StorageException.permanent("Cannot read the Hadoop installation: " + e, e);
+            throw StorageException.permanent("Cannot use the Hadoop installation: " + e.getMessage(), e);
         }
         try {
             List<URL> urls = new ArrayList<>();

@@ -16,6 +16,7 @@ import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TableReader;
+import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -129,6 +130,7 @@ class JsonRowReaderTest {
     private static final ColumnFilter POSITIVE_ID = new ColumnFilter(0, ColumnFilter.Relation.AT_LEAST, List.of(1L));
 
     @Test
+    @Slow
     void randomLinesGiveTheSameRowsAndProblemsAsWithJackson() throws IOException {
         Random random = new Random(1);
         for (int round = 0; round < Integer.getInteger("rounds", 20); round++) {

@@ -10,6 +10,7 @@ import dev.jangada.master.ratis.config.StartMode;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.StateDigest;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -65,7 +66,7 @@ public class RatisRecoveryIT {
 
     @Test
     @Tag("scenario:master-behind-purge")
-    @Tag("nightly")
+    @LongForm
     void followerThatIsFarBehindInstallsASnapshot() throws Exception {
         try (TestGroup group = TestGroup.started(base, 3, SNAPSHOT_OFTEN)) {
             group.register("w0");

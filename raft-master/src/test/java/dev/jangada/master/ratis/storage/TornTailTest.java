@@ -3,6 +3,7 @@ package dev.jangada.master.ratis.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -112,6 +113,7 @@ class TornTailTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Slow
     void writeMayEndAtAnyByte(boolean isPreallocated) throws IOException {
         for (int cut = 0; cut <= end(); cut++) {
             assertKeepsEntriesBefore(
@@ -140,6 +142,7 @@ class TornTailTest {
     /** There is no mark here, as for entries that this master has acknowledged but not yet applied. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Slow
     void flippedBitNeverLosesAnEntry(boolean isPreallocated) {
         for (int bit = 0; bit < Byte.SIZE * end(); bit += isInsideData(bit / Byte.SIZE) ? 37 : 1) {
             byte[] content = Arrays.copyOf(whole, isPreallocated ? whole.length : end());

@@ -8,6 +8,7 @@ import dev.jangada.master.ratis.TestGroup;
 import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,7 +48,6 @@ import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.util.NettyUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,7 +133,7 @@ class RaftPortIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void callerThatNeverFinishesItsHandshakeIsDisconnected() throws IOException {
         try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), server.getPort())) {
             silent.setSoTimeout(60_000); // The default timeout of gRPC is two minutes.

@@ -20,6 +20,7 @@ import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.shipping.JobSettings;
 import dev.jangada.integration.support.GeneratedRuns;
 import dev.jangada.integration.support.GeneratedWords;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -90,7 +91,7 @@ class ClientFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:client-leader-killed-before-reply")
     void leaderIsKilledBetweenCommitAndReply() {
         assertSubmittedOnceAlthoughLeaderDies(
@@ -98,7 +99,7 @@ class ClientFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:client-token-other-payload")
     void tokenOfAnotherJobIsRefusedByTheNextLeader() {
         JobHandle job = cluster.submit(RUNS.job("first").token("taken"));
@@ -112,7 +113,7 @@ class ClientFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void successThatNoWorkerCanConfirmIsReportedAsTemporary() throws IOException {
         Job job = RUNS.job("moved").named("moved").token("moved");
         JobHandle first = cluster.submit(job);
@@ -132,7 +133,7 @@ class ClientFaultIT {
 
     /** Both submissions reach the leader before it proposes either. */
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:client-token-shared")
     void twoClientsThatUseOneTokenAtOnceGetOneJob() {
         // Later, both submissions may run on one thread: the one that receives the answers of the other masters.
@@ -156,7 +157,7 @@ class ClientFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:client-pinned-to-old-leader")
     void clientOfAnIsolatedLeaderNeverGetsAStaleAnswer() {
         String old = cluster.leader();
@@ -268,7 +269,7 @@ class ClientFaultIT {
 
     @Test
     @Tag("scenario:client-cancel-races-completion")
-    @Tag("nightly")
+    @LongForm
     void cancelThatRacesTheEndOfAJobWinsWhollyOrNotAtAll() {
         Hook beforeReduce = Hook.pause("dev.jangada.worker.task.ReduceAttempt#run", Position.ENTRY);
         cluster.hook("w1", beforeReduce);

@@ -8,6 +8,7 @@ import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.type.Type;
 import dev.jangada.integration.support.JobJar;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -83,7 +84,7 @@ class EmbeddedMemoryIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void quarterOfTheBudgetGivesTheSameBytes() throws IOException {
         run(EveryShuffle.class, "-Xmx768m -XX:ActiveProcessorCount=2", "whole");
 

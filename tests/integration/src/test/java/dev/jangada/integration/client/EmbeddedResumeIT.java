@@ -9,6 +9,7 @@ import dev.jangada.integration.jobs.Gate;
 import dev.jangada.integration.jobs.ResumableJob;
 import dev.jangada.integration.support.CommandProcess;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class EmbeddedResumeIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void cancelledRunLeavesNothing() throws IOException {
         ResumableJob job = ResumableJob.in(directory);
         jangada(1, job.run(ResumableJob.BUG));
@@ -73,7 +74,7 @@ class EmbeddedResumeIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void interruptedRunIsResumed() throws IOException, InterruptedException {
         ResumableJob job = ResumableJob.in(directory);
         Gate gate = job.gate().close();

@@ -8,6 +8,7 @@ import dev.jangada.integration.jobs.ExitingJob;
 import dev.jangada.integration.support.CommandProcess;
 import dev.jangada.integration.support.FakeMasters;
 import dev.jangada.integration.support.JobJar;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ class InterruptIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void embeddedJobIsCancelledAndNothingIsLeft() throws IOException, InterruptedException {
         String output = directory.resolve("published").toString();
         Process process = start("run", "pause", "--arg", "tasks=100", "--arg", "millis=1000", "--output", output);

@@ -8,6 +8,7 @@ import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * properties {@code busy.jobs} and {@code busy.loops} set the number of jobs, and of busy loops for each core.
  * By default each kind of job runs twice. The 200 jobs of the acceptance test take an hour on 2 cores.
  */
-@Tag("nightly")
+@LongForm
 class SlowClusterIT {
     private static final List<String> COMMANDS = List.of(
             "jangada run noop --arg tasks=4",

@@ -7,9 +7,9 @@ import dev.jangada.cli.TestTerminal;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
-import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.SharedCluster;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -291,7 +291,7 @@ class TokensIT {
 
     @Test
     void pythonAttachesAfterItsJobHasCreatedTheDataSet() throws IOException {
-        UserShell.requirePython();
+        Tool.PYTHON_NEWEST.require();
         UserShell shell = new UserShell(directory);
         shell.write("job.py", """
                 import sys
@@ -313,7 +313,7 @@ class TokensIT {
 
     @Test
     void nodeAttachesAndRefusesOtherRows() throws IOException {
-        ExternalCommand.require("node");
+        Tool.NODE.require();
         UserShell shell = new UserShell(directory);
         shell.write("job.js", """
                 const {store} = require('jangada-mr').group('rows', {token: process.argv[2], clientTimeout: 600000});

@@ -11,7 +11,9 @@ import dev.jangada.client.JobState;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Does what a developer does on a laptop. The workflow runs it on macOS and Windows, so it must stay portable. */
-@Tag("nightly")
+@LongForm
 class LaptopIT {
     private static final Map<String, Long> COUNTS = Map.of("a", 2L, "b", 2L, "c", 1L);
 
@@ -203,7 +204,8 @@ class LaptopIT {
                 if __name__ == "__main__":
                     jangada.run(lambda job: job.read_text().flat_map(str.split).count_by_value().write_text())
                 """);
-        ExternalCommand python = run("python3", "count.py", "books", "--output", "counts");
+        ExternalCommand python =
+                run(Tool.PYTHON_NEWEST.require().toString(), "count.py", "books", "--output", "counts");
         assertThat(python.code()).as(python.out()).isZero();
         assertThat(Outputs.counts(directory.resolve("counts"))).isEqualTo(COUNTS);
     }

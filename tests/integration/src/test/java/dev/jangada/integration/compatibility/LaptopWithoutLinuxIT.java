@@ -1,6 +1,6 @@
 package dev.jangada.integration.compatibility;
 
-import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.testsupport.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,8 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 class LaptopWithoutLinuxIT extends LaptopIT {
     @Override
     List<String> wrapper() {
-        List<String> words =
-                new ArrayList<>(List.of(ExternalCommand.require("bwrap").toString(), "--dev-bind", "/", "/"));
+        List<String> words = new ArrayList<>(List.of(Tool.BUBBLEWRAP.require().toString(), "--dev-bind", "/", "/"));
         for (String hidden : List.of("/proc", "/sys", "/dev/shm")) {
             words.addAll(List.of("--tmpfs", hidden, "--remount-ro", hidden));
         }

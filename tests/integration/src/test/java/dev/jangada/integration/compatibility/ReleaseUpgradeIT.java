@@ -16,6 +16,7 @@ import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The system properties {@code upgrade.from} and {@code upgrade.to} name the directories of the installations. By
  * default both are copies of this build, and the second reports the next version.
  */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class ReleaseUpgradeIT {
     private static final int SLOTS = 2;

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.master.replication.FatalErrorHandler;
+import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -57,9 +59,10 @@ class SurfaceTest {
     }
 
     @Test
+    @Slow
     void pythonApiIsKept() throws IOException {
-        ProcessBuilder python = new ProcessBuilder(
-                ExternalCommand.require("python3").toString(), "-B", "src/test/resources/python_facts.py");
+        ProcessBuilder python =
+                new ProcessBuilder(Tool.PYTHON_NEWEST.require().toString(), "-B", "src/test/resources/python_facts.py");
         python.environment()
                 .put("PYTHONPATH", PROJECT.resolve("plugins/scripts/python").toString());
         ExternalCommand facts = ExternalCommand.run(python);

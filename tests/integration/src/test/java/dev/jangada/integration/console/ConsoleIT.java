@@ -14,6 +14,8 @@ import dev.jangada.integration.support.Browser;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.integration.support.TraceCollector;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -104,7 +106,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void buttonsCancelAJobAndHandLeadershipOver() {
         Browser browser = browser();
         JobHandle job = cluster.client().submit(IncidentJobs.holding(cluster, "unwanted", 1));
@@ -120,7 +122,7 @@ class ConsoleIT {
 
     /** Checks that the page keeps few rows in the DOM. The time is checked only with {@code -Dconsole.timed=true}. */
     @Test
-    @Tag("nightly")
+    @LongForm
     void hundredThousandAttemptsScrollWithFewRowsInThePage() throws IOException {
         Browser browser = browser();
         String job =
@@ -155,7 +157,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void streamLogsAndTraceGoOnOverAFailover() throws Exception {
         String job = cluster.client()
                 .submit(IncidentJobs.holding(cluster, "followed", 1))
@@ -222,7 +224,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void lastMasterAnswersWithTheAgeOfItsState() throws IOException {
         String job = cluster.client()
                 .run(IncidentJobs.pause(cluster, "before", 1, 0))
@@ -324,7 +326,7 @@ class ConsoleIT {
 
     @Test
     void metricsKeepTheConventionsAndAreThoseThatRulesAndDashboardName() throws IOException {
-        String promtool = ExternalCommand.require("promtool").toString();
+        String promtool = Tool.PROMTOOL.require().toString();
         String url = OPERATOR.url(cluster.leader());
         OPERATOR.send("GET", url + "/v1/usage?by=mood");
         cluster.client().submit(IncidentJobs.prices(cluster, "measured"));
@@ -363,7 +365,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void supportArchiveHasNeitherArgumentsNorRecords() throws IOException {
         JobHandle failed = cluster.client().submit(IncidentJobs.prices(cluster, "reported"));
         IncidentJobs.release(cluster, "hunter2");
@@ -392,7 +394,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void shellsCompleteCommands() throws IOException {
         Path script = Files.writeString(
                 cluster.data().resolve("completion"),
@@ -405,7 +407,7 @@ class ConsoleIT {
                                         + "; COMP_LINE='jangada workers res'; COMP_WORDS=($COMP_LINE); COMP_CWORD=2; _complete_jangada; echo ${COMPREPLY[@]}"))
                 .isEqualTo("resume\n");
         assertThat(ExternalCommand.succeed(
-                        ExternalCommand.require("zsh").toString(),
+                        Tool.ZSH.require().toString(),
                         "-fc",
                         "HOME=" + cluster.data() + "; source " + script + "; echo $_comps[jangada]"))
                 .contains("_complete_jangada");

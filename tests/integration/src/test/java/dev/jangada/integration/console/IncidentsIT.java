@@ -11,6 +11,8 @@ import dev.jangada.integration.jobs.IncidentJobs;
 import dev.jangada.integration.support.Browser;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.OperatorSession;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("processes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("nightly")
+@LongForm
 class IncidentsIT {
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2)
@@ -111,9 +113,10 @@ class IncidentsIT {
     @Test
     @Order(2)
     void diskIsFull() throws IOException {
+        Tool.LOOP_DISKS.require();
         assumeTrue(
                 cluster.disks().unavailableReason().isEmpty(),
-                () -> "SKIPPED: " + cluster.disks().unavailableReason());
+                () -> cluster.disks().unavailableReason().orElseThrow());
         cluster.disks().of("w1").fill();
         wakeUp("The disk of worker w1 is full", "jangada workers drain w1");
         browser.click("Details of w1");

@@ -16,6 +16,8 @@ import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.LoginToken;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -185,7 +187,7 @@ class JobViewsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void failedPythonJobShowsItsLineAndRecordButNotItsPlan() throws IOException {
         Path prices = Files.writeString(cluster.data().resolve("python.csv"), "1250\nn/a\n");
         Path script = Files.writeString(cluster.data().resolve("totals.py"), """
@@ -198,7 +200,7 @@ class JobViewsIT {
             """);
         ProcessBuilder command = OPERATOR.command();
         command.command(
-                ExternalCommand.require("python3").toString(),
+                Tool.PYTHON_NEWEST.require().toString(),
                 script.toString(),
                 prices.toString(),
                 "--output",
@@ -226,7 +228,7 @@ class JobViewsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void hotKeyIsFound() throws IOException {
         Browser browser = run(job(IncidentJobs.Visits.class, "visits").reducers(4));
         browser.seesFindings("anonymous");
@@ -237,7 +239,7 @@ class JobViewsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void slowFunctionIsFoundWithFlightRecorder() throws IOException {
         Browser browser = run(job(SlowJobs.Names.class, "names").profile());
         browser.click("Flame graph");
@@ -253,13 +255,13 @@ class JobViewsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void workerWithASlowDiskIsFound() throws Exception {
         IncidentJobs.release(cluster, "warm");
         cluster.client().run(IncidentJobs.holding(cluster, "warm", 8));
         long pid = cluster.cluster().pid("w2").orElseThrow();
         Process strace = new ProcessBuilder(
-                        ExternalCommand.require("strace").toString(),
+                        Tool.STRACE.require().toString(),
                         "-f",
                         "-qq",
                         "-o",
@@ -288,7 +290,7 @@ class JobViewsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void loopOf200IterationsKeepsItsStepsAndChartsOverAFailover() throws IOException {
         gated = "countdown";
         String id = cluster.client()
@@ -348,7 +350,7 @@ class JobViewsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void buttonsAndPreviewsFollowTheRoleAndTheOwner() throws IOException {
         gated = "owned";
         Path ana = person("ana/submit");
@@ -408,7 +410,7 @@ class JobViewsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void dataPageListsDataSetsAndPreviewsThemForTheirOwner() throws IOException {
         Path words = Files.writeString(cluster.data().resolve("words.txt"), "sail raft sail\n");
         String id = cluster.client()
@@ -440,7 +442,7 @@ class JobViewsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void localRunServesTheConsoleAndWritesAReport() throws Exception {
         Path printed = cluster.data().resolve("local.log");
         Path report = cluster.data().resolve("local.html");

@@ -8,6 +8,7 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.net.URI;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands and views of an operator while masters are down. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class OperatorViewIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

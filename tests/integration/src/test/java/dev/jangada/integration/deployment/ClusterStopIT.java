@@ -10,6 +10,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.GatedWordCount;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests stopping a cluster, or one worker, while a job runs. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class ClusterStopIT {
 
     @TempDir

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.jangada.testsupport.Tool;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
@@ -183,16 +183,11 @@ class ManifestsIT {
 
     /** Renders the chart. Returns the objects, or the errors if it is expected to fail. */
     private static String helm(int exitCode, String option, String value) throws IOException, InterruptedException {
-        Process helm;
-        try {
-            helm = new ProcessBuilder("helm", "template", "jangada", "../../docker/helm", option, value)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .redirectErrorStream(exitCode != 0)
-                    .start();
-        } catch (IOException e) {
-            System.err.println("SKIPPED: the chart is not rendered: " + e.getMessage());
-            return abort("helm is not installed");
-        }
+        Process helm = new ProcessBuilder(
+                        Tool.HELM.require().toString(), "template", "jangada", "../../docker/helm", option, value)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .redirectErrorStream(exitCode != 0)
+                .start();
         String rendered = new String(helm.getInputStream().readAllBytes(), UTF_8);
         assertThat(helm.waitFor()).isEqualTo(exitCode);
         return rendered;

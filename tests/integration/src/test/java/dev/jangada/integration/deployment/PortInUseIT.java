@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.cli.cluster.LaunchCommand;
 import dev.jangada.cli.cluster.NodeOptions;
 import dev.jangada.master.FreePorts;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a master whose port is in use prints one clear message, without log lines from its libraries. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class PortInUseIT {
     @TempDir

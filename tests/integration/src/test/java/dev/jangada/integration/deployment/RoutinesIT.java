@@ -3,16 +3,16 @@ package dev.jangada.integration.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.TestTerminal;
+import dev.jangada.testsupport.LongForm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands in docs/operations/routines unchanged, in one shell, on a cluster with certificates. */
-@Tag("nightly")
+@LongForm
 class RoutinesIT {
     private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 

@@ -2,10 +2,10 @@ package dev.jangada.integration.deployment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.protocol.HealthProbe;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -64,16 +64,16 @@ class UpgradeOrderIT {
     }
 
     private static String jq(boolean hasBegun, String input) throws IOException, InterruptedException {
-        Process jq;
-        try {
-            jq = new ProcessBuilder(
-                            "jq", "-rs", "--argjson", "begun", "" + hasBegun, "-f", "../../docker/helm/upgrade.jq")
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (IOException e) {
-            System.err.println("SKIPPED: the order of an upgrade is not tested: " + e.getMessage());
-            return abort("jq is not installed");
-        }
+        Process jq = new ProcessBuilder(
+                        Tool.JQ.require().toString(),
+                        "-rs",
+                        "--argjson",
+                        "begun",
+                        "" + hasBegun,
+                        "-f",
+                        "../../docker/helm/upgrade.jq")
+                .redirectErrorStream(true)
+                .start();
         try (OutputStream in = jq.getOutputStream()) {
             in.write(input.getBytes(UTF_8));
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ final class PageScript {
         variables.keySet().removeAll(List.of("JANGADA_MASTERS", "JANGADA_ALLOW_WRITE", "CLASSPATH"));
         // The JDK that compiled the jars must also run them.
         variables.put("JAVA_HOME", System.getProperty("java.home"));
-        variables.put("PATH", commands(directory) + ":" + UserShell.pythonFirst());
+        variables.put("PATH", commands(directory) + ":" + UserShell.searchPath(Tool.PYTHON_NEWEST));
         variables.putAll(environment);
         Process shell = builder.start();
         try {

@@ -2,9 +2,10 @@ package dev.jangada.integration.docs;
 
 import dev.jangada.integration.support.UserShell;
 import dev.jangada.s3server.S3Server;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +29,7 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void debuggingGuideShowsAFailureWithItsSourceLineAndRecord() throws Exception {
         new PageScript()
                 .add("exec 2>printed")
@@ -40,14 +41,14 @@ class TutorialsIT {
 
     @Test
     void pythonTutorialPrintsTheOutputThatItShows() throws Exception {
-        UserShell.requirePython("pyarrow", "pandas");
+        Tool.PYTHON_NEWEST.require();
         new PageScript().follow("docs/tutorials/python.md").run(directory, python());
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void corpusAndInferenceTutorialsPrintTheOutputThatTheyShow() throws Exception {
-        UserShell.requirePython("pyarrow", "numpy", "langdetect");
+        Tool.PYTHON_NEWEST.require();
         new PageScript()
                 .follow("docs/tutorials/python-corpus.md")
                 .follow("docs/tutorials/python-inference.md")
@@ -55,9 +56,9 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void pythonProjectPassesItsTestsAndRuns() throws Exception {
-        UserShell.requirePython();
+        Tool.PYTHON_NEWEST.require();
         new PageScript()
                 .add("jangada init python | grep '^  python3 ' >commands")
                 .add(". ./commands >printed")
@@ -75,7 +76,7 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void failoverTutorialEndsWithIdenticalOutputs() throws Exception {
         new PageScript()
                 .add("trap 'jangada cluster stop --dir cluster || true' EXIT")
@@ -84,7 +85,7 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void replacingAllMachinesAndTheCodeRepeatsNoWork() throws Exception {
         try (S3Server s3 = S3Server.start(directory.resolve("s3"))) {
             new PageScript()

@@ -2,6 +2,7 @@ package dev.jangada.integration.hadoop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class HadoopConfigurationIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void withTheUnshadedJars() throws IOException {
         String home = System.getProperty("maven.home", "");
         shell.succeed(

@@ -2,6 +2,7 @@ package dev.jangada.integration.hadoop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +33,7 @@ class HadoopExamplesIT {
      */
     @ParameterizedTest
     @EnumSource(names = {"GREP", "FAIL", "MR_BENCH"})
-    @Tag("nightly")
+    @LongForm
     void resultEqualsThatOfTheLocalRunner(Program program) throws IOException {
         HadoopShell shell = new HadoopShell(directory);
         Object expected = program.runLocally(shell);

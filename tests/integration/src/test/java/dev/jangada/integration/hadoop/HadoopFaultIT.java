@@ -9,6 +9,7 @@ import dev.jangada.client.WorkerStatus;
 import dev.jangada.integration.support.Browser;
 import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs Hadoop programs on a cluster with certificates, and breaks that cluster. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class HadoopFaultIT {
     @RegisterExtension

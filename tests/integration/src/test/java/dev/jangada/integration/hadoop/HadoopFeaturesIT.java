@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the programs in {@code src/test/resources/hadoop} on an embedded cluster. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class HadoopFeaturesIT {
     private static final String RUN = "jangada hadoop jar $PROGRAMS_JAR ";

@@ -3,6 +3,7 @@ package dev.jangada.integration.hadoop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.integration.storage.HdfsServer;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Hadoop programs whose default file system is HDFS. */
 @Timeout(3_600)
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class HadoopHdfsIT {
     /** The number of records of 100 bytes to sort. Set {@code -Djangada.tera.records=50000000} for 5 GB. */

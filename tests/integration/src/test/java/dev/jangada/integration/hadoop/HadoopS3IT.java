@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.s3server.S3Server;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Hadoop programs that read from S3 with Hadoop's client, and whose output Jangada publishes there. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class HadoopS3IT {
     private static final String JARS = "export HADOOP_CLASSPATH=$HADOOP_HOME/s3a/*:$(ls '" + ExternalCommand.PROJECT

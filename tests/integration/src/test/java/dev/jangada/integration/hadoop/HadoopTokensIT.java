@@ -3,6 +3,7 @@ package dev.jangada.integration.hadoop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.integration.support.SharedCluster;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,14 +11,13 @@ import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Hadoop drivers twice with one token. */
 @ExtendWith(SharedCluster.class)
-@Tag("nightly")
+@LongForm
 class HadoopTokensIT {
     private final String hadoop =
             "jangada hadoop --masters " + SharedCluster.masters() + " --token " + UUID.randomUUID();

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.chaos.junit.JangadaCluster;
-import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import dev.jangada.worker.executor.process.Sandbox;
 import java.io.IOException;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs programs that start other processes in a sandbox that allows nothing beyond its defaults. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class SandboxedProgramsIT {
     @RegisterExtension
@@ -28,8 +29,9 @@ class SandboxedProgramsIT {
 
     @BeforeEach
     void createShell() throws IOException {
+        Tool.BUBBLEWRAP.require();
         String weakness = Sandbox.hiding(List.of()).warning();
-        assumeTrue(weakness.isEmpty(), "SKIPPED: " + weakness);
+        assumeTrue(weakness.isEmpty(), weakness);
         shell = new HadoopShell(CLUSTER.data().resolve(UUID.randomUUID().toString())).withFastTasks();
         shell.succeed("mkdir lines; echo a b a > lines/0");
     }
@@ -50,8 +52,8 @@ class SandboxedProgramsIT {
 
     @Test
     void pythonAndNodeRunWithTemporaryFiles() throws IOException {
-        ExternalCommand.require("python3");
-        ExternalCommand.require("node");
+        Tool.PYTHON3.require();
+        Tool.NODE.require();
         shell.files()
                 .write(
                         "copy.py",

@@ -7,6 +7,7 @@ import dev.jangada.chaos.mix.BrokenJob;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * are checked only in a run of at least 5,000.
  */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 @EnabledOnOs(OS.LINUX)
 class GrowthIT {
     private static final int JOBS = Integer.getInteger("growth.jobs", 400);

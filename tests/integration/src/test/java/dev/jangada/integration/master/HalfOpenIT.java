@@ -8,6 +8,7 @@ import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.chaos.proxy.LinkRule;
 import dev.jangada.client.JobHandle;
 import dev.jangada.integration.support.GeneratedRuns;
+import dev.jangada.testsupport.LongForm;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,7 +41,7 @@ class HalfOpenIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:network-half-open")
     void leaderDetectsALostWorkerByItsLease() {
         JobHandle job = RUNS.startGated("worker");
@@ -66,7 +67,7 @@ class HalfOpenIT {
 
     /** The victim dies while a reduce task reads from it, and no more bytes arrive. */
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:network-half-open")
     void reducerNoticesThatAMapperIsGone() {
         Hook serves = Hook.pause("dev.jangada.worker.shuffle.ShuffleService#find", Position.ENTRY);

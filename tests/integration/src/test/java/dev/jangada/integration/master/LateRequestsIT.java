@@ -22,6 +22,7 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests requests that a proxy delays for longer than a lease or a term. */
 @Tag("processes")
 @Tag("scenario:network-requests-late")
-@Tag("nightly")
+@LongForm
 class LateRequestsIT {
 
     @RegisterExtension

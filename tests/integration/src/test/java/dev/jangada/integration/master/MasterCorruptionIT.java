@@ -7,6 +7,7 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Flips a bit on the disk of a stopped master. The master must refuse to start and name the file. It is then replaced.
  */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class MasterCorruptionIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

@@ -10,6 +10,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.RefusedException;
 import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a master that restarts with the wrong disk. It must report that, and say how to replace it. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class MasterDiskIT {
     private static final String REMEDY = "replace this master: start it with --join on an empty directory";
 

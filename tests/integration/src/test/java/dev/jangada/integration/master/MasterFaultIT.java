@@ -12,6 +12,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.MastersStatus;
 import dev.jangada.integration.support.GeneratedRuns;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ class MasterFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:master-killed-in-snapshot-install")
     @Tag("scenario:master-behind-purge")
     void masterThatIsKilledWhileItInstallsASnapshotCatchesUp() {
@@ -87,7 +88,7 @@ class MasterFaultIT {
     }
 
     @ParameterizedTest
-    @Tag("nightly")
+    @LongForm
     @ValueSource(
             strings = {
                 "dev.jangada.master.ratis.CoordinatorStateMachine#pause entry halt",
@@ -115,7 +116,7 @@ class MasterFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void jobsGoOnWhileSnapshotsAreWritten() {
         Hook waits = Hook.pause("dev.jangada.master.ratis.storage.Snapshots#write", Position.ENTRY);
         cluster.masters().forEach(master -> cluster.hook(master, waits));
@@ -130,7 +131,7 @@ class MasterFaultIT {
 
     /** A running job also continues. */
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:client-retry-past-snapshot")
     @Tag("scenario:master-all-killed")
     void submitThatIsRepeatedAfterAllMastersStartedFromASnapshotIsTheSameJob() {
@@ -198,7 +199,7 @@ class MasterFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:master-rolling-restart")
     void jobGoesThroughARestartOfEachMaster() {
         JobHandle job = RUNS.startGated("rolling");

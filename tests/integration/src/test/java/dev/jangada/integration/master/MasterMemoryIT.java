@@ -8,6 +8,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.RefusedException;
 import dev.jangada.integration.support.ServerGroup;
 import dev.jangada.master.replication.FatalErrorHandler;
+import dev.jangada.testsupport.LongForm;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests clients that submit more state than fits in a master's heap. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class MasterMemoryIT {
     private static final int JOBS = 312;
     private static final int INPUTS = 75;

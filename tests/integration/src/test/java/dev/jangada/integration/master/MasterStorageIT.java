@@ -2,14 +2,14 @@ package dev.jangada.integration.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.cli.TestTerminal;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
-import java.nio.file.Files;
+import dev.jangada.testsupport.Tool;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests I/O errors and slow writes on the disks of three masters. No state may be lost. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class MasterStorageIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -40,11 +40,8 @@ class MasterStorageIT {
     }
 
     private static List<String> strace(String injection) {
-        assumeTrue(
-                Files.isExecutable(Path.of("/usr/bin/strace")),
-                "SKIPPED: strace is not installed (apt-get install strace), so no error can be injected into fsync");
         return List.of(
-                "/usr/bin/strace",
+                Tool.STRACE.require().toString(),
                 "-f",
                 "--seccomp-bpf",
                 "-o",

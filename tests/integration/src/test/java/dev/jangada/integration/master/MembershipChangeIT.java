@@ -14,6 +14,7 @@ import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,7 +148,7 @@ class MembershipChangeIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void unsafeChangesAreRefusedAndRepeatedOnesAreAccepted() {
         try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 1)) {
             group.awaitEqual("m1", "m2", "m3");

@@ -19,6 +19,7 @@ import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -136,9 +137,10 @@ class SharingIT {
     /** Each master has a disk of 400 MiB, of which less than 100 MB are not reserved for the log. */
     @Test
     void uploadsLeaveTheLogItsSpaceOnEveryMaster() throws Exception {
+        Tool.LOOP_DISKS.require();
         assumeTrue(
                 cluster.disks().unavailableReason().isEmpty(),
-                () -> "SKIPPED: " + cluster.disks().unavailableReason());
+                () -> cluster.disks().unavailableReason().orElseThrow());
         try (Jangada ana = Jangada.connect(profile("ana"))) {
             assertThatThrownBy(() -> ana.submit(shipping("huge", 144_000_000)))
                     .hasMessageContainingAll("has no room", "reserved for the log");

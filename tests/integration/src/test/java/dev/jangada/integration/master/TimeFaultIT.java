@@ -1,7 +1,6 @@
 package dev.jangada.integration.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.chaos.cluster.FakeClock;
 import dev.jangada.chaos.junit.JangadaCluster;
@@ -12,6 +11,7 @@ import dev.jangada.integration.support.GeneratedRuns;
 import dev.jangada.integration.support.GeneratedWords;
 import dev.jangada.integration.support.JobJar;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +41,7 @@ class TimeFaultIT {
     }
 
     private static FakeClock clock(String name) {
-        assumeTrue(
-                FakeClock.unavailableReason().isEmpty(),
-                "SKIPPED: libfaketime is not installed (apt-get install libfaketime), so no clock can jump");
-        return FakeClock.in(cluster.data().resolve(name + ".clock")).orElseThrow();
+        return FakeClock.in(cluster.data().resolve(name + ".clock")).orElseThrow(Tool.LIBFAKETIME::missing);
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.jangada.integration.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.chaos.cluster.FakeClock;
 import dev.jangada.chaos.junit.JangadaCluster;
@@ -17,6 +16,7 @@ import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.GetStatusRequest;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -38,8 +38,7 @@ class WrongClockIT {
 
     @Test
     void wrongClocksAreNamedAndDestroyNothing() throws IOException {
-        assumeTrue(FakeClock.unavailableReason().isEmpty(), "SKIPPED: libfaketime is not installed");
-        FakeClock clock = FakeClock.in(cluster.data().resolve("wrong.clock")).orElseThrow();
+        FakeClock clock = FakeClock.in(cluster.data().resolve("wrong.clock")).orElseThrow(Tool.LIBFAKETIME::missing);
         String wrong = cluster.followers().get(0);
         clock.set(ERROR);
         cluster.cluster().overrideOptions(wrong, clock::on);

@@ -12,6 +12,7 @@ import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.Gate;
 import dev.jangada.integration.jobs.Resizing;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the reduce tasks follow the size of each shuffle. The input has 15 kB and grows to 15 MB. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class AdaptiveIT {
 

@@ -13,6 +13,7 @@ import dev.jangada.integration.support.CommandProcess;
 import dev.jangada.integration.support.JobJar;
 import dev.jangada.integration.support.SharedCluster;
 import dev.jangada.integration.support.SignedJar;
+import dev.jangada.testsupport.LongForm;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -143,7 +144,7 @@ class EverydayJobsIT {
     /** Runs the shortest word count with the launcher of the JDK. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("nightly")
+    @LongForm
     void sourceFileIsAProgram(boolean onCluster) throws IOException, InterruptedException {
         Path home =
                 Path.of(System.getProperty("jangada.launcher")).resolve("../..").normalize();
@@ -173,7 +174,7 @@ class EverydayJobsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("nightly")
+    @LongForm
     void sourceFileBringsTheLibrariesOfItsClassPath(boolean onCluster) throws IOException, InterruptedException {
         Path library = SourceFileCompiler.compile(Files.writeString(
                 directory.resolve("Shout.java"),
@@ -211,7 +212,7 @@ class EverydayJobsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void memoryOfEarlierJobsIsReleased() throws IOException {
         // Written only once: a different file would be a different jar, with its own JVM.
         Path jar = jar(FillsThreads.class, Map.of());

@@ -11,6 +11,7 @@ import dev.jangada.client.WorkerStatus;
 import dev.jangada.integration.jobs.Gate;
 import dev.jangada.integration.jobs.GatedJoin;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every join strategy gives the same records, also when the worker that holds the measured side is killed. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class JoinFaultIT {
     private static final Map<String, Long> EXPECTED = LongStream.range(0, 200_000)

@@ -14,6 +14,7 @@ import dev.jangada.client.WorkerStatus;
 import dev.jangada.client.internal.shipping.JobSettings;
 import dev.jangada.integration.support.Parts;
 import dev.jangada.integration.support.WebSite;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * runs must write the same parts, and the parts must match the reference implementations.
  */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class ProgramsIT {
     private static final Path EXAMPLES =
             Path.of("../../examples").toAbsolutePath().normalize();

@@ -15,6 +15,7 @@ import dev.jangada.client.JobState;
 import dev.jangada.integration.jobs.Gate;
 import dev.jangada.integration.jobs.ResumableJob;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests paused and held jobs. The cluster has one slot, so that tasks finish in order. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class ResumeIT {
 

@@ -11,6 +11,7 @@ import dev.jangada.cli.TestTerminal;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests workers that have a quarter of the default heap. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class SmallHeapIT {
     private static final int KEYS = 2_200_000;

@@ -18,6 +18,7 @@ import dev.jangada.integration.jobs.GatedLocations;
 import dev.jangada.integration.jobs.GatedRanks;
 import dev.jangada.integration.jobs.GatedTrade;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests jobs with several steps on three masters and two workers, while some of these processes are killed. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class StepsIT {
     /** The number of iterations. {@code -Dsteps.iterations=50} runs more. */

@@ -1,4 +1,4 @@
-package dev.jangada.integration.scripts;
+package dev.jangada.integration.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.client.Jangada;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the corpus pipeline of the examples on preemptible workers, breaks the cluster and the script, and resumes the job. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class CorpusFaultIT {
     /** Set it to 1000 for a realistic run, which takes about 20 minutes on 2 cores. */
@@ -24,7 +26,7 @@ class CorpusFaultIT {
     private Path directory;
 
     private UserShell shell() {
-        return new UserShell(directory);
+        return new UserShell(directory, Tool.PYSPARK);
     }
 
     @AfterEach
@@ -39,7 +41,7 @@ class CorpusFaultIT {
 
     @Test
     void resumedJobRepeatsNoStoredTaskAndHasTheRowsOfSpark() throws Exception {
-        UserShell.requirePython("pyarrow", "numpy", "pyspark");
+        Tool.PYSPARK.require();
         String masters = shell().succeed("""
                 cp $EXAMPLES/python/corpus*.py .
                 python3 corpus_sample.py documents %d

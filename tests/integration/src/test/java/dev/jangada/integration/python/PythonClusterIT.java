@@ -1,10 +1,11 @@
-package dev.jangada.integration.scripts;
+package dev.jangada.integration.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.MinioServer;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a Python session as on a shared cluster: with certificates, a sandbox, data in S3, and a packed environment. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class PythonClusterIT {
     private static final String PACK = """
@@ -44,8 +45,8 @@ class PythonClusterIT {
 
     @Test
     void sessionReadsAndWritesParquetInS3(@TempDir Path directory) throws IOException {
-        UserShell.requirePython("pyarrow", "conda_pack");
-        ExternalCommand.require("micromamba");
+        Tool.PYTHON_NEWEST.require();
+        Tool.MICROMAMBA.require();
         UserShell shell = new UserShell(directory);
         try (MinioServer minio = MinioServer.start(directory)) {
             String settings =

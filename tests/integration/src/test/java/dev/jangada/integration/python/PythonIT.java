@@ -1,8 +1,10 @@
-package dev.jangada.integration.scripts;
+package dev.jangada.integration.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +27,7 @@ class PythonIT {
 
     @BeforeEach
     void requirePython() {
-        UserShell.requirePython();
+        Tool.PYTHON_NEWEST.require();
     }
 
     private String tests(String module) {
@@ -34,7 +36,7 @@ class PythonIT {
 
     @Test
     void unitTestsPass() {
-        assertThat(tests("test_local test_values")).contains("OK");
+        assertThat(tests("test_local test_values test_versions")).contains("OK");
     }
 
     @Test
@@ -43,7 +45,7 @@ class PythonIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void filesDataSetsAndFailuresWorkOnTheEngine() {
         assertThat(tests("test_engine.FilesTest test_engine.FailuresTest")).contains("OK");
     }
@@ -55,13 +57,12 @@ class PythonIT {
 
     @Test
     void sessionRunsQueries() {
-        UserShell.requirePython("pyarrow", "pandas");
         assertThat(tests("test_session.SqlTest")).contains("OK");
     }
 
     /** The interpreter of a virtual environment is a link to an installation that is not on the PATH. */
     @Test
-    @Tag("nightly")
+    @LongForm
     void sandboxedClusterRunsThePythonOfAVirtualEnvironment() {
         shell().succeed("""
                 python3 -m venv --without-pip --system-site-packages venv
@@ -76,14 +77,12 @@ class PythonIT {
 
     @Test
     void tablesKeepTheirTypes() {
-        UserShell.requirePython("pyarrow", "pandas");
         assertThat(tests("test_session.ArrowTest")).contains("OK");
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void filesOfOtherWritersGiveTheRecordsOfPyarrow() {
-        UserShell.requirePython("pyarrow", "pandas");
         String corpora = System.getProperty("jangada.corpora", "");
         Assumptions.assumeTrue(Files.isDirectory(Path.of(corpora, "parquet")), "skipped: set -Djangada.corpora");
         assertThat(shell().succeed("cd " + UserShell.PACKAGES.resolve("python/tests") + "; JANGADA_CORPORA=" + corpora
@@ -92,9 +91,8 @@ class PythonIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void typeHintsFindWrongFunctions() throws IOException {
-        UserShell.requirePython("mypy");
         shell().write("wrong.py", """
                 from jangada import JobBuilder
                 def double(number: int) -> int: return 2 * number
@@ -193,7 +191,6 @@ class PythonIT {
 
     @Test
     void notebookRunsUnderJupyter() {
-        UserShell.requirePython("nbclient", "ipykernel", "pandas");
         assertThat(shell().succeed("""
                         python3 -c '
                         import nbclient, nbformat, sys

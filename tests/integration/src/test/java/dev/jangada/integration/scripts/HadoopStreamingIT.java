@@ -2,8 +2,9 @@ package dev.jangada.integration.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,7 +61,7 @@ class HadoopStreamingIT {
 
     @Test
     void pythonScriptsWithACombiner() {
-        ExternalCommand.require("python3");
+        Tool.PYTHON3.require();
         assertThat(compare(
                         "-mapper $EXAMPLES/streaming/map.py -combiner $EXAMPLES/streaming/reduce.py -reducer $EXAMPLES/streaming/reduce.py",
                         "--mapper ./map.py --combiner reduce.py --reducer 'python3 reduce.py'"
@@ -88,7 +89,7 @@ class HadoopStreamingIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void awkScripts() {
         String commands =
                 " -mapper \"awk -f $EXAMPLES/streaming/map.awk\" -reducer \"awk -f $EXAMPLES/streaming/reduce.awk\"";
@@ -97,9 +98,9 @@ class HadoopStreamingIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void goMapperWithTheBuiltInSumAndACounter() {
-        ExternalCommand.require("go");
+        Tool.GO.require();
         shell().succeed("GOCACHE=$PWD/cache go build -o map $EXAMPLES/streaming/map.go");
         compare(
                 "-mapper $PWD/map -reducer \"awk -f $EXAMPLES/streaming/reduce.awk\"",
@@ -109,7 +110,7 @@ class HadoopStreamingIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void keysValuesAndTheTotalOfOneReducer() throws IOException {
         shell().write(
                         "show",
@@ -119,7 +120,7 @@ class HadoopStreamingIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void variables() throws IOException {
         shell().write("show", """
                 #!/bin/sh
@@ -141,7 +142,7 @@ class HadoopStreamingIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void aggregate() throws IOException {
         shell().write("map.awk", """
                 { for (i = 1; i <= NF; i++) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.UserShell;
 import dev.jangada.integration.support.WebSite;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +27,7 @@ class NodeIT {
 
     @BeforeEach
     void requireNode() {
-        ExternalCommand.require("node");
+        Tool.NODE.require();
     }
 
     @Test
@@ -34,15 +36,37 @@ class NodeIT {
     }
 
     @Test
-    @Tag("nightly")
+    void packageWorksWithTheOldestNode() throws IOException {
+        Tool.NODE_OLDEST.require();
+        UserShell oldest = new UserShell(directory, Tool.NODE_OLDEST);
+        String version = oldest.succeed("node -p \"process.versions.node.replace(/[.][0-9]+$/, '')\"");
+        assertThat(Files.readString(UserShell.PACKAGES.resolve("node/package.json")))
+                .contains("\">=" + version.strip() + "\"");
+
+        oldest.succeed("node --test " + UserShell.PACKAGES.resolve("node/test/values.test.js"));
+        assertThat(oldest.succeed("""
+                jangada data put ncdc $EXAMPLES/data/ncdc.txt --key-column 1
+                node $EXAMPLES/course/hottest-years.js
+                """)).contains("[ { '1949': 111 }, { '1950': 22 } ]");
+    }
+
+    @Test
+    void olderNodeIsRefused() {
+        String script = "Object.defineProperty(process.versions, 'node', {value: '16.20.2'}); require('jangada-mr')";
+
+        assertThat(shell().fail("node -e \"" + script + "\"")).contains("needs Node 18.3 or later", "is Node 16.20.2");
+    }
+
+    @Test
+    @LongForm
     void jobsWorkOnTheEngine() {
         shell().succeed("node --test " + UserShell.PACKAGES.resolve("node/test/exec.test.js"));
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void declarationsDescribeTheApi() {
-        ExternalCommand.require("tsc");
+        Tool.TYPESCRIPT.require();
         shell().succeed("tsc --noEmit --strict --target es2020 --moduleResolution node "
                 + UserShell.PACKAGES.resolve("node/test/types.ts"));
     }
@@ -62,7 +86,7 @@ class NodeIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void fiveWorkflowsOfTheCourseRun() throws IOException {
         try (WebSite site = new WebSite(7, -1)) {
             String printed = shell().succeed("node $EXAMPLES/course/workflows.js " + site.url(0) + " 'href=[35]' on");

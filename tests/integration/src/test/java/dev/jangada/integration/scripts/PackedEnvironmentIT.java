@@ -1,12 +1,12 @@
 package dev.jangada.integration.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.cli.TestTerminal;
-import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.security.CertificateAuthority;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class PackedEnvironmentIT {
 
     @BeforeEach
     void writeInput() throws IOException {
-        ExternalCommand.require("flock");
+        Tool.FLOCK.require();
         directory = Files.createTempDirectory(cluster.data(), "test");
         Files.writeString(directory.resolve("input"), "a\nb\n");
     }
@@ -90,7 +90,7 @@ class PackedEnvironmentIT {
                 .hasLineCount(1)
                 .endsWith("/files/bin")
                 .isNotEqualTo(ofAna);
-        ExternalCommand.require("bwrap");
+        Tool.BUBBLEWRAP.require();
         assertThat(run(0, "bob", archive, "test -e " + ofAna + " && echo seen || echo hidden"))
                 .isEqualTo("hidden");
     }
@@ -121,13 +121,11 @@ class PackedEnvironmentIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void condaEnvironmentProvidesPython() throws Exception {
-        ExternalCommand.require("micromamba");
-        ExternalCommand.require("zstd");
-        Path tool = Path.of(System.getenv().getOrDefault("JANGADA_TEST_PYTHON", "/none"))
-                .resolveSibling("conda-pack");
-        assumeTrue(Files.isExecutable(tool), "SKIPPED: the Python in JANGADA_TEST_PYTHON has no conda-pack");
+        Tool.MICROMAMBA.require();
+        Tool.ZSTD.require();
+        Path tool = Tool.PYTHON_NEWEST.require("bin/conda-pack");
         TinyEnvironments.shell(
                 directory,
                 "micromamba create -qy -p $PWD/env --override-channels -c conda-forge python=3.11 && " + tool

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.WorkerStatus;
-import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.Parts;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Comparator;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs scripts on a cluster with certificates, and breaks that cluster. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class ScriptFaultIT {
     @RegisterExtension
@@ -38,7 +39,7 @@ class ScriptFaultIT {
 
     @BeforeEach
     void writeInputs() throws IOException {
-        UserShell.requirePython();
+        Tool.PYTHON_NEWEST.require();
         Random random = new Random(1);
         shell.write("text", lines(60_000, i -> "w" + random.nextInt(3_000) + " é" + random.nextInt(50) + " the"));
         shell.write("users", lines(2_000, i -> "u" + i + "\tc" + i % 17));
@@ -126,7 +127,7 @@ class ScriptFaultIT {
 
     @Test
     void nodeRunsOnTheCluster() {
-        ExternalCommand.require("node");
+        Tool.NODE.require();
         assertThat(
                         shell.succeed(
                                 "export JANGADA_MASTERS=" + CLUSTER.masterAddresses()

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.TestTerminal;
 import dev.jangada.cli.cluster.LocalCluster;
-import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +127,7 @@ class ScriptResumeIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void fileThatNoCommandNamesCountsForAll() throws IOException {
         String resume = failAndFix();
         write("notes", "changed");
@@ -135,7 +136,7 @@ class ScriptResumeIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void changedVariableRepeatsTheMaps() throws IOException {
         write("map.sh", "sed s/1/$DIGIT/");
         String resume = failAndFix();
@@ -146,7 +147,7 @@ class ScriptResumeIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void uploadedInputsAreKept() throws IOException {
         String id = stream(1, input(), output("out"), "--upload")
                 .lines()
@@ -170,7 +171,7 @@ class ScriptResumeIT {
 
     @Test
     void changedEnvironmentRepeatsTheMaps() throws Exception {
-        ExternalCommand.require("flock");
+        Tool.FLOCK.require();
         Path archive = directory.resolve("env.tar");
         String option = "--environment=" + archive;
         write("map.sh", "cat; version");

@@ -3,9 +3,10 @@ package dev.jangada.integration.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
@@ -29,7 +30,7 @@ class StreamingIT {
 
     @Test
     void failingScriptShowsItsCommandExitCodeAndTraceback() throws IOException {
-        ExternalCommand.require("python3");
+        Tool.PYTHON3.require();
         shell().write("map.py", "import sys\nfor line in sys.stdin:\n    print(1 // int(line))\n");
         assertThat(
                         shell().fail(
@@ -56,9 +57,9 @@ class StreamingIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void nodeScriptThatExitsAtOnceLosesNoOutput() throws IOException {
-        ExternalCommand.require("node");
+        Tool.NODE.require();
         shell().write("map.js", """
                 require('fs').readFileSync(0);
                 for (let i = 0; i < 300000; i++) console.log('line ' + i);
@@ -73,9 +74,9 @@ class StreamingIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void pythonScriptThatExitsAtOnceLosesNoOutput() throws IOException {
-        ExternalCommand.require("python3");
+        Tool.PYTHON3.require();
         shell().write("lib/sitecustomize.py", "import builtins; builtins.WORD = 'line'");
         shell().write("map.py", """
                 import os, sys
@@ -94,7 +95,7 @@ class StreamingIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void rowsOfTablesAreJson() {
         shell().succeed(
                         "printf 'a,b\\n1,\"x\\ny\"\\n' > in.csv; jangada stream in.csv --output out --mapper cat --rows-as-json --reduce-tasks 0");

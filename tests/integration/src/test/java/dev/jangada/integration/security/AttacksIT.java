@@ -27,6 +27,9 @@ import dev.jangada.security.Credentials;
 import dev.jangada.security.LoginToken;
 import dev.jangada.security.Role;
 import dev.jangada.security.Tls;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tier;
+import dev.jangada.testsupport.Tool;
 import io.grpc.Metadata;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -63,9 +66,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("processes")
 class AttacksIT {
-    /** All attacks go to the leader. Only the nightly tests kill it. */
+    /** All attacks go to the leader. Only the long form kills it. */
     @RegisterExtension
-    static final JangadaCluster cluster = JangadaCluster.of(Boolean.getBoolean("test.nightly") ? 3 : 1, 2)
+    static final JangadaCluster cluster = JangadaCluster.of(Tier.isLongForm() ? 3 : 1, 2)
             .slots(2)
             .secured()
             .launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto")
@@ -111,11 +114,11 @@ class AttacksIT {
     }
 
     /**
-     * Floods starve other tests of CPU, so they run only nightly. Unit tests and transcripts check the same limits in
-     * every build.
+     * Floods starve other tests of CPU, so they run only in the long form. Unit tests and transcripts check the same limits in
+     * {@code mvn verify}.
      */
     @TestFactory
-    @Tag("nightly")
+    @LongForm
     Stream<DynamicTest> floodsAreRefusedWhileAJobGoesOn() {
         return ATTACKS.beside("flooded", job -> Stream.of(byNumbers()));
     }
@@ -346,9 +349,9 @@ class AttacksIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void jobFindsNoKeyNoVariableAndNoFileOfAMaster() throws IOException {
-        ExternalCommand.require("bwrap");
+        Tool.BUBBLEWRAP.require();
         OperatorSession.soon()
                 .until(() -> OPERATOR.json(cluster.leader(), "/v1/workers")
                                 .findValues("unsandboxed")
@@ -356,7 +359,7 @@ class AttacksIT {
                         == 2);
         assumeTrue(
                 OPERATOR.json(cluster.leader(), "/v1/status").path("warnings").isEmpty(),
-                "SKIPPED: bubblewrap does not work here");
+                "bubblewrap does not work here");
         String id = "job-"
                 + (cluster.client().jobs(1).stream()
                                 .mapToInt(job -> Integer.parseInt(job.id().substring(4)))
@@ -391,7 +394,7 @@ class AttacksIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void allCertificatesAndTheirAuthorityAreRenewedUnderAJobWhoseLeaderDies() throws IOException {
         Job job = Job.of(IncidentJobs.Holding.class)
                 .arg("tasks", "12")
@@ -451,7 +454,7 @@ class AttacksIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void filesThatDoNotFitAreNotUsedAndTheOperatorIsTold() throws Exception {
         Path key = authority().place("worker", "w1").resolve("tls.key");
         String good = Files.readString(key);
@@ -470,7 +473,7 @@ class AttacksIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void consoleCommandServesOnlyItsOwnUser() throws Exception {
         String address = "127.0.0.1:" + FreePorts.find(1, cluster.data()).get(0);
         Process gateway = OPERATOR.command("console", "--http-address", address, "--host-names", "a.example,b.example")

@@ -20,6 +20,8 @@ import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.security.CertificateAuthority;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -101,7 +103,7 @@ class IsolationIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void confinedExecutorsAreNeverReused() throws IOException {
         assumeSandbox();
         Job counting = Job.of(Counting.class);
@@ -217,14 +219,13 @@ class IsolationIT {
     }
 
     private static void assumeSandbox() throws IOException {
-        ExternalCommand.require("bwrap");
+        Tool.BUBBLEWRAP.require();
         OperatorSession.soon()
                 .until(() -> OPERATOR.json("m1", "/v1/workers")
                                 .findValues("unsandboxed")
                                 .size()
                         == 2);
-        assumeTrue(
-                OPERATOR.json("m1", "/v1/status").path("warnings").isEmpty(), "SKIPPED: bubblewrap does not work here");
+        assumeTrue(OPERATOR.json("m1", "/v1/status").path("warnings").isEmpty(), "bubblewrap does not work here");
     }
 
     @Test

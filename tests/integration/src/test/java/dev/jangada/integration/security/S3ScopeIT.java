@@ -12,6 +12,7 @@ import dev.jangada.client.Job;
 import dev.jangada.integration.jobs.WordCount;
 import dev.jangada.integration.support.MinioServer;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import dev.jangada.worker.executor.process.Sandbox;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,8 +35,9 @@ class S3ScopeIT {
 
     @Test
     void jobUsesS3WithoutTheKeyOfItsWorker(@TempDir Path directory) throws IOException {
+        Tool.BUBBLEWRAP.require();
         String weakness = Sandbox.hiding(List.of()).warning();
-        assumeTrue(weakness.isEmpty(), "SKIPPED: " + weakness);
+        assumeTrue(weakness.isEmpty(), weakness);
         Path keys = Files.createDirectories(directory.resolve("home/.aws")).resolve("credentials");
         Files.writeString(keys, "[default]\naws_access_key_id=worker\naws_secret_access_key=key-of-the-worker\n");
         try (MinioServer minio = MinioServer.start(directory);

@@ -1,4 +1,4 @@
-package dev.jangada.integration.tables;
+package dev.jangada.integration.sql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -13,6 +13,7 @@ import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.sql.plugin.SqlJob;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.File;
 import java.io.IOException;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queries on a cluster with certificates and the sandbox give the same bytes after faults, and keep their finished work. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class SqlClusterIT {
     @RegisterExtension

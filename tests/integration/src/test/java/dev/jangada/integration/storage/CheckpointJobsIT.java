@@ -10,6 +10,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WorkerStatus;
 import dev.jangada.s3server.S3Server;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * workers share no file system.
  */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class CheckpointJobsIT {
 
     private static final int PAGES = 20_000;

@@ -10,6 +10,7 @@ import dev.jangada.cli.cluster.NodeOptions;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.s3server.S3Server;
 import dev.jangada.storage.s3.client.TestStore;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Runs the script from the guide for courses on a cluster with its warehouse in S3, and kills the leader during each
  * job.
  */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class CourseChainIT {
     private static final int PAGES = 30;

@@ -14,6 +14,7 @@ import dev.jangada.integration.jobs.DataJobs;
 import dev.jangada.integration.jobs.Gate;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,7 +109,7 @@ class DataSetsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"wordcount", "inverted-index", "link-graph", "tf-idf", "sort"})
-    @Tag("nightly")
+    @LongForm
     void filesInADataSetGiveTheSameResultAsPlainFiles(String job) throws IOException {
         succeed("data put files ../../examples/data/pages --reduce-tasks 2");
 
@@ -161,7 +162,7 @@ class DataSetsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void restartedJobReadsTheSameVersion() throws IOException {
         numbers("left", 2);
         Gate gate = new Gate(directory.resolve("gate"));
@@ -203,7 +204,7 @@ class DataSetsIT {
         "HottestYears, ncdc, hottest 1949 1950, 1949=111 1950=22",
         "LibraryWords, dlib, words the age, the=10 age=2"
     })
-    @Tag("nightly")
+    @LongForm
     void programsOfThePageForCoursesRunOnTheSamples(String program, String sample, String asked, String expected)
             throws IOException {
         Path source = EXAMPLES.resolve("course/" + program + ".java");

@@ -3,6 +3,7 @@ package dev.jangada.integration.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.storage.hadoop.HdfsPaths;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ class HdfsJobsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void existingMissingAndOverlappingPathsAreRefused() throws Exception {
         String[] count = {"run", "wordcount", there + "/in", "--output", there + "/first"};
         commands.succeed(count);
@@ -87,7 +88,7 @@ class HdfsJobsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void missingInstallationOrServerIsReported() throws Exception {
         Commands without = new Commands(
                 directory, Map.of("HADOOP_HOME", directory.resolve("none").toString()));
@@ -107,7 +108,7 @@ class HdfsJobsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void clusterReadsAndWritesBoth() throws Exception {
         String cluster = directory.resolve("cluster").toString();
         String masters = commands.succeed(

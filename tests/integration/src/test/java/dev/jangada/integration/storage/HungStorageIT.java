@@ -9,6 +9,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ class HungStorageIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void publishingAndCleanupTimeOutAndFreeTheSlot() throws IOException {
         Hook publish = Hook.pause(SWAP, Position.ENTRY);
         Hook cleanup = Hook.pause("dev.jangada.storage.local.LocalOutputArea#abort", Position.ENTRY);

@@ -14,6 +14,7 @@ import dev.jangada.integration.support.ServerGroup;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.local.KilledRun;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -374,13 +375,13 @@ class OutputMatrixIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void clusterThatWasBootstrappedAgain() throws IOException {
         run(new Processes(directory.resolve("servers"), Loss.BOOTSTRAPPED_AGAIN));
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void clusterThatWasRecoveredWithLossOfData() throws IOException {
         run(new Processes(directory.resolve("servers"), Loss.RECOVERED));
     }

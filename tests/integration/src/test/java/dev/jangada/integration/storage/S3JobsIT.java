@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.s3server.S3Server;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -97,7 +98,7 @@ class S3JobsIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void embeddedJobReadsAndWritesBoth() throws Exception {
         String in = directory.resolve("in").toString();
         String counts = directory.resolve("counts").toString();
@@ -176,7 +177,7 @@ class S3JobsIT {
 
     /** All workers are killed whenever more parts have become visible. New publishers must complete the output. */
     @Test
-    @Tag("nightly")
+    @LongForm
     void publishersThatAreKilledAreFollowedByOthers() throws Exception {
         Path cluster = directory.resolve("killed");
         String in = directory.resolve("in").toString();

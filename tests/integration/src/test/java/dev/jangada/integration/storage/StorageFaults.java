@@ -10,6 +10,7 @@ import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The contract for jobs that read and write any storage, on a cluster of processes whose leaders and workers fail. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 abstract class StorageFaults {
 

@@ -14,6 +14,7 @@ import dev.jangada.integration.jobs.GatedReduce;
 import dev.jangada.integration.jobs.SlowIterations;
 import dev.jangada.s3server.S3Server;
 import dev.jangada.storage.hadoop.HdfsPaths;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that finished tasks outlive their workers, on a cluster of processes with the default security. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class StoredOutputsIT {
 
     @TempDir

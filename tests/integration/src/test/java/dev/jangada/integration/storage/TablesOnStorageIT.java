@@ -3,6 +3,7 @@ package dev.jangada.integration.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.s3server.S3Server;
+import dev.jangada.testsupport.LongForm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every table format is written to, and read from, a real S3 server and a real HDFS. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class TablesOnStorageIT {
 

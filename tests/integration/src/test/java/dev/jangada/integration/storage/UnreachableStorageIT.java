@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.s3server.S3Gateway;
 import dev.jangada.s3server.S3Server;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One of two workers cannot reach the S3 server. Jobs must succeed, and the cluster must name that worker. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class UnreachableStorageIT {
     @TempDir
     private Path directory;

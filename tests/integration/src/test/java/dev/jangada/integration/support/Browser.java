@@ -3,6 +3,7 @@ package dev.jangada.integration.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,7 @@ public final class Browser implements AutoCloseable {
 
     public Browser() {
         ChromeOptions options = new ChromeOptions()
-                .setBinary(ExternalCommand.require("chromium").toFile())
+                .setBinary(Tool.CHROMIUM.require().toFile())
                 .addArguments(
                         "--headless=new",
                         "--disable-gpu",
@@ -57,7 +58,7 @@ public final class Browser implements AutoCloseable {
         driver = new ChromeDriver(
                 new ChromeDriverService.Builder()
                         .usingDriverExecutable(
-                                ExternalCommand.require("chromedriver").toFile())
+                                Tool.CHROMIUM.require("chromedriver").toFile())
                         .withEnvironment(Map.of("TZ", "America/Fortaleza"))
                         .build(),
                 options);

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.master.FreePorts;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,9 +22,9 @@ public record MinioServer(Process process, URI endpoint) implements AutoCloseabl
     public static final String BUCKET = "bucket";
     public static final AwsBasicCredentials KEY = AwsBasicCredentials.create("worker", "key-of-the-worker");
 
-    /** Starts a server with one bucket. Skips the test if MinIO is not installed. */
+    /** Starts a server with one bucket. */
     public static MinioServer start(Path directory) throws IOException {
-        String program = ExternalCommand.require("minio").toString();
+        String program = Tool.MINIO.require().toString();
         Path data = Files.createDirectories(directory.resolve("minio"));
         String address = "127.0.0.1:" + FreePorts.find(1, directory).get(0);
         ProcessBuilder command = new ProcessBuilder(program, "server", "--address", address, data.toString())

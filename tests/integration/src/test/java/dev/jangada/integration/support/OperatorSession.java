@@ -9,6 +9,7 @@ import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.security.LoginToken;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -145,7 +146,7 @@ public record OperatorSession(JangadaCluster cluster) {
                         List.of(Map.of(
                                 "interval", "1m", "input_series", series, "promql_expr_test", List.of(firing)))));
         ExternalCommand ran = ExternalCommand.run(
-                new ProcessBuilder(ExternalCommand.require("promtool").toString(), "test", "rules", test.toString()));
+                new ProcessBuilder(Tool.PROMTOOL.require().toString(), "test", "rules", test.toString()));
         assertThat(ran.out()).containsAnyOf("SUCCESS", "got:");
         return Pattern.compile("alertname=\\\\?\"(\\w+)")
                 .matcher(ran.out())

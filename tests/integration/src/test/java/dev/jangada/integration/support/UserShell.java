@@ -2,6 +2,8 @@ package dev.jangada.integration.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.testsupport.Tier;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,15 +11,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * Runs the commands of a user in a directory, with {@code jangada} and the language packages at hand.
  *
  * @param directory the working directory, which also holds the warehouse
+ * @param interpreter the Python or Node that comes first on the search path; a test that uses it must require it
  */
-public record UserShell(Path directory) {
+public record UserShell(Path directory, Tool interpreter) {
     public static final Path PACKAGES = ExternalCommand.PROJECT.resolve("plugins/scripts");
+
+    public UserShell(Path directory) {
+        this(directory, Tool.PYTHON_NEWEST);
+    }
 
     /** Returns a process that runs a bash script. The variable {@code EXAMPLES} names the folder of the examples. */
     public ProcessBuilder command(String script) {
@@ -25,7 +31,7 @@ public record UserShell(Path directory) {
                 new ProcessBuilder("bash", "-euo", "pipefail", "-c", script).directory(directory.toFile());
         Map<String, String> environment = builder.environment();
         environment.remove("JANGADA_MASTERS");
-        environment.put("PATH", ExternalCommand.PROJECT.resolve("bin") + ":" + pythonFirst());
+        environment.put("PATH", ExternalCommand.PROJECT.resolve("bin") + ":" + searchPath(interpreter));
         environment.put("EXAMPLES", ExternalCommand.PROJECT.resolve("examples").toString());
         environment.put("PYTHONPATH", PACKAGES.resolve("python").toString());
         environment.put("PYTHONDONTWRITEBYTECODE", "1");
@@ -34,29 +40,10 @@ public record UserShell(Path directory) {
         return builder;
     }
 
-    /** Returns a search path on which {@code python3} is that of {@code JANGADA_TEST_PYTHON}, if the variable is set. */
-    public static String pythonFirst() {
-        String python = System.getenv("JANGADA_TEST_PYTHON");
-        return (python == null ? "" : Path.of(python).getParent() + ":") + System.getenv("PATH");
-    }
-
-    /** Skips the test loudly unless {@code python3} has cloudpickle and some further modules. */
-    public static void requirePython(String... modules) {
-        String imports = String.join(
-                ", ",
-                Stream.concat(Stream.of("cloudpickle"), Stream.of(modules)).toList());
-        ProcessBuilder check = new ProcessBuilder(
-                "sh",
-                "-c",
-                "python3 -c 'import importlib.util as u, sys; sys.exit(not all(map(u.find_spec, \"%s\".split(\", \"))))'"
-                        .formatted(imports));
-        check.environment().put("PATH", pythonFirst());
-        boolean isFound = ExternalCommand.run(check).code() == 0;
-        String reason = "skipped: set JANGADA_TEST_PYTHON to a Python with " + imports;
-        if (!isFound) {
-            System.err.println(reason);
-        }
-        Assumptions.assumeTrue(isFound, reason);
+    /** Returns a search path that begins with the programs of a tool. {@code mvn verify} sees no tool. */
+    public static String searchPath(Tool first) {
+        String path = System.getenv("PATH");
+        return Tier.isBuild() ? path : first.directory().resolve("bin") + ":" + path;
     }
 
     private Path nodeModules() {

@@ -1,8 +1,8 @@
 package dev.jangada.integration.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -95,10 +95,7 @@ class JdbcExampleIT {
             return versions.map(version -> version.resolve("bin"))
                     .filter(bin -> Files.exists(bin.resolve("initdb")))
                     .findFirst()
-                    .orElseGet(() -> {
-                        System.err.println("SKIPPED: Debian's package postgresql is not installed");
-                        return abort("SKIPPED: Debian's package postgresql is not installed");
-                    });
+                    .orElseThrow(Tool.POSTGRESQL::missing);
         }
     }
 

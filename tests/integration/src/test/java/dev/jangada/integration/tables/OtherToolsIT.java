@@ -2,9 +2,9 @@ package dev.jangada.integration.tables;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.jangada.cli.TestTerminal;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Other programs read the directories that jobs publish, by the name of the directory alone. The variable
- * {@code JANGADA_TEST_PYTHON} names a Python with pandas, pyarrow, Polars and DuckDB.
- */
+/** Other programs read the directories that jobs publish, by the name of the directory alone. */
 @Tag("processes")
 class OtherToolsIT {
 
@@ -101,11 +98,7 @@ class OtherToolsIT {
 
     @Test
     void pandasPolarsAndDuckDbReadTheDirectories() throws Exception {
-        String python = System.getenv("JANGADA_TEST_PYTHON");
-        if (python == null) {
-            System.err.println("SKIPPED: pandas, Polars and DuckDB read no output: set JANGADA_TEST_PYTHON");
-            abort("JANGADA_TEST_PYTHON is not set");
-        }
+        String python = Tool.TABLE_READERS.require().toString();
         List<String> command = new ArrayList<>(List.of(python, "src/test/resources/tables/read_outputs.py"));
         OUTPUTS.forEach(output -> command.add(output.toString()));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

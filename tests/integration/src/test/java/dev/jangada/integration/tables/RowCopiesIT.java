@@ -2,9 +2,9 @@ package dev.jangada.integration.tables;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.cli.TestTerminal;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs that copy tables as rows in many tasks. {@code JANGADA_TEST_PYTHON} names a Python with pyarrow and DuckDB. */
+/** Jobs that copy tables as rows in many tasks. */
 @Tag("processes")
 class RowCopiesIT {
 
@@ -123,8 +123,7 @@ class RowCopiesIT {
     }
 
     private void python(String action) throws Exception {
-        String python = System.getenv("JANGADA_TEST_PYTHON");
-        assumeTrue(python != null, "JANGADA_TEST_PYTHON is not set");
+        String python = Tool.TABLE_READERS.require().toString();
         Process process = new ProcessBuilder(python, "src/test/resources/tables/row_copies.py", action, path(""))
                 .redirectErrorStream(true)
                 .start();

@@ -8,6 +8,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WorkerStatus;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** TPC-H queries give the same bytes when the leader and a worker are killed in the middle of them. */
-@Tag("nightly")
+@LongForm
 @Tag("processes")
 class TpchFaultIT {
 

@@ -14,6 +14,8 @@ import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.integration.jobs.LongArguments;
 import dev.jangada.integration.support.GeneratedRuns;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +49,9 @@ class DiskFaultIT {
 
     @BeforeAll
     static void runUndisturbed() {
+        Tool.LOOP_DISKS.require();
         Optional<String> obstacle = cluster.disks().unavailableReason();
-        assumeTrue(obstacle.isEmpty(), () -> "SKIPPED: no disk can be broken here, for " + obstacle.orElseThrow());
+        assumeTrue(obstacle.isEmpty(), () -> "no disk can be broken here, for " + obstacle.orElseThrow());
         RUNS.undisturbed();
     }
 
@@ -93,7 +96,7 @@ class DiskFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:storage-read-only")
     void leaderWhoseDiskIsReadOnlyEndsAndComesBackOnceItIsNot() throws IOException {
         assertEndsAndComesBack(
@@ -177,7 +180,7 @@ class DiskFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void fullOutputStorageDelaysAJobAndThenHoldsIt() throws IOException {
         String name = OUTPUTS + "/held";
         try (LoopDisk disk = mountOutputs()) {
@@ -224,7 +227,7 @@ class DiskFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:storage-power-cut-publish")
     void outputOfAJobThatHasSucceededSurvivesAPowerCut() throws IOException {
         String name = OUTPUTS + "/kept";

@@ -9,6 +9,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.integration.jobs.LoggingJob;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the output of attempts can be read while they run, after they failed, and after their worker has died. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class JobLogsIT {
 
     @TempDir

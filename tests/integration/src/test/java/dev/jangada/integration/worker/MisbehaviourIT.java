@@ -14,6 +14,7 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.integration.jobs.BadPartitioner;
 import dev.jangada.integration.jobs.Misbehaving;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ class MisbehaviourIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:code-throws")
     void throwing() throws IOException {
         Path input = input("throws", "good", "!throw");
@@ -91,7 +92,7 @@ class MisbehaviourIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:code-out-of-memory")
     void exhaustingTheHeap() throws IOException {
         JobHandle handle = failed(job(input("exhausts", "!exhaust")).attempts(1));
@@ -100,7 +101,7 @@ class MisbehaviourIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:code-stack-overflow")
     void overflowingTheStack() throws IOException {
         JobHandle handle = failed(job(input("overflows", "!overflow")).attempts(1));
@@ -109,7 +110,7 @@ class MisbehaviourIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:code-exits")
     void exiting() throws IOException {
         JobHandle handle = failed(job(input("exits", "!exit")).attempts(1));
@@ -118,7 +119,7 @@ class MisbehaviourIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:code-prints-without-end")
     void printing() throws IOException {
         JobHandle handle = failed(job(input("prints", "!print")).attempts(1));
@@ -173,7 +174,7 @@ class MisbehaviourIT {
 
     @Test
     @Tag("scenario:code-exits")
-    @Tag("nightly")
+    @LongForm
     void culpritThatHaltsIsFoundByRunningAlone() throws IOException {
         JobHandle handle = failed(job(threeTasks("halts", "!halt")).attempts(2).withoutSpeculation());
 
@@ -197,7 +198,7 @@ class MisbehaviourIT {
 
     @Test
     @Tag("scenario:input-poison-record")
-    @Tag("nightly")
+    @LongForm
     void recordThatEndsTheJvmIsSkippedAndCountedOnce() throws IOException {
         Path input = threeTasks("skips", "!halt");
         JobHandle handle = ended(job(input).skippableRecords(1).withoutSpeculation(), JobState.SUCCEEDED);

@@ -11,6 +11,7 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.integration.jobs.SlowSteps;
 import dev.jangada.integration.support.Parts;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,7 +135,7 @@ class PausesIT {
 
     @ParameterizedTest
     @MethodSource("pauses")
-    @Tag("nightly")
+    @LongForm
     void pauseRepeatsOnlyWhatWasComputedWhileAWorkerStayedAway(Victim victim, int seconds) throws Exception {
         List<String> costs = pause(victim, seconds, TASK_TIME);
         if (victim != Victim.WORKER || seconds <= 10) {
@@ -159,7 +160,7 @@ class PausesIT {
 
     /** Prints the delay for the target in the documentation of fault tolerance. */
     @Test
-    @Tag("nightly")
+    @LongForm
     void workerThatIsGoneIsGivenUp() {
         JobHandle job = start("gone", Duration.ofMillis(300));
         cluster.kill("w1");

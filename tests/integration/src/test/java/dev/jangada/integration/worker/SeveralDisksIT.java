@@ -7,6 +7,8 @@ import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.chaos.process.LoopDisk;
 import dev.jangada.client.JobHandle;
 import dev.jangada.integration.support.GeneratedRuns;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests a sandboxed worker with two real file systems as its disks, of which one fails in the middle of a job. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class SeveralDisksIT {
     private static final String WORKER = "w1";
     private static final long DISK_BYTES = 32 << 20;
@@ -43,8 +45,9 @@ class SeveralDisksIT {
 
     @BeforeAll
     static void runUndisturbed() {
+        Tool.LOOP_DISKS.require();
         Optional<String> obstacle = LoopDisk.unavailableReason();
-        assumeTrue(obstacle.isEmpty(), () -> "SKIPPED: no disk can be broken here, for " + obstacle.orElseThrow());
+        assumeTrue(obstacle.isEmpty(), () -> "no disk can be broken here, for " + obstacle.orElseThrow());
         RUNS.undisturbed();
     }
 

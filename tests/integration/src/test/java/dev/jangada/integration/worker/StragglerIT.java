@@ -14,6 +14,7 @@ import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.jobs.SlowAttemptWordCount;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests slow and hung attempts on a cluster of processes. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class StragglerIT {
 
     @TempDir

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.chaos.process.LoopDisk;
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,7 +25,6 @@ class TemporaryFilesIT {
 
     private End count(Path temporary) throws IOException, InterruptedException {
         String launcher = System.getProperty("jangada.launcher", "");
-        assumeTrue(!launcher.isEmpty(), "SKIPPED: only Maven says where bin/jangada is");
         Path text = Files.writeString(directory.resolve("text"), "a b a\n");
         ProcessBuilder command = new ProcessBuilder(
                 launcher,
@@ -42,9 +42,10 @@ class TemporaryFilesIT {
 
     @Test
     void lackOfSpaceIsReportedAndTmpdirSelectsAnotherDirectory() throws Exception {
+        Tool.LOOP_DISKS.require();
         assumeTrue(
                 LoopDisk.unavailableReason().isEmpty(),
-                () -> "SKIPPED: no disk can be made here, for " + LoopDisk.unavailableReason());
+                () -> "no disk can be made here, for " + LoopDisk.unavailableReason());
         Path small = directory.resolve("small");
         try (LoopDisk disk = LoopDisk.mount(directory.resolve("image"), SMALL, small)) {
             assertThat(disk.isDead()).isFalse();

@@ -12,6 +12,7 @@ import dev.jangada.client.WorkerStatus;
 import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.DataPortSettings;
 import dev.jangada.worker.ExecutorKind;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a worker that reaches the masters, but whose map outputs no other worker can fetch. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class UnreachableShuffleServerIT {
     private static final long MEMORY = 256L << 20;
 

@@ -12,6 +12,7 @@ import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WorkerStatus;
 import dev.jangada.storage.fs.FileTrees;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a loop finishes although the time between worker losses is shorter than the checkpoint interval. */
 @Tag("processes")
-@Tag("nightly")
+@LongForm
 class WorkerChurnIT {
     private static final int PAGES = 20_000;
     private static final int ITERATIONS = 16;

@@ -14,6 +14,7 @@ import dev.jangada.integration.support.GeneratedRuns;
 import dev.jangada.integration.support.Parts;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.worker.Worker;
 import dev.jangada.worker.WorkerConfiguration;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class WorkerFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:worker-killed-in-map")
     void workerThatIsKilledInMidMap() {
         JobHandle job = RUNS.startGated("in-map");
@@ -61,7 +62,7 @@ class WorkerFaultIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:worker-killed-output-unreported")
     void workerThatIsKilledBeforeItReportsAnOutput() {
         assertSurvivesHalt("unreported", Hook.halt("dev.jangada.worker.local.JobDirectory#keep", Position.EXIT));
@@ -69,7 +70,7 @@ class WorkerFaultIT {
 
     /** The victim may also have planned the job, so only its second commit is certain to be a map task. */
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:worker-killed-report-unacked")
     void workerThatIsKilledBeforeItsCommitIsAcknowledged() {
         Hook acknowledged = Hook.halt("dev.jangada.worker.session.WorkerCore#settle", Position.ENTRY);
@@ -120,7 +121,7 @@ class WorkerFaultIT {
      * worker is paused too, so the job cannot end first.
      */
     @Test
-    @Tag("nightly")
+    @LongForm
     @Tag("scenario:worker-stopped-past-lease")
     void commitOfAWorkerThatWasSuspendedPastItsLeaseIsRefused() {
         JobHandle job = RUNS.startGated("past-lease");
@@ -148,7 +149,7 @@ class WorkerFaultIT {
 
     @Test
     @Tag("scenario:worker-two-with-one-id")
-    @Tag("nightly")
+    @LongForm
     void secondWorkerWithAnIdReplacesTheFirst(@TempDir Path directory) throws Exception {
         JobHandle job = RUNS.startGated("twins");
         long epoch = RUNS.worker(VICTIM).epoch();

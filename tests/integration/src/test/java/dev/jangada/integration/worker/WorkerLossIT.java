@@ -9,6 +9,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobState;
 import dev.jangada.client.WorkerStatus;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,12 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that lost workers are detected, and that healthy workers are not suspected. */
-@Tag("nightly")
+@LongForm
 class WorkerLossIT {
     private static final Duration THREE_LEASES = Duration.ofSeconds(15);
 

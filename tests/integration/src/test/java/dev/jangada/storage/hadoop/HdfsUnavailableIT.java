@@ -7,18 +7,18 @@ import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.HadoopInstallation;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that an unavailable NameNode is not mistaken for missing files. */
-@Tag("nightly")
+@LongForm
 class HdfsUnavailableIT {
 
     @Test

@@ -6,6 +6,7 @@ import dev.jangada.integration.storage.HdfsServer;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.support.HadoopInstallation;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,13 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that calls fail when a NameNode or a DataNode keeps its connections open and stops responding. */
-@Tag("nightly")
+@LongForm
 @Timeout(value = 220, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SilentHdfsIT {
     private static final int MORE_THAN_SOCKETS_BUFFER = 32 << 20;

@@ -13,6 +13,7 @@ import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.s3.client.TestStore;
 import dev.jangada.storage.s3.output.S3PublishStep;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,7 +101,7 @@ class S3OverwriteIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void removalThatDiesIsFinishedOrUndone() throws IOException {
         boolean hasCrashed = true;
         for (int n = 2; hasCrashed; n++) {
@@ -196,7 +196,7 @@ class S3OverwriteIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("nightly")
+    @LongForm
     void afterAnyCrashThereIsOneWholeOutput(boolean isAborted) throws IOException {
         Manifest now = first();
         for (int n = 1; ; n++) {
@@ -220,7 +220,7 @@ class S3OverwriteIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void abortThatDiesAnywhereIsFinishedByTheNext() throws IOException {
         Manifest old = first();
         boolean hasDied = true;
@@ -239,7 +239,7 @@ class S3OverwriteIT {
     /** While a publisher is paused, its job ends, and a later job may replace the output. */
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-    @Tag("nightly")
+    @LongForm
     void latePublisherChangesNothing(boolean isAborted, boolean isReplaced) throws IOException {
         boolean wasLate = true;
         for (int n = 1; wasLate; n++) {
@@ -265,7 +265,7 @@ class S3OverwriteIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void lostResponsesDoNotChangeTheResult() throws IOException {
         first();
         for (DroppedResponses lost : List.of(
@@ -281,7 +281,7 @@ class S3OverwriteIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void ofTwoJobsOneReplacesTheOutputWhileAReaderLists() throws Exception {
         first();
         ExecutorService threads = Executors.newCachedThreadPool();

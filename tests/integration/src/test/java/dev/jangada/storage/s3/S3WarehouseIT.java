@@ -6,13 +6,13 @@ import dev.jangada.data.Warehouse;
 import dev.jangada.data.WarehouseContract;
 import dev.jangada.s3server.S3Server;
 import dev.jangada.storage.s3.client.TestStore;
+import dev.jangada.testsupport.LongForm;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests named data sets in S3. */
-@Tag("nightly")
+@LongForm
 class S3WarehouseIT extends WarehouseContract {
     @BeforeAll
     static void connect() {

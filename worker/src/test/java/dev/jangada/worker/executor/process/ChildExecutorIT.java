@@ -13,6 +13,7 @@ import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.TestJobs;
 import dev.jangada.worker.attempt.Outcomes;
@@ -244,7 +245,7 @@ class ChildExecutorIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void suspectThatIsInnocentCommitsAloneAndItsChildEnds() {
         describe("behave");
         executor.start(alone(1));
@@ -254,7 +255,7 @@ class ChildExecutorIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void suspectCanBeStopped() throws Exception {
         describe("halt-among-others");
         executor.start(alone(0));
@@ -401,7 +402,7 @@ class ChildExecutorIT {
 
     @Test
     @Tag("scenario:code-loops")
-    @Tag("nightly")
+    @LongForm
     void attemptThatEmitsGivesSignsOfLifeAndOneThatHangsGivesNone() {
         String output = directory.resolve("out").toString();
         executor.describe(TestJobs.describe(
@@ -446,7 +447,7 @@ class ChildExecutorIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void idleChildEndsAfterAWhileAndTheNextAttemptGetsAnother() throws Exception {
         keepIdle(4, Duration.ofMillis(100));
         describe("behave");
@@ -461,7 +462,7 @@ class ChildExecutorIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void childWithAnAttemptIsNotIdle() {
         keepIdle(4, Duration.ofMillis(1));
         describe("loop");
@@ -477,7 +478,7 @@ class ChildExecutorIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void longestIdleChildExitsWhenTooManyAreIdle() throws Exception {
         keepIdle(1, Duration.ofMinutes(10));
         runOneMapOf("job-1");

@@ -10,6 +10,7 @@ import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.WorkerOptions;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.TestJobs;
 import java.io.IOException;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,7 +110,7 @@ class ExecutorPoolIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void warmUpFilesAreDeleted() {
         keepSpare();
         Path warmth = directory.resolve("warm").resolve("1");
@@ -225,7 +225,7 @@ class ExecutorPoolIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void unclaimedUsedChildExits() throws Exception {
         restart(new ChildExecutor.IdlePolicy(4, A_LOOK, A_LOOK, A_LOOK, 0));
         ProcessHandle first = childOfJob(builtIn("job-1", "behave"));
@@ -234,7 +234,7 @@ class ExecutorPoolIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void theLastUsedChildStaysWhileItsWorkerHasNoWork() throws Exception {
         restart(new ChildExecutor.IdlePolicy(4, A_LOOK, A_LOOK, Duration.ofDays(1), 0));
         ProcessHandle first = busyChildOf(builtIn("job-1", "behave"));
@@ -250,7 +250,7 @@ class ExecutorPoolIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void aUsedChildEndsSoonerWhenItsWorkerWorksForOthers() throws Exception {
         restart(new ChildExecutor.IdlePolicy(4, Duration.ofDays(1), A_LOOK, Duration.ofDays(1), 0));
         ProcessHandle used = childOfJob(builtIn("job-1", "behave"));
@@ -262,7 +262,7 @@ class ExecutorPoolIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void aUsedChildGivesMemoryBackWhileItWaits() throws Exception {
         ProcessHandle child = childOfJob(builtIn("job-1", "fill"));
         assumeTrue(Files.exists(Path.of("/proc/self/status")), "only Linux says how much memory a process has");

@@ -19,6 +19,7 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.testsupport.Timeouts;
+import dev.jangada.testsupport.Tool;
 import dev.jangada.worker.TestJobs;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.job.ExecutorContext;
@@ -104,8 +105,9 @@ class JobSandboxIT {
 
     @BeforeEach
     void start() throws IOException {
+        Tool.BUBBLEWRAP.require();
         Sandbox sandbox = Sandbox.hiding(List.of());
-        assumeTrue(sandbox.warning().isEmpty(), "SKIPPED: " + sandbox.warning());
+        assumeTrue(sandbox.warning().isEmpty(), sandbox.warning());
         worker = Files.createDirectories(root.resolve("w1"));
         Path artifacts = Files.createDirectories(worker.resolve("artifacts"));
         for (String name : List.of("secret.jar", "own.jar")) {

@@ -3,6 +3,7 @@ package dev.jangada.worker.executor.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,8 +36,9 @@ class SandboxIT {
 
     @BeforeEach
     void needsBubblewrap() {
+        Tool.BUBBLEWRAP.require();
         String weakness = Sandbox.hiding(List.of()).warning();
-        assumeTrue(weakness.isEmpty(), "SKIPPED: " + weakness);
+        assumeTrue(weakness.isEmpty(), weakness);
     }
 
     @Test

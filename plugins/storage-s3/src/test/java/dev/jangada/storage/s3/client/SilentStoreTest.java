@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,7 +89,7 @@ class SilentStoreTest {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void objectThatStopsTimesOut() {
         S3Objects store = store(
                 "http",

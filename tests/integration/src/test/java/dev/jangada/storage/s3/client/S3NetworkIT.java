@@ -12,6 +12,7 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.s3.S3Storage;
 import dev.jangada.storage.support.ParallelRequests;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,7 +121,7 @@ class S3NetworkIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     @Timeout(120)
     void throttlingThatNeverEndsFailsTheAttempt() {
         gateway.follow((request, server) -> S3Gateway.error(request, 503, "SlowDown", ""));
@@ -153,7 +153,7 @@ class S3NetworkIT {
 
     /** The SDK first retries with the store's time, but this store rejects that too. */
     @Test
-    @Tag("nightly")
+    @LongForm
     @Timeout(120)
     void clockSkewHasAClearMessage() {
         assertRefused(

@@ -11,18 +11,18 @@ import dev.jangada.storage.s3.S3Storage;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.client.TestStore;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Runs the tests of trees and of outputs with other files against a real store, with {@code s3a:} paths. */
-@Tag("nightly")
+@LongForm
 class S3PartTreeIT extends PartTreeContract {
 
     private static final S3Client CLIENT = TestStore.client();

@@ -16,6 +16,7 @@ import dev.jangada.storage.s3.DroppedResponses;
 import dev.jangada.storage.s3.S3Storage;
 import dev.jangada.storage.s3.client.TestStore;
 import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -32,7 +33,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
@@ -149,7 +149,7 @@ class S3PublicationIT {
      * One publisher pauses after each step in turn. A second publisher runs to completion, and then the first resumes.
      */
     @Test
-    @Tag("nightly")
+    @LongForm
     void publisherThatWasOvertakenAnywhereDoesNoHarm() throws IOException {
         boolean stopped = true;
         for (int n = 1; stopped; n++) {
@@ -173,7 +173,7 @@ class S3PublicationIT {
      * path.
      */
     @Test
-    @Tag("nightly")
+    @LongForm
     void publisherThatWakesUpAfterItsJobChangesNothing() throws IOException {
         boolean stopped = true;
         for (int n = 1; stopped; n++) {
@@ -214,7 +214,7 @@ class S3PublicationIT {
     }
 
     @Test
-    @Tag("nightly")
+    @LongForm
     void ofTwoJobsWithOneOutputOnePublishesManyTimes() throws Exception {
         race(100);
     }

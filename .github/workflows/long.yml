@@ -1,0 +1,50 @@
+name: Long suites
+
+on:
+  schedule:
+    - cron: '17 3 * * *'
+  workflow_dispatch:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    outputs:
+      suites: ${{ steps.list.outputs.suites }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "suites=$(tests/suite --list | jq -Rcn '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  suite:
+    needs: list
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: ${{ fromJSON(needs.list.outputs.suites) }}
+        java: [17, 25]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Allow the user namespaces that the sandbox needs
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - run: tests/install-tools --long ${{ matrix.suite }}
+      - run: tests/suite --long ${{ matrix.suite }}
+      - name: Keep the test reports of a failed suite
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports-${{ matrix.suite }}-java-${{ matrix.java }}
+          path: |
+            **/target/surefire-reports
+            **/target/failsafe-reports
