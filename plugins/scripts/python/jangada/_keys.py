@@ -38,7 +38,10 @@ _KNOWN_LIBRARIES = frozenset("builtins collections datetime _datetime decimal en
 
 #: The names of the classes that the job has shipped by value, by their ids, and the other classes that keys have had.
 _shipped_names: Mapping[int, str] = {}
-_classes: dict[str, type] = {}
+_classes: dict[tuple, type] = {}
+
+#: The attribute of a copied class that names the process which has defined it.
+ORIGIN = "__jangada_origin__"
 
 
 def register(names: Mapping[int, str]) -> None:
@@ -59,7 +62,7 @@ def encode(key: Any, sorts: bool = False) -> bytes:
     """
     if not isinstance(key, str):
         return _nested(key, sorts)
-    if type(key) is not str and _has_own_equality(type(key)):
+    if type(key) is not str and _compares_itself(type(key), sorts):
         raise _refusal(key)
     return STRING + key.encode("utf-8", "surrogatepass")
 
@@ -94,7 +97,7 @@ def _nested(key: Any, sorts: bool) -> bytes:
     kind = type(key)
     if kind is int and 0 <= key <= _EXACT_INTEGERS:
         return _NUMBER(b"2", key, b"=")
-    if kind is not str and kind is not tuple and _has_own_equality(kind):
+    if kind is not str and kind is not tuple and _compares_itself(kind, sorts):
         return _dataclass(key, sorts)
     if isinstance(key, str):
         return STRING + _terminated(key.encode("utf-8", "surrogatepass"))
@@ -160,7 +163,7 @@ def _other(key: Any, sorts: bool) -> bytes:
             if nanoseconds.astype(key.dtype) != key:
                 raise TypeError(f"the {kind.__name__} {describe(key)} cannot be a key: convert it with astype(str)")
             return (b"e" if key.dtype.kind == "M" else b"i") + (nanoseconds.astype("int64").item() + 2**79).to_bytes(10, "big")
-        return _nested(key.item(), sorts)
+        return b"4" if key.dtype.kind in "Mm" and key.item() is None else _nested(key.item(), sorts)
     if isinstance(key, uuid.UUID):
         return b"u" + key.bytes
     if isinstance(key, pathlib.PureWindowsPath):
@@ -168,7 +171,7 @@ def _other(key: Any, sorts: bool) -> bytes:
     if isinstance(key, pathlib.PurePath):
         return b"p" + _nested(key.parts, sorts)
     if isinstance(key, enum.Enum) and not sorts:
-        return b"n" + _nested((_class_name(key), key.value), True)
+        return b"n" + _nested((_class_name(key, ()), key.value), False)
     if isinstance(key, (frozenset, set, dict)) and not sorts and not isinstance(key, collections.OrderedDict):
         letter, items = (b"y", key.items()) if isinstance(key, dict) else (b"z", key)
         return letter + b"".join(sorted([_nested(item, sorts) for item in items])) + b"\0"
@@ -176,26 +179,36 @@ def _other(key: Any, sorts: bool) -> bytes:
 
 
 @functools.lru_cache(maxsize=256)
-def _has_own_equality(kind: type) -> bool:
+def _compares_itself(kind: type, sorts: bool) -> bool:
     """Returns whether a class compares its objects in a way that its built-in base does not tell. A dataclass does."""
-    owner = next(each for each in kind.__mro__ if "__eq__" in vars(each))
-    return owner.__module__.partition(".")[0] not in _KNOWN_LIBRARIES or hasattr(owner, "__dataclass_params__")
+    owners = [next(each for each in kind.__mro__ if name in vars(each)) for name in _comparisons(sorts)]
+    return any(each.__module__.partition(".")[0] not in _KNOWN_LIBRARIES or hasattr(each, "__dataclass_params__") for each in owners)
+
+
+def _comparisons(sorts: bool) -> tuple:
+    return ("__eq__", "__lt__") if sorts else ("__eq__",)
 
 
 def _dataclass(key: Any, sorts: bool) -> bytes:
-    kind = type(key)
+    kind: Any = type(key)
     options = getattr(kind, "__dataclass_params__", None)
     if options is not None and options.eq and (options.order or not sorts):
-        if all(_is_generated(getattr(kind, name)) for name in (("__eq__", "__lt__") if sorts else ("__eq__",))):
-            return b"o" + _nested((_class_name(key), _fields(key)), sorts)
+        if all(_is_generated(getattr(kind, name)) for name in _comparisons(sorts)):
+            return b"o" + _nested((_class_name(key, tuple(kind.__dataclass_fields__)), _fields(key)), sorts)
     raise _refusal(key)
 
 
-def _class_name(key: Any) -> str:
-    """Returns a name that only the class of this key has. Objects of two classes are unequal, even if the classes look alike."""
+def _class_name(key: Any, fields: tuple) -> str:
+    """Returns a name that only the class of this key has. Objects of two classes are unequal, even if the classes look alike.
+
+    A class that the job has not shipped may come from a cached function, which each process calls once. Its name and its fields
+    therefore identify it, unless one process has defined it twice.
+    """
     kind = type(key)
-    name = _shipped_names.get(id(kind)) or f"{kind.__module__}:{kind.__qualname__}"
-    if _classes.setdefault(name, kind) is not kind:
+    if id(kind) in _shipped_names:
+        return _shipped_names[id(kind)]
+    name = " ".join((f"{kind.__module__}:{kind.__qualname__}", *fields))
+    if _classes.setdefault((name, vars(kind).get(ORIGIN)), kind) is not kind:
         raise TypeError(
             f"the {kind.__name__} {describe(key)} cannot be a key, because another key has another class of that name and is"
             " never equal to it: define the class once, outside the function"
@@ -213,8 +226,8 @@ def _refusal(key: Any) -> TypeError:
         advice = "use dict(key) to ignore its order, or tuple(key.items()) to compare it"
     elif isinstance(key, numbers.Number):
         advice = "convert it to an int, a float or a Decimal"
-    elif _has_own_equality(type(key)):
-        advice = "its class has its own __eq__, so use the value that it compares, such as a str or a tuple"
+    elif _compares_itself(type(key), True):
+        advice = "its class has its own __eq__ or __lt__, so use the value that it compares, such as a str or a tuple"
     elif isinstance(key, (frozenset, set, dict, enum.Enum)):
         advice = "it has no order, so sort by a value or a tuple"
     return TypeError(f"the {type(key).__name__} {describe(key)} cannot be a key: {advice}")

@@ -14,7 +14,9 @@ import decimal
 import itertools
 import pickle
 import struct
+import sys
 import types
+import uuid
 from typing import Any
 
 from . import _keys, _versions
@@ -67,6 +69,16 @@ def _reduce_count(count: Any) -> tuple:
     return itertools.count, ast.literal_eval(repr(count)[len("count") : -1] + ",)")
 
 
+def _set_enum_state(kind: Any, state: tuple) -> None:
+    """Completes a copied enum. cloudpickle creates the members from their values alone, and so loses what ``__init__`` has set."""
+    set_class_state, class_state, members = state
+    set_class_state(kind, class_state)
+    for name, attributes in members.items():
+        vars(kind[name]).update(attributes)
+    for member in list(kind._value2member_map_.values()):  # A mixin may have wrapped the value again.
+        kind._value2member_map_.setdefault(member._value_, member)
+
+
 class BasePickler(cloudpickle.Pickler):
     """The base of all our picklers. It makes a copied class behave like its original, with every version of cloudpickle.
 
@@ -74,18 +86,27 @@ class BasePickler(cloudpickle.Pickler):
     key, and ``dataclasses.asdict`` would return nothing. Later versions still copy ``MISSING``.
     """
 
-    dispatch_table = collections.ChainMap({itertools.count: _reduce_count}, cloudpickle.Pickler.dispatch_table)
+    dispatch_table = collections.ChainMap({itertools.count: _reduce_count} if sys.version_info >= (3, 14) else {}, cloudpickle.Pickler.dispatch_table)
 
     def reducer_override(self, value: Any) -> Any:
         if id(value) in _MARKERS:
             return _marker, (_MARKERS[id(value)],)
         reduced = super().reducer_override(value)
-        if reduced is not NotImplemented and reduced[0].__name__ == "_make_skeleton_class":
-            # cloudpickle before 2.2.1 creates a class with its slots and without its module. typing.NamedTuple refuses both.
-            namespace = reduced[1][3]
-            namespace.pop("__slots__", None)
-            namespace.setdefault("__module__", value.__module__)
+        maker = "" if reduced is NotImplemented else reduced[0].__name__
+        if maker == "_make_skeleton_enum":
+            members = {each.name: {name: item for name, item in vars(each).items() if name != "__objclass__"} for each in value}
+            return (*reduced[:2], (reduced[5], reduced[2], members), None, None, _set_enum_state)
+        if maker == "_make_skeleton_class":
+            self.prepare_namespace(value, reduced[1][3])
         return reduced
+
+    def prepare_namespace(self, kind: type, namespace: dict) -> None:
+        """cloudpickle before 2.2.1 creates a class with its slots and without its module. typing.NamedTuple refuses both."""
+        namespace.pop("__slots__", None)
+        namespace.setdefault("__module__", kind.__module__)
+
+
+_PROCESS = uuid.uuid4().hex
 
 
 class _Pickler(BasePickler):
@@ -95,6 +116,11 @@ class _Pickler(BasePickler):
         self.pieces: list = []
         super().__init__(types.SimpleNamespace(write=self.pieces.append), PROTOCOL)
         self.fast = is_fast
+
+    def prepare_namespace(self, kind: type, namespace: dict) -> None:
+        super().prepare_namespace(kind, namespace)
+        if dataclasses.is_dataclass(kind):
+            namespace[_keys.ORIGIN] = _PROCESS
 
     def reducer_override(self, value: Any) -> Any:
         if id(value) in _names:

@@ -93,8 +93,16 @@ class KeysTest(unittest.TestCase):
             for each in (key, (key,)):
                 with self.subTest(each), self.assertRaisesRegex(TypeError, "cannot be a key"):
                     _keys.encode(each)
+        with self.assertRaisesRegex(TypeError, "its own __eq__ or __lt__"):
+            _keys.encode(type("Numeric", (str,), {"__lt__": lambda self, other: int(self) < int(other)})("10"), sorts=True)
         with self.assertRaisesRegex(TypeError, r"use dict\(key\)"):
             _keys.encode(collections.OrderedDict(a=1, b=2))
+
+    def test_missing_time_of_numpy_is_that_of_pandas(self):
+        import numpy
+        import pandas
+
+        self.assertEqual(_keys.encode(numpy.datetime64("NaT", "ns")), _keys.encode(pandas.NaT))
 
     def test_classes_with_one_name_are_different_keys(self):
         one, other = [dataclasses.make_dataclass("Key", ["a"], frozen=True) for _ in range(2)]

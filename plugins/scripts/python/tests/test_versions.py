@@ -35,6 +35,13 @@ class Point(typing.NamedTuple):
 class Color(enum.Enum):
     RED = 1
 
+class Planet(enum.Enum):
+    EARTH = (5.9, 6.3)
+    def __init__(self, mass, radius): self.mass = mass
+
+class Level(Key, enum.Enum):
+    LOW = 1
+
 class Shape(abc.ABC):
     @abc.abstractmethod
     def area(self): ...
@@ -47,6 +54,7 @@ class Square(Shape):
 def describe(_):
     row = dataclasses.replace(Row(Key(1)), size=5)
     missing = [each.default is dataclasses.MISSING for each in dataclasses.fields(Row)]
+    assert (Planet.EARTH.mass, Level.LOW.odd, Level(Level.LOW.value)) == (5.9, 1, Level.LOW)
     return repr((dataclasses.asdict(row), missing, Point(1)._asdict(), Color(1), Square(3).area()))
 """
 DESCRIPTION = "({'key': {'odd': 1}, 'size': 5, 'tags': []}, [True, False, True], {'x': 1, 'y': 2}, <Color.RED: 1>, 9)"
@@ -77,6 +85,17 @@ class CopiesTest(ProgramTest):
         program = CLASSES + "from jangada import _values\n_values.unpack(_values.pack(Row(Key(1))))\nprint(describe(0))"
         self.assertEqual(self.lines(program), [DESCRIPTION])
 
+    def test_class_that_each_task_defines_once_is_one_key(self):
+        program = """
+import dataclasses
+from jangada import _values
+for fields in (["user"], ["order"]):
+    print(_values.pack(dataclasses.make_dataclass("Row", fields, frozen=True)(1)).hex())
+"""
+        records = self.lines(program) + self.lines(program)
+        keys = self.lines(f"from jangada import _keys, _values\nfor each in {records}: print(_keys.encode(_values.unpack(bytes.fromhex(each))))")
+        self.assertEqual([keys.index(each) for each in keys], [0, 1, 0, 1])
+
 
 class ScriptTest(ProgramTest):
     def test_dataclass_keeps_its_fields_as_a_key_and_in_each_output(self):
@@ -88,7 +107,7 @@ with jangada.connect() as session:
     print(session.of([0]).map(describe).collect()[0])
     keys = numbers.map(lambda n: Key(n % 2)).distinct()
     keys.write_json("json")
-    keys.write_csv("csv")
+    keys.write_csv("csv", schema=Key)
     keys.write_parquet("parquet")
 for name in ("json", "csv"):
     print(sorted({line for part in glob.glob(name + "/part-*") for line in open(part).read().split()}))
