@@ -29,7 +29,11 @@ public record HadoopInstallation(Map<String, String> environment) {
     /** The oldest release that Jangada works with. Hadoop 3.0 lacks {@code PathOutputCommitterFactory}. */
     public static final String OLDEST_VERSION = "3.1";
 
-    private static final Pattern MINOR_VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
+    /** Later versions of Java reject {@code Subject.getSubject}, which Hadoop calls before 3.4.3 (HADOOP-19212). */
+    private static final int MAX_JAVA_OF_OLD_HADOOP = 22;
+
+    private static final String FIRST_FOR_ANY_JAVA = "3.4.3";
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
 
     /** The client jars of older releases do not contain these libraries, which an installation has elsewhere. */
     private static final String UNSHADED_LIBRARIES = "(commons-logging|htrace-core).*";
@@ -74,23 +78,42 @@ public record HadoopInstallation(Map<String, String> environment) {
                     .filter(jar -> String.valueOf(jar.getFileName()).matches(UNSHADED_LIBRARIES))
                     .forEach(classPath::add);
         }
-        requireSupported(version(classPath).orElse(OLDEST_VERSION));
+        String version = version(classPath).orElse(FIRST_FOR_ANY_JAVA);
+        requireSupported(version);
+        int java = Runtime.version().feature();
+        if (java > newestJava(version)) {
+            throw new IOException("Hadoop " + version + " does not run on Java " + java + ": set JANGADA_JAVA_HOME to"
+                    + " Java " + MAX_JAVA_OF_OLD_HADOOP + " or earlier, or use Hadoop " + FIRST_FOR_ANY_JAVA
+                    + " or later");
+        }
         return classPath;
     }
 
-    /** A version of an unknown form is accepted, because a vendor may have its own. */
+    /** Returns the newest major version of Java on which a version of Hadoop runs, or {@link Integer#MAX_VALUE}. */
+    public static int newestJava(String version) {
+        return isBefore(version, FIRST_FOR_ANY_JAVA) ? MAX_JAVA_OF_OLD_HADOOP : Integer.MAX_VALUE;
+    }
+
     private static void requireSupported(String version) throws IOException {
-        if (Arrays.compare(numbers(version), numbers(OLDEST_VERSION)) < 0) {
+        if (isBefore(version, OLDEST_VERSION)) {
             throw new IOException("Hadoop " + version + " is too old: set " + HOME + " to Hadoop " + OLDEST_VERSION
                     + " or later, which also runs programs that were compiled for earlier releases");
         }
     }
 
+    private static boolean isBefore(String version, String other) {
+        return Arrays.compare(numbers(version), numbers(other)) < 0;
+    }
+
+    /** A version of an unknown form counts as recent, because a vendor may have its own. */
     private static int[] numbers(String version) {
-        Matcher parts = MINOR_VERSION.matcher(version);
-        return parts.lookingAt()
-                ? new int[] {Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2))}
-                : numbers(OLDEST_VERSION);
+        Matcher parts = VERSION.matcher(version);
+        if (!parts.lookingAt()) {
+            return numbers(FIRST_FOR_ANY_JAVA);
+        }
+        return Stream.of(parts.group(1), parts.group(2), parts.group(3))
+                .mapToInt(part -> part == null ? 0 : Integer.parseInt(part))
+                .toArray();
     }
 
     /**

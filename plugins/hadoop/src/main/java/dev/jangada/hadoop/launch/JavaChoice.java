@@ -1,11 +1,11 @@
 package dev.jangada.hadoop.launch;
 
+import dev.jangada.storage.support.HadoopInstallation;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,27 +17,14 @@ import java.util.stream.Stream;
 final class JavaChoice {
     private static final String VARIABLE = "HADOOP_JAVA_HOME";
     private static final int MIN_JAVA = 17;
-
-    /** Later versions reject {@code Subject.getSubject}, which Hadoop calls before 3.4.3 (HADOOP-19212). */
-    private static final int MAX_JAVA_OF_OLD_HADOOP = 22;
-
-    private static final int[] FIRST_FOR_ANY_JAVA = {3, 4, 3};
-    private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
     private static final Pattern RELEASE = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d{1,4})");
 
     private JavaChoice() {}
 
     /** Returns {@code HADOOP_JAVA_HOME} if it is set. Otherwise it prefers this JVM's Java to other installed ones. */
     static Path forHadoop(String version, Map<String, String> environment) throws IOException {
-        Matcher parts = VERSION.matcher(version);
-        int[] numbers = parts.lookingAt()
-                ? Stream.of(1, 2, 3)
-                        .map(parts::group)
-                        .mapToInt(Integer::parseInt)
-                        .toArray()
-                : FIRST_FOR_ANY_JAVA;
-        boolean isOld = Arrays.compare(numbers, FIRST_FOR_ANY_JAVA) < 0;
-        int newest = isOld ? MAX_JAVA_OF_OLD_HADOOP : Integer.MAX_VALUE;
+        int newest = HadoopInstallation.newestJava(version);
+        boolean isOld = newest < Integer.MAX_VALUE;
         String chosen = environment.getOrDefault(VARIABLE, "");
         for (Path home : chosen.isBlank() ? installed(environment) : List.of(Path.of(chosen))) {
             int feature = feature(home);

@@ -3,6 +3,7 @@ package dev.jangada.integration.hadoop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.integration.storage.HdfsServer;
+import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.UserShell;
 import dev.jangada.storage.support.HadoopInstallation;
 import dev.jangada.testsupport.Tool;
@@ -31,7 +32,10 @@ class OldestHadoopIT {
                         .mapReduce()
                         .version())
                 .isEqualTo(HadoopInstallation.OLDEST_VERSION + ".0");
-        useOldest = "export HADOOP_HOME='" + home + "'; ";
+        Path java = Runtime.version().feature() <= HadoopInstallation.newestJava(HadoopInstallation.OLDEST_VERSION)
+                ? Path.of(System.getProperty("java.home"))
+                : Tool.JDK_17.require().getParent().getParent();
+        useOldest = "export HADOOP_HOME='" + home + "' HADOOP_JAVA_HOME='" + java + "'; ";
         shell = new UserShell(directory);
         shell.write("in", "raft sail raft\n");
     }
@@ -51,8 +55,12 @@ class OldestHadoopIT {
     @Test
     void jobWritesAndReadsHdfs() {
         String output = HdfsServer.shared().root() + "/oldest/counts";
+        // The launcher would first create a class data archive for this Java.
+        String jangada = "$HADOOP_JAVA_HOME/bin/java $JANGADA_JAVA_OPTS -jar "
+                + ExternalCommand.PROJECT.resolve("cli/target/dist/lib/jangada-cli.jar");
 
-        assertThat(shell.succeed(useOldest + "jangada run wordcount in --output " + output + "; jangada cat " + output))
+        assertThat(shell.succeed(useOldest + jangada + " run wordcount in --output " + output + "; " + jangada + " cat "
+                        + output))
                 .containsPattern("raft\\s+2");
     }
 }
