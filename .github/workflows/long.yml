@@ -39,7 +39,12 @@ jobs:
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: tests/install-tools --long ${{ matrix.suite }}
-      - run: tests/suite --long ${{ matrix.suite }}
+      - name: Get the queries of TPC-DS, ClickBench and the logic tests
+        if: matrix.suite == 'sql'
+        run: |
+          version=$(sed -n 's|.*<duckdb.version>\(.*\)\.[0-9]*</duckdb.version>|\1|p' pom.xml)
+          git clone --depth 1 --branch "v$version" https://github.com/duckdb/duckdb "$RUNNER_TEMP/duckdb"
+      - run: tests/suite --long ${{ matrix.suite }} "-Dduckdb.source=$RUNNER_TEMP/duckdb"
       - name: Keep the test reports of a failed suite
         if: failure()
         uses: actions/upload-artifact@v4

@@ -43,8 +43,9 @@ class OptionNamesTest {
 
     @Test
     void nameIsAFlagANumberOrATextInAllCommands() {
+        List<OptionSpec> options = options().toList();
         assertThat(names())
-                .filteredOn(name -> options()
+                .filteredOn(name -> options.stream()
                                 .filter(option -> option.longestName().equals(name))
                                 .map(option -> List.of(
                                         option.arity().max() == 0,

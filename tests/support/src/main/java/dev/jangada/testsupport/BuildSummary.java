@@ -66,7 +66,7 @@ public final class BuildSummary {
         List<Path> logs = with(Outcome.FAILED, results)
                 .map(TestResult::log)
                 .distinct()
-                .filter(Files::exists)
+                .filter(log -> log.toFile().length() > 0)
                 .limit(MAX_LOGS)
                 .toList();
         for (Path log : logs) {

@@ -17,6 +17,7 @@ public enum Tool {
     CHROMIUM("chromium", "chromedriver"),
     /** The releases of cloudpickle between the oldest and the newest, each in its own subdirectory. */
     CLOUDPICKLE("./versions"),
+    DOCKER("docker", "iptables", "nsenter"),
     FLOCK("flock"),
     GO("go"),
     GRADLE("gradle"),

@@ -160,13 +160,15 @@ class SharingIT {
                         .isZero();
             }
 
-            for (String follower : cluster.followers()) {
+            // These writes delay the followers' syncs, which can cause an election.
+            List<String> filled = cluster.followers();
+            for (String follower : filled) {
                 Path home = cluster.cluster().home(follower);
                 Files.write(home.resolve("other"), new byte[(int) (home.toFile().getUsableSpace() - 200_000_000)]);
             }
             assertThatThrownBy(() -> ana.submit(shipping("late", 1_000_000))).hasMessageContaining("has no room");
             OperatorSession.soon().until(() -> OPERATOR.jangada("status").out().contains("refuses uploads"));
-            for (String follower : cluster.followers()) {
+            for (String follower : filled) {
                 Files.delete(cluster.cluster().home(follower).resolve("other"));
             }
         }
