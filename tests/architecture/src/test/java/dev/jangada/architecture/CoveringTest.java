@@ -62,6 +62,11 @@ record CoveringTest(
         return !isLong && !where().equals(CONTAINERS);
     }
 
+    /** CI runs the chaos test in containers directly, if the machine has a Docker engine. */
+    boolean isOnlyInALongForm() {
+        return isLong && !where().equals(CONTAINERS);
+    }
+
     /** Describes the environment in which the test runs. */
     String where() {
         if (startsProcesses) {

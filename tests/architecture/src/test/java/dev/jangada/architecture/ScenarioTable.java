@@ -14,7 +14,7 @@ record ScenarioTable(List<Scenario> scenarios, List<CoveringTest> tests) {
     List<String> coveredByLongFormsOnly() {
         return scenarios.stream()
                 .filter(scenario ->
-                        !of(scenario).isEmpty() && of(scenario).stream().allMatch(CoveringTest::isLong))
+                        !of(scenario).isEmpty() && of(scenario).stream().allMatch(CoveringTest::isOnlyInALongForm))
                 .map(Scenario::id)
                 .toList();
     }
