@@ -143,7 +143,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 proposals,
                 tracker,
                 processContext(configuration));
-        RaftPort port = new RaftPort(selfId, configuration.security(), configuration.refusals(), machine::syncVote);
+        RaftPort port = new RaftPort(
+                selfId, configuration.security(), configuration.refusals(), machine::syncVote, configuration.fatal());
         RaftServer started = null;
         try {
             started = buildServer(configuration, machine, port);

@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis.transport;
 
+import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.protocol.ConnectionCounter;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Credentials;
@@ -50,14 +51,18 @@ public final class RaftPort implements GrpcServices.Customizer {
     private final Security security;
     private final RefusalCounter refusals;
     private final DurableVotes votes;
-    private final AtomicAppends appends = new AtomicAppends();
+    private final FatalErrorHandler fatal;
+    private final LocalReplica replica = new LocalReplica();
 
     /**
      * Creates the customizer.
      *
      * @param syncVote makes this master's vote durable, or throws
+     * @param fatal ends the process
      */
-    public RaftPort(RaftPeerId self, Security security, RefusalCounter refusals, Runnable syncVote) {
+    public RaftPort(
+            RaftPeerId self, Security security, RefusalCounter refusals, Runnable syncVote, FatalErrorHandler fatal) {
+        this.fatal = fatal;
         this.votes = new DurableVotes(syncVote);
         this.security = security;
         this.refusals = refusals;
@@ -83,9 +88,9 @@ public final class RaftPort implements GrpcServices.Customizer {
         return parameters;
     }
 
-    /** Starts guarding appends to the replica, which does not exist yet when the port is created. */
+    /** Starts guarding the replica, which does not exist yet when the port is created. */
     public void guard(RaftServer.Division division) {
-        appends.guard(division);
+        replica.set(division);
     }
 
     @Override
@@ -94,7 +99,11 @@ public final class RaftPort implements GrpcServices.Customizer {
         return builder.channelFactory(this::listener)
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .intercept(votes)
-                .intercept(appends)
+                .intercept(new DurableAppends(replica))
+                .intercept(new SnapshotVoteFilter(replica))
+                .intercept(new LateRequestFilter(replica))
+                .intercept(new ContradictionCheck(replica, fatal))
+                .intercept(new SerialRequests()) // the interceptors above run under its lock
                 .intercept(new CommitIndexLimiter())
                 .intercept(new MisroutedMessageFilter(self))
                 .intercept(new RaftServiceFilter(self, security, refusals)) // the last interceptor runs first

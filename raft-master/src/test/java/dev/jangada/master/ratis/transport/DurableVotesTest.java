@@ -8,16 +8,42 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DurableVotesTest {
+    private static class NoCall<Q, R> extends ServerCall<Q, R> {
+        @Override
+        public void request(int messages) {}
+
+        @Override
+        public void sendHeaders(Metadata headers) {}
+
+        @Override
+        public void sendMessage(R message) {}
+
+        @Override
+        public void close(Status status, Metadata trailers) {}
+
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        public MethodDescriptor<Q, R> getMethodDescriptor() {
+            throw new UnsupportedOperationException();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"false, true, sync send", "false, false, send", "true, true, send"})
     void grantedVoteIsSyncedBeforeItIsSent(boolean isPreVote, boolean isGranted, String expected) {
         List<String> steps = new ArrayList<>();
-        ServerCall<Object, Object> network = new AtomicAppendsTest.NoCall<>() {
+        ServerCall<Object, Object> network = new NoCall<>() {
             @Override
             public void sendMessage(Object message) {
                 steps.add("send");

@@ -100,7 +100,7 @@ class RaftPortIT {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .bossEventLoopGroup(network)
                 .workerEventLoopGroup(network);
-        new RaftPort(SELF, Security.NONE, new RefusalCounter(), () -> {})
+        new RaftPort(SELF, Security.NONE, new RefusalCounter(), () -> {}, (code, message, cause) -> {})
                 .customize(builder, EnumSet.allOf(GrpcServices.Type.class));
         change.accept(builder);
         server = builder.addService(new Replica()).build().start();
