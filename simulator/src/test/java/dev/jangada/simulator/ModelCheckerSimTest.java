@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -26,6 +27,7 @@ class ModelCheckerSimTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Slow
     void everyStateIsSoundAndLeadsToAnEnd(boolean isDeterministic) {
         ModelChecker all = ModelChecker.from(ModelState.begin(isDeterministic, CRASHES, TERMS));
         System.out.println(

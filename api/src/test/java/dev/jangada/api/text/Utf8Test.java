@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.testsupport.Slow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -175,6 +176,7 @@ class Utf8Test {
     }
 
     @Test
+    @Slow
     void aTextThatIsTooLongForAPatternIsRefusedWithTheRemedy() {
         Utf8 text = Utf8.of("ab".repeat(10_000_000));
         assertThatThrownBy(() -> text.find(Pattern.compile("^(a|b)*$")))

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
+import dev.jangada.testsupport.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Text has the same digits as tables, which Jackson writes as Java 19 does, on every version of Java. */
+@Slow
 class DigitsSimTest {
     private static final long SEED = Long.getLong("digits.seed", 55);
     private static final int ROUNDS = Integer.getInteger("digits.rounds", 20_000);

@@ -11,6 +11,7 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.formats.ByteArrayRange;
+import dev.jangada.testsupport.Slow;
 import dev.jangada.testsupport.Tier;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -75,6 +76,7 @@ class ReaderFuzzTest {
     }
 
     @Test
+    @Slow
     void mutationsOfOurFiles() throws IOException {
         Map<String, Stream<byte[]>> seeds =
                 Map.of("f.csv", csv(), "f.jsonl", jsonl(), "f.avro", avro(), "f.parquet", parquet());

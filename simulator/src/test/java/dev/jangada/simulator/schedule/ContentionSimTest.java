@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.simulator.Campaign;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.testsupport.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Runs many jobs with long tasks and changing priorities on few slots. Nothing fails, so the shares must be enforced. */
+@Slow
 class ContentionSimTest {
     private static final long SEED = Long.getLong("sim.seed", 1L);
     private static final long SCHEDULES = Long.getLong("sim.schedules", 40L);

@@ -3,11 +3,13 @@ package dev.jangada.simulator.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.simulator.Campaign;
+import dev.jangada.testsupport.Slow;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Runs random schedules in which every job needs GPUs. */
+@Slow
 class ResourcesSimTest {
     private static final long SEED = Long.getLong("sim.seed", 1L);
     private static final long SCHEDULES = Long.getLong("sim.schedules", 40L);

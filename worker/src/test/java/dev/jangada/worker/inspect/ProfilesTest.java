@@ -9,6 +9,7 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.ProfileFrame;
 import dev.jangada.protocol.v1.ProfileQuery;
 import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.testsupport.Slow;
 import dev.jangada.testsupport.Timeouts;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -61,6 +62,7 @@ class ProfilesTest {
     }
 
     @Test
+    @Slow
     void recorderStartsBecauseOfCpuTimeAndNotElapsedTime() {
         CompletableFuture<AttemptProfile> report = new CompletableFuture<>();
         try (Profiler profiler = new Profiler(report::complete, Duration.ofMillis(500))) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema;
+import dev.jangada.testsupport.Slow;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Random;
@@ -33,6 +34,7 @@ class DoubleParserTest {
     }
 
     @Test
+    @Slow
     void numbersAreRoundedAsTheJdkDoes() {
         Random random = new Random(SEED);
         int read = 0;

@@ -2,12 +2,14 @@ package dev.jangada.client.internal.classpath;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.testsupport.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class CompileHintsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

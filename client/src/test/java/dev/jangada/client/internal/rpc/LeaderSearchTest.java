@@ -9,6 +9,7 @@ import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
+import dev.jangada.testsupport.Slow;
 import io.grpc.Status;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -70,6 +71,7 @@ class LeaderSearchTest {
     }
 
     @Test
+    @Slow
     void namedLeaderIsAwaitedAndCalledSlow() {
         Function<String, CallFailure> responses = master -> master.equals("a") ? CallFailure.silent() : FOLLOWS_FIRST;
         failFor(Duration.ofMinutes(9), responses);

@@ -16,6 +16,7 @@ import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -241,6 +242,7 @@ class LocalPartFilesTest {
     }
 
     @Test
+    @Slow
     void moreFilesThanAPublisherCanHoldAreRefused() throws IOException {
         List<PartSummary> many = new ArrayList<>();
         for (int i = 0; i <= PartFiles.MOST; i++) {

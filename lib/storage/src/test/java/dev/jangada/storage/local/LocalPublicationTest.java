@@ -18,6 +18,7 @@ import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -220,6 +221,7 @@ public class LocalPublicationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Slow
     void publishersAtTheSameTimeAllSucceed(boolean overwrite) throws Exception {
         int publishers = 4;
         ExecutorService threads = Executors.newFixedThreadPool(publishers);

@@ -10,6 +10,7 @@ import dev.jangada.protocol.v1.LogQuery;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.StorageAnswer;
 import dev.jangada.protocol.v1.StorageQuery;
+import dev.jangada.testsupport.Slow;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,11 +30,13 @@ class WorkerQueriesTest {
     }
 
     @Test
+    @Slow
     void logsOfASlowWorkerArrive() {
         assertThat(queries.ask(WORKER, LogQuery.newBuilder()).join()).containsKey("w1");
     }
 
     @Test
+    @Slow
     void repeatedStorageQueryReachesASlowWorker() {
         Stream<Map<String, StorageAnswer>> tries = Stream.generate(
                 () -> queries.ask(WORKER, StorageQuery.getDefaultInstance()).join());

@@ -214,6 +214,24 @@ class ClusterIT {
     }
 
     @Test
+    void killedNodesRestartWithTheDefaults() {
+        for (String node : List.of("m1", "w1")) {
+            cluster.command("kill", node);
+            cluster.command("restart", node);
+        }
+
+        assertThat(cluster.command("status")).doesNotContain("STOPPED");
+        cluster.assertNodesHaveTheDefaults();
+        try (Jangada jangada = cluster.connect()) {
+            await().atMost(Timeouts.MEDIUM)
+                    .untilAsserted(() -> assertThat(jangada.masters().masters()).allSatisfy(master -> {
+                        assertThat(master.role()).isIn("LEADER", "FOLLOWER");
+                        assertThat(master.appliedIndex()).isNotNegative();
+                    }));
+        }
+    }
+
+    @Test
     void directoryInUseGivesOneClearMessage() {
         String node = Path.of(clusterDirectory(), "nodes", "w2").toString();
         TestTerminal console = new TestTerminal();

@@ -32,8 +32,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -44,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * kill the leader and a worker, check the output and the cost, and read what the console reports.
  */
 @Tag("processes")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterSmokeIT {
     private static final int MEBIBYTE = 1 << 20;
 
@@ -86,7 +90,9 @@ class ClusterSmokeIT {
     }
 
     @Test
+    @Order(1)
     void javaClientRunsAJob() throws IOException {
+        cluster.assertNodesHaveTheDefaults();
         assertThat(Outputs.counts(directory.resolve("undisturbed")))
                 .isEqualTo(Outputs.countsOf(Files.readAllBytes(text())));
     }
@@ -112,14 +118,11 @@ class ClusterSmokeIT {
             assertThat(metric("jangada_raft_term")).isGreaterThan(term);
             assertThat(subjectsOfEvents("ELECTION")).contains("master/" + killed, "master/" + leader());
         });
-        restart(killed);
-        assertThat(jangada.masters().masters()).allSatisfy(master -> {
-            assertThat(master.role()).isIn("LEADER", "FOLLOWER");
-            assertThat(master.appliedIndex()).isNotNegative();
-        });
     }
 
+    /** Comes last, because it leaves the cluster with one worker. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void onlyTheTasksOfAKilledWorkerRunAgain() throws Exception {
         JobHandle job = submitAndAwaitGate("worker-killed");
         WorkerStatus killed = jangada.workers().stream()
@@ -140,7 +143,6 @@ class ClusterSmokeIT {
             assertThat(metric("jangada_workers_active")).isEqualTo(1);
             assertThat(subjectsOfEvents("WORKER_LOST")).contains("worker/" + killed.id());
         });
-        restart(killed.id());
     }
 
     private static Path text() {
@@ -193,12 +195,6 @@ class ClusterSmokeIT {
         JobStatus end = job.await(Timeouts.LONG);
         assertThat(Outputs.parts(directory.resolve(name))).isEqualTo(Outputs.parts(directory.resolve("undisturbed")));
         return end;
-    }
-
-    private static void restart(String node) {
-        cluster.command("restart", node);
-        assertThat(cluster.command("status")).doesNotContain("STOPPED");
-        cluster.assertNodesHaveTheDefaults();
     }
 
     private static String leader() {

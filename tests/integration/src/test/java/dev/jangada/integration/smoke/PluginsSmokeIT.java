@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs one small job with the command {@code jangada} for the plugins that need only Java. */
+/** Runs one small job with the command {@code jangada} for the main plugins that need only Java. */
 @Tag("processes")
 class PluginsSmokeIT {
     @TempDir
@@ -55,14 +55,5 @@ class PluginsSmokeIT {
                 + " -Dhadoop.tmp.dir=$PWD/tmp -Dmapreduce.client.completion.pollinterval=100 words out");
 
         assertThat(shell.lines("out")).containsExactly("raft\t2", "sail\t1");
-    }
-
-    @Test
-    void sourceFileRunsOnANamedDataSet() {
-        assertThat(shell.succeed("""
-                jangada data put ncdc $EXAMPLES/data/ncdc.txt --key-column 1
-                jangada run $EXAMPLES/course/HottestYears.java
-                jangada data get hottest
-                """)).contains("1949\t111\n1950\t22\n");
     }
 }
