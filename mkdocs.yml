@@ -157,6 +157,8 @@ nav:
       - internals/core.md
       - internals/states.md
       - internals/master.md
+      - internals/ratis.md
+      - internals/timers.md
       - internals/worker.md
       - internals/hadoop.md
       - internals/sql.md

@@ -43,7 +43,7 @@ tests:
   - name: JangadaSlowDisk
     interval: 1m
     input_series:
-      - {series: 'jangada_raft_log_sync_p50_seconds{job="jangada",instance="m1"}', values: 0.002+0x10 0.3+0x10}
+      - {series: 'jangada_master_disk_wait_seconds{job="jangada",instance="m1"}', values: 0.002+0x10 0.3+0x10}
     promql_expr_test:
       - {eval_time: 10m, expr: &SlowDisk 'count(ALERTS{alertname="JangadaSlowDisk",alertstate="firing"})', exp_samples: []}
       - {eval_time: 20m, expr: *SlowDisk, exp_samples: [{labels: '{}', value: 1}]}

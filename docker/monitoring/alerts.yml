@@ -29,10 +29,10 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "At least 4 elections took place in 15 minutes."}
       - alert: JangadaSlowDisk
-        expr: jangada_raft_log_sync_p50_seconds > 0.1
-        for: 2m
+        expr: jangada_master_disk_wait_seconds > 0.1
+        for: 1m
         labels: {severity: warning}
-        annotations: {summary: "The median Raft log sync on master {{ $labels.instance }} takes over 100 ms."}
+        annotations: {summary: "Writes wait over 100 ms for the disk of master {{ $labels.instance }}."}
       - alert: JangadaMasterDiskFull
         expr: jangada_master_disk_free_bytes < clamp_max(jangada_master_disk_size_bytes / 20, 2 ^ 30)
         for: 1m

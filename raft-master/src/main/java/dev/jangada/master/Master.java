@@ -189,6 +189,7 @@ public final class Master implements AutoCloseable {
         parts.push(collector);
         collector.start(space);
         replica.listen(currentLeadership);
+        replica.watchLeaderLoop(currentLeadership::loopRounds);
         parts.push(() -> currentLeadership.end("this master is stopping"));
         return currentLeadership;
     }

@@ -4,6 +4,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.artifact.UploadSpace;
 import dev.jangada.master.ratis.RaftMetrics;
 import dev.jangada.master.ratis.RatisNode;
+import dev.jangada.master.ratis.ReplicaHealth;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.StateDigest;
@@ -48,6 +49,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
         MasterAddress self = configuration.self();
         Leadership here = replica.leadership();
         RaftMetrics raft = replica.metrics();
+        ReplicaHealth health = replica.health();
         MasterInfo.Builder info = MasterInfo.newBuilder()
                 .setId(self.id())
                 .setMemberId(replica.memberId())
@@ -69,6 +71,9 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
                 .setUploadShortage(uploads.shortage())
                 .setSyncP50Seconds(raft.syncSeconds(0.5))
                 .setSyncP99Seconds(raft.syncSeconds(0.99))
+                .setDiskWaitMillis(health.diskWait().toMillis())
+                .setDiskStallMillis(health.diskStall().toMillis())
+                .setLoopStallMillis(health.loopStall().toMillis())
                 .setElections(raft.elections())
                 .setSnapshotIndex(replica.snapshotIndex())
                 .setLeaderSilentMillis(here.silentMillis())

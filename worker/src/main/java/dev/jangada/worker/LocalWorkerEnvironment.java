@@ -116,6 +116,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         return metrics.setUnsandboxed(configuration.executors().sandbox().warning())
                 .setShuffleServedBytes(shuffle.bytesServed())
                 .setExecutors((int) heaps.getCount())
+                .setExecutorSilentMillis(ChildExecutor.checkSilence().toMillis())
                 .setExecutorHeapUsedBytes(Math.max(0, heaps.getMax()))
                 .setExecutorHeapBytes(configuration.executors().memoryBytes());
     }

@@ -2,6 +2,7 @@ package dev.jangada.chaos.cli;
 
 import dev.jangada.chaos.docker.ContainerCluster;
 import dev.jangada.chaos.run.ChaosRun;
+import dev.jangada.chaos.run.NotStartedException;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.system.Watchdog;
 import dev.jangada.cli.terminal.ExitCode;
@@ -96,6 +97,8 @@ final class ChaosDockerCommand implements Callable<Integer> {
         RunResult result;
         try {
             result = new ChaosRun(target, plan, output::progress).run();
+        } catch (NotStartedException e) {
+            return output.notStarted(e);
         } finally {
             target.collectLogs(report.resolve("logs"));
         }

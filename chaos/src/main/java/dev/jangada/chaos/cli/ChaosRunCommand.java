@@ -5,6 +5,7 @@ import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.inject.ChaosTarget;
 import dev.jangada.chaos.process.ProcessTarget;
 import dev.jangada.chaos.run.ChaosRun;
+import dev.jangada.chaos.run.NotStartedException;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.testbed.TestBed;
 import dev.jangada.chaos.testbed.TestBedCluster;
@@ -129,6 +130,9 @@ final class ChaosRunCommand implements Callable<Integer> {
             }
             try {
                 result = new ChaosRun(target, plan, output::progress).run();
+            } catch (NotStartedException e) {
+                terminal.printMessage("the cluster's files are in " + workDirectory);
+                return output.notStarted(e);
             } finally {
                 target.collectLogs(report.resolve("logs"));
             }

@@ -2,6 +2,7 @@ package dev.jangada.chaos.cli;
 
 import dev.jangada.chaos.report.ChaosReport;
 import dev.jangada.chaos.report.Summary;
+import dev.jangada.chaos.run.NotStartedException;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.run.RunResult.Outcome;
 import dev.jangada.chaos.run.Timeline;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Option;
 
 /** What the commands that run a chaos test print, and where they write their report. */
 final class RunOutput {
-    private static final Set<Kind> SHOWN = Set.of(Kind.PHASE, Kind.FAULT, Kind.VIOLATION);
+    private static final Set<Kind> SHOWN = Set.of(Kind.PHASE, Kind.FAULT, Kind.WAITING, Kind.VIOLATION);
 
     private final Terminal terminal;
 
@@ -60,6 +61,14 @@ final class RunOutput {
                     : entry.text().replaceFirst("^#.*?: ", "");
             terminal.printMessage("%d:%02d %s".formatted(at.toMinutes(), at.toSecondsPart(), text));
         }
+    }
+
+    /** Reports a cluster that did not start, and returns the exit code. */
+    int notStarted(NotStartedException failure) {
+        terminal.out().println("INCONCLUSIVE: the cluster did not start, so no check has run: " + failure.getMessage());
+        terminal.out().println("Logs: " + report.toAbsolutePath().resolve("logs"));
+        terminal.out().flush();
+        return ExitCode.INCONCLUSIVE;
     }
 
     /** Writes the report, prints the summary, and returns the exit code. */

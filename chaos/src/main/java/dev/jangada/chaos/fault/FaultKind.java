@@ -16,14 +16,14 @@ public enum FaultKind {
     PAUSE("processes are paused and resumed"),
     /** Links that are cut in one or both directions, discard data or are reset. */
     PARTITION("nodes cannot reach each other"),
-    /** Links with high latency or low bandwidth. */
+    /** Links with high latency or low bandwidth, or connections that open slowly. */
     DELAY("links have high latency or low bandwidth"),
     /** A node gets only a small fraction of a CPU. */
     SLOW("a node is slow"),
     /** A node's disk is full. */
     DISK_FULL("a disk is full"),
-    /** A sync of a master's log fails once, or every sync is slow. */
-    FSYNC_ERROR("a sync to disk fails"),
+    /** A sync of a master's log fails once, or every sync is slow or hangs. */
+    FSYNC_ERROR("a sync to disk fails, is slow or hangs"),
     /** The system calls that write or sync a master's log fail. */
     IO_ERROR("write or sync system calls fail"),
     /** A node's wall clock is off by two days. */

@@ -1,6 +1,7 @@
 package dev.jangada.chaos.inject;
 
 import dev.jangada.chaos.cluster.LeakDetector;
+import dev.jangada.cli.render.Format;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;
@@ -131,7 +132,7 @@ public abstract class MultiHostTarget extends ChaosTarget {
                 }
             }
             if (System.nanoTime() > deadline) {
-                throw new IOException("the cluster did not start: " + missing + "; see the logs of its nodes");
+                throw new IOException("after " + Format.duration(START_TIMEOUT) + ", " + String.join("; ", missing));
             }
         }
     }

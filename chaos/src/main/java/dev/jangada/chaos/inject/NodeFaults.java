@@ -38,6 +38,9 @@ public record NodeFaults(ChaosTarget target) {
     /** The time between SIGTERM and SIGKILL. It exceeds a worker's default drain grace period of 30 s. */
     private static final Duration NOTICE = Duration.ofSeconds(45);
 
+    /** Longer than a lease, and than any timer of the Raft layer. */
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(12);
+
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration ELECTION_POLL = Duration.ofMillis(50);
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(10);
@@ -53,6 +56,8 @@ public record NodeFaults(ChaosTarget target) {
                 new Variant(PAUSE, "worker", WORKER.gets((node, random) -> pause(node)))
                         .covering("worker-stopped-past-lease"),
                 new Variant(PAUSE, "worker-without-executors", WORKER.gets((node, random) -> pauseServer(node))),
+                new Variant(PAUSE, "all-masters", (random, roles) -> pause(target.masters())).lasting(LONG_PAUSE),
+                new Variant(PAUSE, "all-nodes", (random, roles) -> pause(target.nodes())).lasting(LONG_PAUSE),
                 new Variant(SLOW, "leader", LEADER.gets((node, random) -> slow(node, 20))),
                 new Variant(SLOW, "worker", WORKER.gets((node, random) -> slow(node, 5))).covering("worker-slow"),
                 new Variant(PREEMPT, "with-notice", WORKER.gets((node, random) -> preemptWithNotice(node))),
@@ -182,6 +187,16 @@ public record NodeFaults(ChaosTarget target) {
     public Optional<Injection> pause(String node) {
         return target.pause(node)
                 .map(resume -> new Injection(node + " is paused", Impact.interrupting(List.of(node)), resume));
+    }
+
+    private Optional<Injection> pause(List<String> nodes) {
+        List<Healing> resumes =
+                nodes.stream().flatMap(node -> target.pause(node).stream()).toList();
+        return Optional.of(new Injection(String.join(", ", nodes) + " are paused", Impact.interrupting(nodes), () -> {
+            for (Healing resume : resumes) {
+                resume.run();
+            }
+        }));
     }
 
     private Optional<Injection> pauseServer(String worker) {

@@ -30,12 +30,29 @@ record LogFaults(ProcessCluster cluster) {
     private static final String SYNC = "org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream#flush";
     private static final Duration SLOW_SYNC = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    /** A leader with a slow disk hands over within about ten seconds. The rest is for a busy machine. */
+    private static final Duration HAND_OVER_TIMEOUT = Duration.ofMinutes(2);
+
     private static final Duration DETACH_TIMEOUT = Duration.ofSeconds(10);
 
     List<Variant> variants() {
         return List.of(
                 new Variant(FSYNC_ERROR, "fails-once", (random, roles) -> failSync(roles.master(random))),
                 new Variant(FSYNC_ERROR, "slow", (random, roles) -> slowSyncs(roles.master(random))),
+                new Variant(
+                        FSYNC_ERROR,
+                        "leader-slow",
+                        (random, roles) -> holdUpLeader(
+                                roles.leaderOrMaster(random),
+                                Hook.delay(SYNC, Position.ENTRY, SLOW_SYNC),
+                                "takes 5 s")),
+                new Variant(
+                        FSYNC_ERROR,
+                        "leader-hangs",
+                        (random, roles) ->
+                                holdUpLeader(roles.leaderOrMaster(random), Hook.pause(SYNC, Position.ENTRY), "hangs")),
+                new Variant(FSYNC_ERROR, "all-slow", (random, roles) -> slowSyncsEverywhere())
+                        .lasting(Duration.ofSeconds(20)),
                 new Variant(
                         IO_ERROR, "sync", (random, roles) -> failCalls(roles.master(random), "fsync,fdatasync", "EIO")),
                 new Variant(
@@ -84,6 +101,40 @@ record LogFaults(ProcessCluster cluster) {
                             cluster.launch(master); // Does nothing if it is still running.
                         })
                         .hittingIf(() -> hooks.timesReached(hook) > 0));
+    }
+
+    /** Holds up the syncs of the leader, which must hand over if it has followers. */
+    private Optional<Injection> holdUpLeader(String leader, Hook hook, String how) {
+        String description = "each sync of the log " + how + " on " + leader;
+        return install(leader, hook)
+                .map(hooks -> new Injection(
+                        description,
+                        Impact.on(leader),
+                        () -> hooks.remove(hook),
+                        () -> cluster.masters().size() < 3 || hooks.timesReached(hook) == 0 || handsOver(leader)
+                                ? Optional.empty()
+                                : Optional.of(leader + " must hand over, but it keeps leading: " + description),
+                        () -> hooks.timesReached(hook) > 0));
+    }
+
+    private boolean handsOver(String leader) {
+        return Poll.forValue(
+                        () -> cluster.health().roles().leader().filter(other -> !other.equals(leader)),
+                        HAND_OVER_TIMEOUT,
+                        Duration.ofSeconds(1))
+                .isPresent();
+    }
+
+    private Optional<Injection> slowSyncsEverywhere() {
+        Hook hook = Hook.delay(SYNC, Position.ENTRY, SLOW_SYNC);
+        List<HookFile> installed = cluster.masters().stream()
+                .flatMap(master -> install(master, hook).stream())
+                .toList();
+        return Optional.of(new Injection(
+                        "each sync of the log takes 5 s on all masters",
+                        Impact.slowing(cluster.masters()),
+                        () -> installed.forEach(hooks -> hooks.remove(hook)))
+                .hittingIf(() -> installed.stream().anyMatch(hooks -> hooks.timesReached(hook) > 0)));
     }
 
     /** Returns the master's hook file, or empty if the master is not running, exiting or still starting. */

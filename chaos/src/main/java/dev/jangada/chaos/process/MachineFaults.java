@@ -4,22 +4,32 @@ import static dev.jangada.chaos.fault.FaultKind.CORRUPT;
 import static dev.jangada.chaos.fault.FaultKind.POWER_CUT;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.fault.Healing;
 import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.Roles;
 import dev.jangada.chaos.fault.Variant;
+import dev.jangada.client.address.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** The faults of a node's power and disk. */
+/** The faults of a node's power, disk and connections. */
 record MachineFaults(ProcessCluster cluster, NodeDisks disks) {
+
+    /** Longer than the interval at which a master replaces a connection that has failed. */
+    private static final Duration SLOW_OPENING = Duration.ofSeconds(7);
 
     List<Variant> variants() {
         return List.of(
+                new Variant(
+                        FaultKind.DELAY,
+                        "slow-connections",
+                        (random, roles) -> slowConnections(roles.leaderOrMaster(random))),
                 new Variant(CORRUPT, "map-output", this::corruptMapOutput),
                 new Variant(POWER_CUT, "all-masters", (random, roles) -> cutPower(cluster.masters(), false)),
                 new Variant(POWER_CUT, "torn-write", (random, roles) -> cutPower(cluster.masters(), true)),
@@ -28,6 +38,23 @@ record MachineFaults(ProcessCluster cluster, NodeDisks disks) {
                         "one-node",
                         (random, roles) -> cutPower(
                                 Roles.pick(disks.nodes(), random).stream().toList(), false)));
+    }
+
+    /** Forces an election in which every connection between the masters opens slowly. */
+    private Optional<Injection> slowConnections(String leader) {
+        for (String master : cluster.masters()) {
+            cluster.links()
+                    .delayOpening(HostPort.parse(cluster.master(master).raft()).port(), SLOW_OPENING);
+        }
+        cluster.kill(leader);
+        return Optional.of(new Injection(
+                leader + " is killed, and each connection between the masters takes " + SLOW_OPENING.toSeconds()
+                        + " s to open",
+                Impact.interrupting(List.of(leader)),
+                () -> {
+                    cluster.links().heal();
+                    cluster.launch(leader);
+                }));
     }
 
     /** Flips a bit in a map output, which must then be recomputed. */

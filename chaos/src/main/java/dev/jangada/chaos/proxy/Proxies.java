@@ -15,9 +15,11 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,6 +46,9 @@ public final class Proxies implements AutoCloseable {
             Executors.newFixedThreadPool(MAX_PARALLEL_LOOKUPS, DaemonThreads.named("chaos-proxy-callers"));
 
     private volatile boolean isRuleComing;
+
+    /** How long a new connection to each port is held before it is forwarded. */
+    private final Map<Integer, Duration> openingDelays = new ConcurrentHashMap<>();
 
     /** Finds the process at the other end of a connection. */
     @FunctionalInterface
@@ -105,7 +110,13 @@ public final class Proxies implements AutoCloseable {
         int port = ((InetSocketAddress) caller.localAddress()).getPort();
         int callerPort = ((InetSocketAddress) caller.remoteAddress()).getPort();
         LazyLink link = new LazyLink(() -> new Link(callers.name(callerPort, port), node));
-        Runnable connect = () -> connect(link, new InetSocketAddress(host, port), caller);
+        Runnable connectNow = () -> connect(link, new InetSocketAddress(host, port), caller);
+        Duration delay = openingDelays.get(port);
+        Runnable connect = delay == null
+                ? connectNow
+                : () -> {
+                    var unused = caller.eventLoop().schedule(connectNow, delay.toNanos(), TimeUnit.NANOSECONDS);
+                };
         if (!isRuleComing && rules.isEmpty()) {
             connect.run();
             return;
@@ -196,8 +207,14 @@ public final class Proxies implements AutoCloseable {
         set(changes);
     }
 
-    /** Removes all rules. */
+    /** Holds each new connection to a port for a time, as slow name resolution or TLS would. It then has its full speed. */
+    public void delayOpening(int port, Duration delay) {
+        openingDelays.put(port, delay);
+    }
+
+    /** Removes all rules and delays. */
     public void heal() {
+        openingDelays.clear();
         rules.clear();
         applyRulesAndWait();
     }

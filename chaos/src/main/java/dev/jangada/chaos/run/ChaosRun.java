@@ -15,6 +15,7 @@ import dev.jangada.chaos.mix.JobMix;
 import dev.jangada.chaos.mix.MixedJob;
 import dev.jangada.chaos.run.Timeline.Kind;
 import dev.jangada.cli.render.Format;
+import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobHandle;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -85,17 +87,45 @@ public final class ChaosRun {
         this.load = new MachineLoad(() -> timeline.elapsed().toNanos());
     }
 
-    /** Performs the run. The caller must close the target. */
+    /**
+     * Performs the run. The caller must close the target.
+     *
+     * @throws NotStartedException if the cluster did not start
+     */
     public RunResult run() throws Exception {
-        Map<FaultKind, String> skipped = skipped();
-        // Kinds that this machine lacks stay in the schedule, so that the other faults are the same on every machine.
-        FaultSchedule schedule = new FaultSchedule(plan.seed(), target.variants(), plan.faults());
+        ScheduledExecutorService reminders = DaemonThreads.scheduler("chaos-reminders");
+        try {
+            var unused = reminders.scheduleWithFixedDelay(timeline::remind, 1, 1, TimeUnit.SECONDS);
+            return runPhases();
+        } finally {
+            reminders.shutdownNow();
+        }
+    }
+
+    private void start() throws NotStartedException {
         target.makeOneWorkerPreemptible();
         timeline.add(
                 Kind.PHASE,
                 "starting " + target.description() + " for a run of " + Format.duration(plan.duration()) + ", seed "
                         + plan.seed());
-        target.start();
+        timeline.waitsFor("the masters to elect a leader, and all workers to join it");
+        try {
+            target.start();
+        } catch (IOException | CommandException e) {
+            throw new NotStartedException(e);
+        }
+    }
+
+    private void begin(String phase, String awaited) {
+        timeline.add(Kind.PHASE, phase);
+        timeline.waitsFor(awaited);
+    }
+
+    private RunResult runPhases() throws Exception {
+        Map<FaultKind, String> skipped = skipped();
+        // Kinds that this machine lacks stay in the schedule, so that the other faults are the same on every machine.
+        FaultSchedule schedule = new FaultSchedule(plan.seed(), target.variants(), plan.faults());
+        start();
         load.watch(target.pids());
         JobMix mix = new JobMix(target.data(), plan.seed());
         // A job may meet several faults in a row.
@@ -114,11 +144,11 @@ public final class ChaosRun {
                 work.begin(seeds.nextLong());
             }
             // The first job waits for every JVM to warm up, which is not the cost of a fault.
-            timeline.add(Kind.PHASE, "running the first jobs");
+            begin("running the first jobs", "the first job to finish");
             MixedJob first = mix.probe();
             work.submit(first).ifPresent(handle -> work.follow(first, handle));
             FaultLoop faults = injectFaults(schedule, mix, work, checks);
-            timeline.add(Kind.PHASE, "waiting for the last jobs");
+            begin("waiting for the last jobs", "the last jobs to finish");
             boolean isEnded = work.awaitStopped(load.deadline(jobTimeout.plus(plan.bound())));
             monitor.stop();
             if (!isEnded) {
@@ -227,6 +257,7 @@ public final class ChaosRun {
 
     /** Checks that all jobs have ended, the masters agree and nothing has leaked. */
     private void runFinalChecks(Jangada client, ReplicaHashCheck hashes) throws InterruptedException, IOException {
+        timeline.waitsFor("the masters to agree, and for the files of the jobs to be deleted");
         Deadline deadline = load.deadline(plan.bound());
         boolean areEqual = false;
         List<String> left = List.of("the cluster could not be checked");

@@ -13,6 +13,7 @@ import dev.jangada.chaos.inject.ChaosTarget;
 import dev.jangada.chaos.run.Timeline.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -23,6 +24,9 @@ import java.util.concurrent.TimeUnit;
  * recover. Used by one thread.
  */
 public final class FaultLoop {
+    /** How often a long wait updates the list of problems that it reports. */
+    private static final Duration HEALTH_REPORT_INTERVAL = Duration.ofSeconds(15);
+
     private final ChaosTarget target;
     private final HealthProbe health;
     private final FaultSchedule schedule;
@@ -123,6 +127,7 @@ public final class FaultLoop {
         if (isStoppedWithin(fault.delay())) {
             return false;
         }
+        timeline.waitsFor("a running task, and then for the next fault to take effect");
         Roles roles = observer.beforeFault(health);
         Optional<Injection> begun = fault.inject(roles);
         if (begun.isEmpty()) {
@@ -134,6 +139,7 @@ public final class FaultLoop {
         timeline.add(Kind.FAULT, fault + ": " + roles.explain(begun.get().description()));
         observer.began(fault, begun.get());
         try {
+            timeline.waitsFor("the cluster to react to the fault, and for jobs to make progress where they can");
             boolean unused = isStoppedWithin(fault.duration());
             begun.get()
                     .reactionCheck()
@@ -157,9 +163,10 @@ public final class FaultLoop {
     private boolean recover(PlannedFault fault) {
         long healed = System.nanoTime();
         Deadline deadline = limit.start();
-        List<String> missing;
+        List<String> missing = List.of();
         do {
-            missing = health.awaitHealthy(deadline.remaining());
+            timeline.waitsFor("the cluster to recover" + (missing.isEmpty() ? "" : ": " + String.join("; ", missing)));
+            missing = health.awaitHealthy(Collections.min(List.of(deadline.remaining(), HEALTH_REPORT_INTERVAL)));
         } while (!missing.isEmpty()
                 && !deadline.isOver()
                 && !Thread.currentThread().isInterrupted());
@@ -174,6 +181,7 @@ public final class FaultLoop {
         }
         recoveries.add(took);
         timeline.add(Kind.HEALTHY, fault + ": healthy after " + took.toMillis() + " ms");
+        timeline.waitsFor("a small job to finish after the recovery");
         return probe.worksWithin(limit.bound(), fault.toString());
     }
 

@@ -8,10 +8,13 @@ import java.util.function.Consumer;
 /** Records the events of a run in the order in which they were observed. Thread-safe. */
 public final class Timeline {
     private static final int MAX_ENTRIES = 20_000;
+    private static final Duration REMINDER_INTERVAL = Duration.ofSeconds(20);
 
     private final long startNanos = System.nanoTime();
     private final List<Entry> entries = new ArrayList<>();
     private final Consumer<Entry> listener;
+    private String awaited = "";
+    private Duration reportedAt = Duration.ZERO;
 
     /** The kind of an entry. */
     public enum Kind {
@@ -29,6 +32,8 @@ public final class Timeline {
         ELECTION,
         /** A job that was submitted after a recovery has finished. */
         WORK_RESUMED,
+        /** The run has been waiting for something for a long time. */
+        WAITING,
         /** A check failed. */
         VIOLATION,
         /** Any other information. */
@@ -67,8 +72,27 @@ public final class Timeline {
                 return;
             }
             entries.add(entry);
+            if (kind == Kind.PHASE || kind == Kind.FAULT || kind == Kind.WAITING) {
+                reportedAt = entry.at();
+            }
         }
         listener.accept(entry);
+    }
+
+    /** Sets what the run is waiting for from now on, as a noun phrase. */
+    synchronized void waitsFor(String what) {
+        awaited = what;
+    }
+
+    /** Adds an entry about what the run is waiting for, if it has begun no phase or fault for 20 s. */
+    void remind() {
+        String what;
+        synchronized (this) {
+            what = elapsed().minus(reportedAt).compareTo(REMINDER_INTERVAL) >= 0 ? awaited : "";
+        }
+        if (!what.isEmpty()) {
+            add(Kind.WAITING, "waiting for " + what);
+        }
     }
 
     /** Returns the entries. Only the first 20,000 are kept. */

@@ -4,22 +4,17 @@ import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.render.Format;
 import dev.jangada.cli.render.Table;
-import dev.jangada.cli.terminal.CommandException;
-import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.MastersStatus;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
-import dev.jangada.master.ratis.storage.QuorumRecovery;
-import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.TransferLeadershipResponse;
-import dev.jangada.security.FileErrors;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,13 +24,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "masters",
         addMethodSubcommands = false,
-        description =
-                "List the masters, transfer leadership and change the membership. The default subcommand is list.",
+        description = "List the masters, transfer leadership, change the membership, and take or restore backups."
+                + " The default subcommand is list.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada masters list",
             "  jangada masters transfer m2",
             "  jangada masters replace m3 m4=10.0.0.4:7201/10.0.0.4:7101/10.0.0.4:7301",
+            "  jangada masters backup masters.zip",
             "  jangada masters recover --directory /var/lib/jangada/m1"
         })
 public record MastersCommand(Terminal terminal) {
@@ -159,31 +155,43 @@ public record MastersCommand(Terminal terminal) {
                             names = "--accept-data-loss",
                             description = "perform the recovery; without this option, only describe it")
                     boolean accepted) {
-        try (QuorumRecovery recovery = QuorumRecovery.prepare(directory)) {
-            explain(recovery);
-            if (!accepted) {
-                throw new CommandException(
-                        ExitCode.FAILED,
-                        "nothing was changed: compare the last log entry on all surviving"
-                                + " masters, then run this command with --accept-data-loss on the one with"
-                                + " the highest entry");
-            }
-            recovery.run();
-            terminal.out()
-                    .println(recovery.master() + " is now the only master of cluster " + recovery.cluster()
-                            + ", in generation "
-                            + recovery.generation() + ": start it as before, and add new masters with"
-                            + " jangada masters add");
-            terminal.out().flush();
-        } catch (MasterStartException e) {
-            throw new CommandException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
-        } catch (IOException e) {
-            throw new CommandException(
-                    ExitCode.FAILED,
-                    "the recovery in " + directory + " did not complete (" + FileErrors.reason(e)
-                            + "): the master will not start until you repeat the recovery successfully",
-                    e);
+        new Recovery(terminal).recover(directory, accepted);
+    }
+
+    @Command(name = "backup", description = "Write a backup of the masters to a file. The cluster keeps running.")
+    void backup(
+            @Parameters(paramLabel = "FILE", description = "the file to write or replace") Path file,
+            @Mixin ClusterOptions options) {
+        try (MasterClient client = options.client(terminal)) {
+            new Recovery(terminal).backUp(client, file);
         }
+    }
+
+    @Command(name = "check-backup", description = "Check that a backup is complete, and list its unfinished jobs.")
+    void checkBackup(@Parameters(paramLabel = "FILE", description = "the backup") Path file) {
+        new Recovery(terminal).check(file);
+    }
+
+    @Command(
+            name = "restore",
+            description = "Create the directory of a single master from a backup, after all masters have lost their"
+                    + " disks. Unfinished jobs come back paused.")
+    void restore(
+            @Parameters(paramLabel = "FILE", description = "the backup") Path file,
+            @Parameters(
+                            paramLabel = "ID=RAFT/API[/HTTP]",
+                            description = "id and addresses of the master, each address HOST:PORT")
+                    String master,
+            @Option(
+                            names = "--directory",
+                            paramLabel = "DIR",
+                            required = true,
+                            description = "a new or empty directory")
+                    Path directory,
+            @Option(names = "--cluster-id", paramLabel = "ID", description = "refuse a backup of any other cluster")
+                    @Nullable
+                    String clusterId) {
+        new Recovery(terminal).restore(file, directory, MembershipChange.newMaster(master), clusterId);
     }
 
     @Command(
@@ -201,15 +209,5 @@ public record MastersCommand(Terminal terminal) {
         try (MasterClient client = options.client(terminal)) {
             new MembershipChange(client, terminal).replace(old, MembershipChange.newMaster(master));
         }
-    }
-
-    private void explain(QuorumRecovery recovery) {
-        String others = recovery.others().isEmpty() ? "none" : String.join(", ", recovery.others());
-        terminal.printMessage("the log of master " + recovery.master() + " of cluster " + recovery.cluster()
-                + " ends with entry " + recovery.lastIndex() + " of term " + recovery.lastTerm());
-        terminal.printMessage("all changes acknowledged after that entry will be LOST: later jobs are"
-                + " forgotten, and later work is repeated");
-        terminal.printMessage(
-                "the other masters (" + others + ") are removed permanently: stop them, and delete their directories");
     }
 }

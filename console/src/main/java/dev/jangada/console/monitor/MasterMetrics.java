@@ -58,7 +58,8 @@ public final class MasterMetrics implements MonitoringEndpoints {
         this.lastLogIndex = lastLogIndex;
         this.currentLeadership = currentLeadership;
         this.describe = describe;
-        addMaster();
+        addRaft();
+        addMachine();
         addJobs(jobs);
         addWorkers();
         addMeasured();
@@ -96,7 +97,7 @@ public final class MasterMetrics implements MonitoringEndpoints {
         return text.definitions();
     }
 
-    private void addMaster() {
+    private void addRaft() {
         text.add(
                 "jangada_raft_is_leader",
                 "1 if this master is the leader and ready to serve, otherwise 0.",
@@ -135,6 +136,17 @@ public final class MasterMetrics implements MonitoringEndpoints {
                 "jangada_raft_log_sync_p99_seconds",
                 "99th percentile of the time to sync the Raft log to disk.",
                 () -> self.getSyncP99Seconds());
+    }
+
+    private void addMachine() {
+        text.add(
+                "jangada_master_disk_wait_seconds",
+                "How long writes have typically waited for the master's disk in the last ten seconds.",
+                () -> self.getDiskWaitMillis() / 1000.0);
+        text.add(
+                "jangada_master_disk_stall_seconds",
+                "Age of the oldest unfinished write to the master's disk.",
+                () -> self.getDiskStallMillis() / 1000.0);
         text.add(
                 "jangada_master_disk_free_bytes",
                 "Free space on the master's disk.",
@@ -342,6 +354,7 @@ public final class MasterMetrics implements MonitoringEndpoints {
     @Override
     public HealthProbe readiness() {
         Leadership here = replica.leadership();
+        MasterInfo own = describe.get();
         return liveness()
                 .check(
                         "leader",
@@ -349,6 +362,7 @@ public final class MasterMetrics implements MonitoringEndpoints {
                         here.leader().map(leader -> leader.id()).orElse(""),
                         "no leader is known: a majority is down, or this master is cut off")
                 .check("log", here.caughtUp(), "applied", "this master has not caught up with the leader")
-                .disk(describe.get().getResources());
+                .disk(own.getResources())
+                .writes(own.getDiskStallMillis());
     }
 }

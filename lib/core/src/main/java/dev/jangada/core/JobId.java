@@ -44,7 +44,7 @@ public record JobId(String value) {
         return c >= '0' && c <= '9';
     }
 
-    /** Returns the job's position among all submissions, from 1. The id must be one that the core has issued. */
+    /** Returns the number in the id, which is higher for a later job. The id must be one that the core has issued. */
     public long number() {
         return Long.parseLong(value.substring(value.lastIndexOf('-') + 1));
     }

@@ -70,6 +70,9 @@ class CoordinatorSimTest {
                 if (random.nextInt(50) == 0) {
                     term++;
                 }
+                if (i == COMMANDS / 2 && random.nextBoolean()) {
+                    recover();
+                }
                 if (random.nextInt(40) == 0) {
                     second = new Coordinator(ClusterState.of(second.state().image()));
                 }
@@ -84,6 +87,17 @@ class CoordinatorSimTest {
                 ended++;
             }
             return ended;
+        }
+
+        /** Starts a new generation, as a recovery or a restore does. No job may run by itself, and no id may come again. */
+        private void recover() {
+            long lastLost = first.state().lastJobNumber() + 1_000;
+            term = Generations.termBefore(Generations.of(term) + 1) + 1;
+            apply(new Command.BeginIncarnation("recovered"));
+            assertThat(first.state().liveJobs())
+                    .allMatch(job -> job.state().isStopping()
+                            || (job.isSuspended() && job.resume().pending().isEmpty()));
+            assertThat(first.state().nextJobId().number()).isGreaterThan(lastLost);
         }
 
         /** From now on no worker dies, and every attempt commits. */

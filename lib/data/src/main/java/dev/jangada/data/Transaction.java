@@ -63,6 +63,8 @@ public record Transaction(VersionLog log, JobIdentity job) {
         } else if (mode == Mode.CREATE && base.exists()) {
             throw StorageException.permanent("The data set '" + log.name()
                     + "' exists; give --overwrite to replace it or --append to add to it, or choose another name.");
+        } else {
+            checkNotNewer(base);
         }
         begin(appends ? Version.Operation.APPEND : Version.Operation.SAVE, base, mode != Mode.APPEND, schemas);
     }
@@ -71,6 +73,21 @@ public record Transaction(VersionLog log, JobIdentity job) {
             throws StorageException {
         log.recordIntent(new WriteIntent(job, log.warehouse().now(), operation, base.number(), isExclusive, schemas));
         area().prepare(false);
+    }
+
+    /**
+     * Refuses to replace or remove what a later job has written. A job finds that if a recovery has brought it back, or if
+     * an append has overtaken it.
+     */
+    private void checkNotNewer(Version latest) throws StorageException {
+        Version changed = latest.changed() == latest.number()
+                ? latest
+                : log.read(latest.changed()).orElse(latest);
+        if (job.isBeforeJobWithTag(changed.writer())) {
+            throw StorageException.permanent("The data set '" + log.name() + "' was changed by " + changed.writer()
+                    + ", which was submitted after " + job.job()
+                    + ". A job does not replace newer data: to replace it, submit the job again.");
+        }
     }
 
     private void checkOwner(Version version) throws StorageException {
@@ -87,6 +104,7 @@ public record Transaction(VersionLog log, JobIdentity job) {
     public void prepareRemoval() throws StorageException {
         Version base = log.snapshot().version();
         checkOwner(base);
+        checkNotNewer(base);
         log.recordIntent(new WriteIntent(
                 job, log.warehouse().now(), Version.Operation.REMOVE, base.number(), false, base.schemas()));
     }

@@ -27,6 +27,15 @@ public final class HealthProbe {
         return check("disk", !ResourceUse.isDiskFull(resources), free, "full, " + free);
     }
 
+    /** Adds a check that the disk does not hang, given the age of its oldest unfinished write. */
+    public HealthProbe writes(long stallMillis) {
+        return check(
+                "writes",
+                stallMillis < DiskProbe.STALLED.toMillis(),
+                "finishing",
+                "one has been waiting for the disk for " + stallMillis / 1000 + " s");
+    }
+
     /** Returns the HTTP status: 200 if all checks pass, otherwise 503. */
     public int status() {
         return passes ? 200 : 503;

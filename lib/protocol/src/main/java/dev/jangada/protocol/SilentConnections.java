@@ -9,7 +9,7 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,8 +19,11 @@ import java.util.function.LongSupplier;
  * earlier, or its name may resolve to another address. One instance serves one channel. Thread-safe.
  */
 final class SilentConnections implements ClientInterceptor {
-    /** Longer than a TLS handshake on a busy machine, so that calls with short deadlines do not keep restarting it. */
-    private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    /**
+     * Longer than a TLS handshake on a busy machine, so that calls with short deadlines do not keep restarting it. A
+     * connection that takes longer to open gets more time with each replacement.
+     */
+    private final AdaptiveTimeout maxSilence = new AdaptiveTimeout(Duration.ofSeconds(3));
 
     private final LongSupplier clock;
     private volatile Runnable reconnect = () -> {};
@@ -44,12 +47,19 @@ final class SilentConnections implements ClientInterceptor {
     }
 
     private synchronized void answered() {
+        if (isWaiting) {
+            maxSilence.completed(Duration.ofNanos(clock.getAsLong() - waitingSince));
+        }
         isWaiting = false;
     }
 
     private synchronized boolean takeSilence() {
-        boolean isSilent = isWaiting && clock.getAsLong() - waitingSince >= MAX_SILENCE_NANOS;
-        isWaiting &= !isSilent;
+        boolean isSilent = isWaiting
+                && clock.getAsLong() - waitingSince >= maxSilence.current().toNanos();
+        if (isSilent) {
+            isWaiting = false;
+            maxSilence.expired(maxSilence.current());
+        }
         return isSilent;
     }
 

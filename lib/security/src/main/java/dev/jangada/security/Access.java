@@ -77,6 +77,7 @@ public final class Access {
                 "Client/ResumeWorker",
                 "Client/TransferLeadership",
                 "Client/ChangeMasters",
+                "Client/DownloadBackup",
                 "Client/Revoke");
         allow(EnumSet.of(Role.WORKER), "Worker/Session", "Worker/MeasureLink");
         allow(EnumSet.of(Role.WORKER, Role.MASTER), "Worker/FetchArtifact");

@@ -16,6 +16,9 @@ public record JobIdentity(String cluster, String incarnation, String job, Princi
     /** Owns the temporary local output in which an attempt collects files before it uploads them. */
     public static final JobIdentity SPOOL = new JobIdentity("spool", "spool", "files");
 
+    /** The incarnations of a cluster that was recovered have this many leading characters of their names in common. */
+    private static final int ORIGIN_LENGTH = 16;
+
     /** Identifies a job whose submitter was not authenticated. */
     public JobIdentity(String cluster, String incarnation, String job) {
         this(cluster, incarnation, job, Principal.NONE);
@@ -45,6 +48,22 @@ public record JobIdentity(String cluster, String incarnation, String job, Princi
     public boolean isBefore(JobIdentity other) {
         int byLength = Integer.compare(job.length(), other.job.length());
         return isSameIncarnation(other) && (byLength == 0 ? job.compareTo(other.job) : byLength) < 0;
+    }
+
+    /**
+     * Returns whether the job with this {@linkplain #tag tag} was submitted after this one. That is known only for jobs of
+     * one cluster, with any number of recoveries between them.
+     */
+    public boolean isBeforeJobWithTag(String tag) {
+        int start = tag.lastIndexOf("-job-");
+        if (start < 0 || !origin(tag.substring(0, start)).equals(origin(incarnation))) {
+            return false;
+        }
+        return isBefore(new JobIdentity(cluster, incarnation, tag.substring(start + 1)));
+    }
+
+    private static String origin(String incarnation) {
+        return incarnation.substring(0, Math.min(incarnation.length(), ORIGIN_LENGTH));
     }
 
     @Override

@@ -158,7 +158,7 @@ public final class UploadSpace {
      * </ol>
      */
     public synchronized void claim(String user, List<String> digests) {
-        Claim claim = new Claim(user, core.read(ClusterState::jobsSubmitted), nanoTime.getAsLong());
+        Claim claim = new Claim(user, core.read(ClusterState::lastJobNumber), nanoTime.getAsLong());
         digests.stream().filter(store::holds).forEach(digest -> claims.put(digest, claim));
     }
 
@@ -363,7 +363,7 @@ public final class UploadSpace {
         private final long bytes;
         private final Optional<String> user;
         /** Counted at the start, because the copy to a slow follower can end after its job has been submitted. */
-        private final long jobsBefore = core.read(ClusterState::jobsSubmitted);
+        private final long jobsBefore = core.read(ClusterState::lastJobNumber);
 
         private final AtomicLong written = new AtomicLong();
 

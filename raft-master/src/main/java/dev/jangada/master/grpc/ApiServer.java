@@ -4,6 +4,7 @@ import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.Transport;
+import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.security.Access;
 import dev.jangada.security.Credentials;
@@ -12,6 +13,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
+import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
@@ -40,6 +42,7 @@ public final class ApiServer implements AutoCloseable {
     private static final int KEEP_ALIVE_SECONDS = 10;
     private static final int KEEP_ALIVE_ANSWER_SECONDS = 5;
     private static final int CLIENTS_KEEP_ALIVE_SECONDS = 2;
+    private static final int DESCRIBING_THREADS = 4;
     private static final int IDLE_MINUTES = 5;
     private static final int STOP_TIMEOUT_MILLIS = 500;
 
@@ -63,12 +66,15 @@ public final class ApiServer implements AutoCloseable {
         int cores = Runtime.getRuntime().availableProcessors();
         ExecutorService threads =
                 Executors.newFixedThreadPool(Math.max(4, cores), new DefaultThreadFactory(master + "-api", true));
+        ExecutorService describing =
+                Executors.newFixedThreadPool(DESCRIBING_THREADS, new DefaultThreadFactory(master + "-describe", true));
         ScheduledExecutorService timer =
                 Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory(master + "-api-timer", true));
         EventLoopGroup network = new MultiThreadIoEventLoopGroup(
                 2 * cores, new DefaultThreadFactory(master + "-api-io", true), NioIoHandler.newFactory());
         Runnable release = () -> {
             threads.shutdown();
+            describing.shutdown();
             timer.shutdown();
             var unused = network.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         };
@@ -85,7 +91,7 @@ public final class ApiServer implements AutoCloseable {
                 .intercept(answers)
                 .intercept(callers)
                 .intercept(new RefusalInterceptor(refusals))
-                .callExecutor(ApiServer::ownThread)
+                .callExecutor(new CallThreads(describing))
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .maxInboundMetadataSize(HEADER_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
@@ -130,12 +136,23 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /**
-     * Runs worker sessions directly on the network thread, because a thread hand-off would dominate the cost of
+     * Chooses the threads of the calls that do not use the common pool.
+     *
+     * <p>Worker sessions run directly on the network thread, because a thread hand-off would dominate the cost of
      * thousands of heartbeats per second. {@code WorkerService} therefore must not block: it only queues reports, and
      * reads the state briefly for a Hello.
+     *
+     * @param describing runs the calls in which this master describes itself. They must be answered even if all other
+     *     calls wait for a disk that hangs, or that would look like a fault of the network.
      */
-    private static <Q, A> @Nullable Executor ownThread(ServerCall<Q, A> call, Metadata headers) {
-        return call.getMethodDescriptor().equals(WorkerGrpc.getSessionMethod()) ? Runnable::run : null;
+    private record CallThreads(Executor describing) implements ServerCallExecutorSupplier {
+        @Override
+        public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
+            if (call.getMethodDescriptor().equals(WorkerGrpc.getSessionMethod())) {
+                return Runnable::run;
+            }
+            return call.getMethodDescriptor().equals(PeerGrpc.getDescribeMethod()) ? describing : null;
+        }
     }
 
     /** Returns the port that the server listens on. */

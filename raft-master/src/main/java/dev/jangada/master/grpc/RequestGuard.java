@@ -1,5 +1,6 @@
 package dev.jangada.master.grpc;
 
+import dev.jangada.core.Generations;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.replication.AppliedCore;
@@ -63,6 +64,12 @@ public final class RequestGuard {
     public LeaderSession leader(RequestHeader header) {
         checkCluster(header.getClusterId());
         LeaderSession session = currentLeadership.session().orElseThrow(() -> Errors.exception(notLeader()));
+        // After a recovery, the first entry of the leader loop pauses the jobs. Until then they would seem to be
+        // running.
+        if (Generations.of(session.term()) > 0
+                && !core.read(state -> state.incarnation().isCurrentIn(session.term()))) {
+            throw Errors.exception(notLeader());
+        }
         if (header.getSeenIndex() > 0) {
             checkSeen(header);
         }

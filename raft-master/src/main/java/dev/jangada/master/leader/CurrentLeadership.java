@@ -4,6 +4,8 @@ import dev.jangada.master.replication.LeadershipListener;
 import dev.jangada.master.replication.ReplicatedCore;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +19,9 @@ public final class CurrentLeadership implements LeadershipListener {
     private final LeaderMeters meters = new LeaderMeters();
     private volatile @Nullable LeaderSession session;
 
+    /** The session of the latest term that this master has led, until its loop has ended. */
+    private final AtomicReference<@Nullable LeaderSession> latest = new AtomicReference<>();
+
     public CurrentLeadership(ReplicatedCore core, LeaderContext context) {
         this.core = core;
         this.context = context;
@@ -25,6 +30,16 @@ public final class CurrentLeadership implements LeadershipListener {
     /** Returns the session if this master is the leader and ready to serve. */
     public Optional<LeaderSession> session() {
         return Optional.ofNullable(session);
+    }
+
+    /** Returns the number of rounds of the latest leader loop while it runs. A loop that is stuck outlasts its term. */
+    public OptionalLong loopRounds() {
+        LeaderSession last = latest.get();
+        OptionalLong rounds = last == null ? OptionalLong.empty() : last.rounds();
+        if (rounds.isEmpty()) {
+            latest.compareAndSet(last, null);
+        }
+        return rounds;
     }
 
     /** Returns the meters, which are shared by the sessions of all terms. */
@@ -37,6 +52,7 @@ public final class CurrentLeadership implements LeadershipListener {
         end("a later term began");
         LOG.info("master={} leads term={} after {} ms without a leader", context.self(), term, outageMillis);
         session = LeaderSession.start(term, outageMillis, core, context, meters);
+        latest.set(session);
         notifyAll();
     }
 

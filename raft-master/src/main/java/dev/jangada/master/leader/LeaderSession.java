@@ -7,10 +7,12 @@ import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.Report;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +38,7 @@ public final class LeaderSession {
     private final AtomicInteger waitingCommands = new AtomicInteger();
     private final LeaderTerm leading;
     private final Thread loop;
+    private final AtomicLong rounds = new AtomicLong();
 
     /** The reason why commands are no longer accepted. Written once, by the loop. */
     private volatile @Nullable NotLeadingException over;
@@ -60,6 +63,11 @@ public final class LeaderSession {
     /** Returns the Raft term of this session. */
     public long term() {
         return term;
+    }
+
+    /** Returns the number of rounds that the loop has begun, or empty if it has ended. */
+    OptionalLong rounds() {
+        return loop.isAlive() ? OptionalLong.of(rounds.get()) : OptionalLong.empty();
     }
 
     /** Returns the leader's unreplicated state. */
@@ -153,6 +161,7 @@ public final class LeaderSession {
     private void run() {
         try {
             while (leading.over().isEmpty()) {
+                rounds.incrementAndGet();
                 drainInbox();
                 if (leading.over().isEmpty()) {
                     leading.act();

@@ -126,6 +126,8 @@ public final class LeaderTerm {
         if (isTick) {
             nextTickMillis = now + context.settings().tick().toMillis();
             recordTime();
+            // A registration can take longer than a lease to commit, which is not the worker's fault.
+            sessions.registering().forEach(worker -> soft.heard(worker, soft.isAttached(worker), now));
             propose(core.read(this::maintenanceCommands));
             propose(core.read(state -> scheduler.atTick(state, now)));
             health.requestProbes(sessions.registered(), now);

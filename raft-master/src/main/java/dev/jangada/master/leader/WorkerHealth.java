@@ -22,6 +22,7 @@ import dev.jangada.protocol.v1.ProbeResults;
 import dev.jangada.protocol.v1.ProbeTarget;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.UnreachableStorage;
+import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,7 @@ final class WorkerHealth {
     private final Map<WorkerId, Long> freeBytes = new TreeMap<>();
     private final Map<WorkerId, List<StorageOutage>> storageOutages = new TreeMap<>();
 
+    private final Map<WorkerId, Availability.Reason> hanging = new TreeMap<>();
     private final Set<WorkerId> staleAddresses = new TreeSet<>();
 
     /** The last round of each trusted worker. */
@@ -117,6 +119,16 @@ final class WorkerHealth {
         }
     }
 
+    /** Records whether a worker that answers can also work. */
+    void checkedProgress(WorkerId worker, WorkerMetrics metrics) {
+        Optional<Availability.Reason> reason = HangingWorkers.reason(metrics);
+        Availability.Reason before = reason.isPresent() ? hanging.put(worker, reason.get()) : hanging.remove(worker);
+        if (!reason.equals(Optional.ofNullable(before))) {
+            isStale = true;
+            reason.ifPresent(why -> LOG.warn("worker={} term={} cannot work: {}", worker, term, why.clause()));
+        }
+    }
+
     /** Records whether a worker's advertised host still leads to it. */
     void checkedAddress(WorkerId worker, boolean isValid) {
         isStale |= isValid ? staleAddresses.remove(worker) : staleAddresses.add(worker);
@@ -132,6 +144,7 @@ final class WorkerHealth {
         rounds.keySet().removeIf(worker -> !isTrusted(state, worker));
         storageOutages.keySet().removeIf(worker -> !isTrusted(state, worker));
         fullDisks.keySet().removeIf(worker -> !isTrusted(state, worker));
+        hanging.keySet().removeIf(worker -> !isTrusted(state, worker));
         staleAddresses.removeIf(worker -> !isTrusted(state, worker));
         freeBytes.keySet().removeIf(worker -> !isTrusted(state, worker));
         hostIds = new LinkedHashMap<>();
@@ -177,7 +190,7 @@ final class WorkerHealth {
     Availability availability(ClusterState state) {
         if (isStale) {
             isStale = false;
-            soft.decided(Availability.of(state, links.failedLinks(), fullDisks, staleAddresses)
+            soft.decided(Availability.of(state, links.failedLinks(), fullDisks, staleAddresses, hanging)
                     .with(DiskSpace.of(state, freeBytes))
                     .with(directories.outages(clock.getAsLong()), speeds.slow())
                     .with(storageOutages.values().stream().flatMap(List::stream).toList()));

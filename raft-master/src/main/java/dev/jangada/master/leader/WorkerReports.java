@@ -159,6 +159,7 @@ final class WorkerReports {
             health.measured(worker.worker(), report.getMetrics().getResources());
             health.checkedAddress(
                     worker.worker(), report.getMetrics().getStaleAddress().isEmpty());
+            health.checkedProgress(worker.worker(), report.getMetrics());
             health.probedStorage(worker.worker(), report.getMetrics().getUnreachableStorageList());
         }
         if (report.getLinkKilobitsPerSecond() != 0) {

@@ -65,6 +65,7 @@ final class WorkerSession {
     private final boolean hasMoved;
     private final Set<WorkerRef> moved = new LinkedHashSet<>();
     private Optional<WorkerRef> ref = Optional.empty();
+    private boolean isAwaitingWelcome = true;
     private boolean isDirty;
     private boolean hasReported;
     private boolean hasAskedForDrain;
@@ -170,6 +171,11 @@ final class WorkerSession {
         return ref;
     }
 
+    /** Returns whether the registration of the worker has yet to be committed. */
+    boolean isAwaitingWelcome() {
+        return isAwaitingWelcome;
+    }
+
     /** Returns whether the worker is registered as {@code other}. */
     boolean is(WorkerRef other) {
         return ref.isPresent() && ref.get().equals(other);
@@ -189,6 +195,7 @@ final class WorkerSession {
      */
     void registered(WorkerRef now, long term) {
         ref = Optional.of(now);
+        isAwaitingWelcome = false;
         isDirty = true;
         if (now.epoch() != reportedEpoch) {
             DirectiveBuilder stops = new DirectiveBuilder(term);

@@ -66,6 +66,14 @@ final class WorkerSessions {
         return byWorker.values();
     }
 
+    /** Returns the workers that wait for the answer to their Hello. They send nothing meanwhile. */
+    List<WorkerId> registering() {
+        return byChannel.values().stream()
+                .filter(WorkerSession::isAwaitingWelcome)
+                .map(WorkerSession::worker)
+                .toList();
+    }
+
     /** Returns the workers with an open stream, including those whose registration is not committed yet. */
     Set<WorkerId> connected() {
         return byChannel.values().stream().map(WorkerSession::worker).collect(Collectors.toSet());

@@ -1,8 +1,8 @@
 package dev.jangada.master.ratis;
 
 import dev.jangada.api.internal.Platform;
-import dev.jangada.master.ratis.storage.CommitMark;
 import dev.jangada.master.ratis.storage.Snapshots;
+import dev.jangada.master.ratis.workaround.CommitMark;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.FatalErrorHandler;

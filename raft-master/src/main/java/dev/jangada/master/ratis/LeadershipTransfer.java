@@ -3,6 +3,7 @@ package dev.jangada.master.ratis;
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.replication.NotLeadingException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
@@ -28,15 +30,25 @@ import org.slf4j.LoggerFactory;
  *
  * @param executor runs the continuations of Ratis replies. Ratis may reply under the replica's lock when this
  *     master is re-elected, and starting another transfer from that thread would deadlock.
+ * @param scaled gives the current length of a timeout, from its usual length
  */
 record LeadershipTransfer(
-        RaftServer server, RaftServer.Division division, ClientId client, AtomicLong callIds, Executor executor) {
+        RaftServer server,
+        RaftServer.Division division,
+        ClientId client,
+        AtomicLong callIds,
+        Executor executor,
+        UnaryOperator<Duration> scaled) {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
-    /** A transfer succeeds or fails within this time. */
-    static final long TIMEOUT_MILLIS = 3_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** A follower that has been silent for this long is not chosen as the successor. */
-    private static final long SILENT_MILLIS = 1_000;
+    private static final Duration SILENCE = Duration.ofSeconds(1);
+
+    /** Returns the time within which a transfer succeeds or fails. */
+    long timeoutMillis() {
+        return scaled.apply(TIMEOUT).toMillis();
+    }
 
     /**
      * Transfers leadership to {@code to}, or to any responsive follower if it is empty. Completes with the new leader's
@@ -61,9 +73,10 @@ record LeadershipTransfer(
         return tryEach(candidates, 0);
     }
 
-    private static List<RaftPeerId> byFreshness(RoleInfoProto role) {
+    private List<RaftPeerId> byFreshness(RoleInfoProto role) {
         return role.getLeaderInfo().getFollowerInfoList().stream()
-                .filter(follower -> follower.getLastRpcElapsedTimeMs() < SILENT_MILLIS)
+                .filter(follower -> follower.getLastRpcElapsedTimeMs()
+                        < scaled.apply(SILENCE).toMillis())
                 .sorted(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
                 .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
                 .toList();
@@ -128,10 +141,10 @@ record LeadershipTransfer(
                 division.getMemberId().getGroupId(),
                 callIds.incrementAndGet(),
                 newLeader,
-                TIMEOUT_MILLIS);
+                timeoutMillis());
         try {
             return server.transferLeadershipAsync(request)
-                    .orTimeout(2 * TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .orTimeout(2 * timeoutMillis(), TimeUnit.MILLISECONDS)
                     .whenCompleteAsync((reply, failure) -> {}, executor);
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);

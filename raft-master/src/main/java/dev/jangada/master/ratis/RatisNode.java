@@ -12,6 +12,11 @@ import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.storage.DataDirectory;
 import dev.jangada.master.ratis.storage.Snapshots;
 import dev.jangada.master.ratis.transport.RaftPort;
+import dev.jangada.master.ratis.workaround.ElectionTimeout;
+import dev.jangada.master.ratis.workaround.ProcessHooks;
+import dev.jangada.master.ratis.workaround.RequestFilters;
+import dev.jangada.master.ratis.workaround.ServerSettings;
+import dev.jangada.master.ratis.workaround.ServerShutdown;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.HandshakeClient;
@@ -26,7 +31,9 @@ import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.master.replication.StateDigest;
+import dev.jangada.protocol.AdaptiveTimeout;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -35,9 +42,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -68,8 +79,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     public static final int BATCHES_IN_FLIGHT_MAX = 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisNode.class);
-    private static final long PROPOSAL_TIMEOUT_MILLIS = 10_000;
-    private static final long READ_TIMEOUT_MILLIS = 3_000;
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
     private static final long STOP_TRANSFER_MILLIS = 2_000;
 
     private final DataDirectory directory;
@@ -95,9 +105,10 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     private final GroupView view;
     private final ReplicaWatchdog watchdog;
     private final PeerIdentityCheck identityCheck;
+    private final AdaptiveTimeout readTimeout;
     private final Object proposalLock = new Object();
     private long abandonedTerm;
-    private volatile boolean closed;
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
      * Starts the replica after a handshake with the other masters, which can reveal that its disk is stale. Returns
@@ -135,6 +146,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         this.core = new AppliedCore(cluster, configuration.knownFormat());
         this.proposals = new PendingProposals(replies, BATCHES_IN_FLIGHT_MAX);
         this.tracker = new LeadershipTracker(callbacks);
+        this.readTimeout = new AdaptiveTimeout(
+                READ_TIMEOUT.multipliedBy(configuration.tuning().scale()));
         CoordinatorStateMachine machine = new CoordinatorStateMachine(
                 master,
                 localClient,
@@ -143,24 +156,26 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 proposals,
                 tracker,
                 processContext(configuration));
-        RaftPort port = new RaftPort(
-                selfId, configuration.security(), configuration.refusals(), machine::syncVote, configuration.fatal());
+        RequestFilters filters = new RequestFilters(selfId, machine::syncVote, configuration.fatal());
         RaftServer started = null;
         try {
-            started = buildServer(configuration, machine, port);
+            started = buildServer(configuration, machine, filters);
             this.division = started.getDivision(groupId);
-            port.guard(division);
+            filters.guard(division);
             started.start();
             directory.markFormed();
             this.server = started;
-            this.transfer = new LeadershipTransfer(server, division, localClient, callIds, administration);
+            ElectionTimeout timeout = new ElectionTimeout(division, configuration.tuning());
+            UnaryOperator<Duration> scaled = usual ->
+                    timeout.backedOff(usual.multipliedBy(configuration.tuning().scale()));
+            this.transfer = new LeadershipTransfer(server, division, localClient, callIds, administration, scaled);
             this.membership = new Membership(server, division, localClient, callIds, administration);
             this.watchdog = new ReplicaWatchdog(
-                    server,
                     division,
                     tracker,
                     leaderContact,
                     transfer,
+                    timeout,
                     new ReplicaWatchdog.Removal(machine::isDismissed, directory),
                     configuration);
             MasterFormats formats =
@@ -175,18 +190,17 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         LOG.info("replica started cluster={} master={} raft={}", cluster, master, self.raftAddress());
     }
 
-    private RaftServer buildServer(RatisConfiguration configuration, CoordinatorStateMachine machine, RaftPort port)
+    private RaftServer buildServer(
+            RatisConfiguration configuration, CoordinatorStateMachine machine, RequestFilters filters)
             throws IOException {
-        RaftServer built = RaftServer.newBuilder()
+        RaftPort port = new RaftPort(selfId, configuration.security(), configuration.refusals(), filters);
+        RaftServer.Builder builder = RaftServer.newBuilder()
                 .setServerId(selfId)
                 .setGroup(RaftPeers.group(groupId, directory.identity().founders()))
-                .setStateMachine(machine)
-                .setProperties(RaftSettings.of(configuration, directory.raftDirectory()))
                 .setParameters(port.parameters())
-                .setOption(RaftStorage.StartupOption.RECOVER)
-                .build();
-        RaftSettings.setAppendTimeout(built.getProperties(), configuration.tuning());
-        return built;
+                .setOption(RaftStorage.StartupOption.RECOVER);
+        return ServerSettings.build(
+                builder, RaftSettings.of(configuration, directory.raftDirectory()), machine, configuration.tuning());
     }
 
     private CoordinatorStateMachine.ProcessContext processContext(RatisConfiguration configuration) {
@@ -219,7 +233,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     @Override
     public CompletableFuture<AppliedBatch> propose(long term, List<Command> batch) {
         synchronized (proposalLock) {
-            if (closed || term != tracker.readyTerm() || term == abandonedTerm) {
+            if (closed.get() || term != tracker.readyTerm() || term == abandonedTerm) {
                 return CompletableFuture.failedFuture(
                         new NotLeadingException("master " + selfId + " is not the leader of term " + term));
             }
@@ -268,8 +282,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 .build();
         try {
             // This returns once the entry is queued for the local log, so consecutive calls keep their order.
+            // It has no deadline: the ProgressMonitor ends a term in which nothing commits.
             var unused = server.submitClientRequestAsync(request)
-                    .orTimeout(PROPOSAL_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                     .whenComplete((reply, failure) -> answered(term, number, reply, failure));
         } catch (IOException | RuntimeException e) {
             answered(term, number, null, e);
@@ -282,7 +296,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             return;
         }
         Throwable cause = reply != null ? reply.getException() : failure;
-        // A timeout also ends the term. The leader session has stopped, so this master must not remain the leader.
+        // The leader session stops at any failure, so this master must not remain the leader.
         boolean ledUntilNow = !(cause instanceof NotLeaderException);
         if (proposals.unknown(number, String.valueOf(cause)) && ledUntilNow) {
             abandonTerm(term, String.valueOf(cause), cause instanceof LeaderSteppingDownException);
@@ -314,10 +328,10 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             abandonedTerm = term;
         }
         // Step down on another thread, because this may be a Ratis thread that holds the replica's lock.
-        long delay = inTransfer ? LeadershipTransfer.TIMEOUT_MILLIS : 0;
+        long delay = inTransfer ? transfer.timeoutMillis() : 0;
         Executor later = CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS, administration);
         later.execute(() -> {
-            if (!closed && tracker.readyTerm() == term) {
+            if (!closed.get() && tracker.readyTerm() == term) {
                 LOG.warn(
                         "giving up leadership, because a batch was rejected master={} term={} reason={}",
                         selfId,
@@ -347,7 +361,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     @Override
     public CompletableFuture<Long> readPoint() {
         CompletableFuture<Long> point = new CompletableFuture<>();
-        if (closed || leadsButIsNotReady()) {
+        if (closed.get() || leadsButIsNotReady()) {
             point.completeExceptionally(new NotLeadingException("master " + selfId + " has not caught up yet"));
             return point;
         }
@@ -355,10 +369,19 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 .setMessage(Message.EMPTY)
                 .setType(RaftClientRequest.readRequestType())
                 .build();
+        Duration timeout = readTimeout.current();
+        long start = System.nanoTime();
         try {
             var unused = server.submitClientRequestAsync(request)
-                    .orTimeout(READ_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                    .whenComplete((reply, failure) -> replies.execute(() -> confirmed(point, reply, failure)));
+                    .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .whenComplete((reply, failure) -> {
+                        if (failure instanceof TimeoutException) {
+                            readTimeout.expired(timeout);
+                        } else if (reply != null && reply.isSuccess()) {
+                            readTimeout.completed(Duration.ofNanos(System.nanoTime() - start));
+                        }
+                        replies.execute(() -> confirmed(point, reply, failure));
+                    });
         } catch (IOException | RuntimeException e) {
             confirmed(point, null, e);
         }
@@ -398,7 +421,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
 
     @Override
     public Leadership leadership() {
-        return view.leadership(!closed);
+        return view.leadership(!closed.get());
     }
 
     @Override
@@ -473,6 +496,20 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         return identityCheck;
     }
 
+    /** Returns whether this master's disk and leader loop have been finishing their work. */
+    public ReplicaHealth health() {
+        return watchdog.progress().health();
+    }
+
+    /**
+     * Makes this master hand over if its leader loop is stuck.
+     *
+     * @param rounds supplies the number of rounds that the loop has run, or empty if there is no loop; it must not block
+     */
+    public void watchLeaderLoop(Supplier<OptionalLong> rounds) {
+        watchdog.progress().watchLoop(rounds);
+    }
+
     /** Returns the Ratis metrics of this replica. */
     public RaftMetrics metrics() {
         return new RaftMetrics(selfId.toString());
@@ -503,11 +540,9 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     }
 
     private void stop(boolean handOver) {
-        synchronized (proposalLock) {
-            if (closed) {
-                return;
-            }
-            closed = true;
+        // Not under the lock for proposals: a proposal can wait forever for a leader that Ratis has removed and closed.
+        if (closed.getAndSet(true)) {
+            return;
         }
         watchdog.stop();
         identityCheck.stop();

@@ -2,22 +2,18 @@ package dev.jangada.master.ratis;
 
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.master.ratis.config.RatisConfiguration;
-import dev.jangada.master.ratis.config.ReconnectPolicy;
 import dev.jangada.master.ratis.storage.DataDirectory;
+import dev.jangada.master.ratis.workaround.ElectionTimeout;
+import dev.jangada.master.ratis.workaround.PeerConnections;
 import dev.jangada.master.replication.FatalErrorHandler;
-import java.io.IOException;
+import dev.jangada.master.replication.StallDetector;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
@@ -27,9 +23,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Monitors the local Ratis replica from its own thread, and handles failures that Ratis does not report.
  *
- * <p>It samples the time of the last leader contact, detects leadership that was lost without a notification, and steps
- * down a leader that never becomes ready. It adjusts the election timeout, reconnects to silent masters, and warns
- * about a nearly full disk or a stalled apply thread.
+ * <p>It samples the time of the last leader contact, and detects leadership that was lost without a notification. It drives
+ * the {@link ElectionTimeout}, the {@link PeerConnections} and the {@link ProgressMonitor}, and warns about a nearly full
+ * disk or a stalled apply thread. Its clock stands still while the process is paused, so a pause expires no timer here.
  *
  * <p>It also ends the process when Ratis has closed the replica. Ratis does that on a disk failure, and would leave the
  * rest of the process running.
@@ -37,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class ReplicaWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatchdog.class);
     private static final long TICK_MILLIS = 50;
+    /** A longer time between two ticks counts as a pause of this process. */
+    private static final long MAX_TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final int TICKS_BETWEEN_STALL_CHECKS = 5;
     private static final int TICKS_BETWEEN_DISK_CHECKS = 200;
 
@@ -50,7 +49,6 @@ final class ReplicaWatchdog {
     /** Installing a snapshot that takes longer than this also triggers the warning, although nothing is wrong. */
     private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(30);
 
-    private final RaftServer server;
     private final RaftServer.Division division;
     private final LeadershipTracker tracker;
     private final LeaderContactTracker leaderContact;
@@ -60,41 +58,41 @@ final class ReplicaWatchdog {
     private final FatalErrorHandler fatal;
     private final Removal removal;
     private final ScheduledExecutorService thread;
-    private final ExecutorService connecting;
-    private final ReconnectPolicy reconnects;
-    private final StallDetector applying = new StallDetector(APPLY_TIMEOUT, System.nanoTime());
-    private final StallDetector gettingReady;
-    private final LeadershipTransfer transfer;
+    private final StallDetector applying = new StallDetector(0);
     private final ElectionTimeout electionTimeout;
+    private final PeerConnections peers;
+    private final ProgressMonitor progress;
+    private long tickedNanos = System.nanoTime();
+
+    /** The time for which this process has run since the watchdog was created. */
+    private long runningNanos;
+
     private int ticks;
     private int ticksSinceDeath;
     private int ticksSinceClose;
     private boolean ended;
 
     ReplicaWatchdog(
-            RaftServer server,
             RaftServer.Division division,
             LeadershipTracker tracker,
             LeaderContactTracker leaderContact,
             LeadershipTransfer transfer,
+            ElectionTimeout electionTimeout,
             Removal removal,
             RatisConfiguration configuration) {
-        this.server = server;
         this.division = division;
         this.tracker = tracker;
         this.leaderContact = leaderContact;
-        this.transfer = transfer;
-        this.electionTimeout = new ElectionTimeout(division, configuration.tuning());
-        this.gettingReady =
-                new StallDetector(configuration.tuning().reconnects().leaderless(), System.nanoTime());
+        this.electionTimeout = electionTimeout;
+        this.peers = new PeerConnections(division, configuration.tuning().reconnects(), runningNanos);
+        this.progress = new ProgressMonitor(division, transfer, electionTimeout, configuration, runningNanos);
         this.removal = removal;
         this.master = configuration.self().id();
         this.directory = configuration.directory();
         this.freeSpaceMin = configuration.tuning().freeSpaceMinBytes();
         this.fatal = configuration.fatal();
-        this.reconnects = new ReconnectPolicy(configuration.tuning().reconnects(), System.nanoTime());
+
         this.thread = DaemonThreads.scheduler(master + "-watch");
-        this.connecting = Executors.newCachedThreadPool(DaemonThreads.named(master + "-reconnect"));
     }
 
     /**
@@ -105,6 +103,10 @@ final class ReplicaWatchdog {
      */
     record Removal(BooleanSupplier dismissed, DataDirectory data) {}
 
+    ProgressMonitor progress() {
+        return progress;
+    }
+
     /** Starts the checks. {@code everyTick} runs before each of them, and must not block. */
     void start(Runnable everyTick) {
         var unused =
@@ -112,6 +114,12 @@ final class ReplicaWatchdog {
     }
 
     private void tick(Runnable everyTick) {
+        long passed = System.nanoTime() - tickedNanos;
+        tickedNanos += passed;
+        runningNanos += Math.min(passed, MAX_TICK_NANOS);
+        if (passed > MAX_TICK_NANOS && ticks > 0) {
+            LOG.info("this process was paused or short of CPU master={} millis={}", master, passed / 1_000_000);
+        }
         try {
             everyTick.run();
             check();
@@ -131,13 +139,16 @@ final class ReplicaWatchdog {
             }
             return;
         }
-        leaderContact.sample(
-                info.getRoleInfoProto(), info.getLeaderId() != null, tracker.readyTerm() != 0, System.nanoTime());
+        RoleInfoProto role = info.getRoleInfoProto();
+        leaderContact.sample(role, info.getLeaderId() != null, tracker.readyTerm() != 0, System.nanoTime());
         tracker.reconcile(info.isLeader(), info.getCurrentTerm());
-        electionTimeout.adjust(System.nanoTime());
+        electionTimeout.adjust(runningNanos);
+        progress.sample(runningNanos);
         if (ticks % TICKS_BETWEEN_STALL_CHECKS == 0) {
-            reconnect(info);
-            stepDownIfNeverReady(info);
+            peers.check(role, runningNanos);
+            peers.majorityRoundTrip()
+                    .ifPresent(roundTrip -> electionTimeout.measured(roundTrip, progress.syncTime(), runningNanos));
+            progress.check(role, runningNanos);
             warnIfStalled(info);
         }
         if (ticks++ % TICKS_BETWEEN_DISK_CHECKS == 0) {
@@ -154,55 +165,13 @@ final class ReplicaWatchdog {
         }
     }
 
-    private void reconnect(DivisionInfo info) {
-        List<RaftPeerId> others = division.getRaftConf().getCurrentPeers().stream()
-                .map(RaftPeer::getId)
-                .filter(peer -> !peer.equals(division.getId()))
-                .toList();
-        boolean isLeaderKnown = info.getLeaderId() != null;
-        for (RaftPeerId peer : reconnects.due(info.getRoleInfoProto(), isLeaderKnown, others, System.nanoTime())) {
-            LOG.debug("reconnecting to a silent master master={} to={}", master, peer);
-            // Closing the old connection can take seconds if its streams do not end.
-            connecting.execute(() -> server.getServerRpc().handleException(peer, new IOException("silent"), true));
-        }
-    }
-
-    /**
-     * Steps down if the term's first entry does not commit although no follower needs an older one. Until the leader is
-     * ready, that entry is its last one. Ratis 3.3.0 sends it only once, which can stop the cluster permanently:
-     *
-     * <ol>
-     *   <li>m3 is down. m1 is elected and sends its first entry to m2.
-     *   <li>m2 stores the entry, but the connection breaks before its answer arrives.
-     *   <li>Heartbeats succeed again, so there is no election. Their answers carry no match index.
-     *   <li>Only a later entry would reveal what m2 has, and a leader that is not ready writes none.
-     * </ol>
-     *
-     * <p>The next leader writes a new first entry. Adding a match index to heartbeat answers would also work, but a
-     * wrong index loses data, whereas a needless election loses a second. {@code StaleConnectionIT} plays this
-     * sequence.
-     */
-    private void stepDownIfNeverReady(DivisionInfo info) {
-        long[] next = info.getFollowerNextIndices(); // null on a follower
-        long last = division.getRaftLog().getNextIndex() - 1;
-        boolean shouldBeReady =
-                next != null && tracker.readyTerm() == 0 && Arrays.stream(next).allMatch(index -> index >= last);
-        if (gettingReady.isStalled(info.getLastAppliedIndex(), shouldBeReady, System.nanoTime())) {
-            LOG.warn(
-                    "giving up leadership, since the term's first entry is not committed master={} term={}",
-                    master,
-                    info.getCurrentTerm());
-            transfer.stepDown();
-        }
-    }
-
     private void warnIfStalled(DivisionInfo info) {
         long applied = info.getLastAppliedIndex();
         long committed = division.getCommitInfos().stream()
                 .mapToLong(CommitInfoProto::getCommitIndex)
                 .max()
                 .orElse(applied);
-        if (applying.isStalled(applied, committed > applied, System.nanoTime())) {
+        if (applying.isStalled(applied, committed > applied, APPLY_TIMEOUT, runningNanos)) {
             LOG.error(
                     "this master is not applying committed entries: restart it, and if"
                             + " that does not help, replace it (jangada masters replace): "
@@ -248,7 +217,7 @@ final class ReplicaWatchdog {
     /** Stops the watchdog and waits for a running check. */
     void stop() {
         thread.shutdownNow();
-        connecting.shutdownNow();
+
         try {
             if (!thread.awaitTermination(1, TimeUnit.SECONDS)) {
                 LOG.warn("the replica watchdog did not stop in time master={}", master);
@@ -256,5 +225,7 @@ final class ReplicaWatchdog {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        peers.close();
+        progress.close();
     }
 }

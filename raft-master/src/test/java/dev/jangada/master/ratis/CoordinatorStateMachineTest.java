@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Reply;
 import dev.jangada.master.ratis.storage.Snapshots;
+import dev.jangada.master.ratis.workaround.SynchronizedStorage;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.FatalErrorHandler;
@@ -138,7 +139,7 @@ class CoordinatorStateMachineTest {
 
     @Test
     void concurrentlyTakenSnapshotBecomesVisible() {
-        Snapshots.SynchronizedStorage storage = new Snapshots.SynchronizedStorage(() -> false);
+        SynchronizedStorage storage = new SynchronizedStorage(() -> false);
         assertThat(storage.updateLatestSnapshot(null)).isNull();
         SingleFileSnapshotInfo taken =
                 new SingleFileSnapshotInfo(new FileInfo(Path.of("snapshot.1_49"), null), TermIndex.valueOf(1, 49));

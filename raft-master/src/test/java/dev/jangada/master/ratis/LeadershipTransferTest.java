@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.LeaderInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -82,7 +83,8 @@ class LeadershipTransferTest {
             sent.add(next);
             return next.answer;
         }));
-        return new LeadershipTransfer(server, division, ClientId.randomId(), new AtomicLong(), executor);
+        return new LeadershipTransfer(
+                server, division, ClientId.randomId(), new AtomicLong(), executor, UnaryOperator.identity());
     }
 
     private Sent next() throws InterruptedException {

@@ -6,22 +6,26 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * TCP proxies in front of masters. A master listens at 127.0.0.1, and the others reach it through its proxy at
  * 127.0.0.2 on the same port.
  */
-public final class Relays implements AutoCloseable {
-    static final String HOST = "127.0.0.2";
+public final class Relays implements TestGroup.Proxy, AutoCloseable {
+    /** The address at which masters behind a proxy know each other. */
+    public static final String HOST = "127.0.0.2";
 
     private final Map<String, Relay> relays = new ConcurrentHashMap<>();
 
-    /** Starts proxying a master's port. */
-    void open(String master, int port) throws IOException {
+    @Override
+    public void open(String master, int port) throws IOException {
         Relay relay = new Relay(new ServerSocket(port, 50, InetAddress.getByName(HOST)));
         relays.put(master, relay);
         run(relay::accept);
@@ -35,6 +39,11 @@ public final class Relays implements AutoCloseable {
     /** Closes all current connections to a master. New connections work. */
     public void cut(String master) {
         relay(master).cut();
+    }
+
+    /** Holds each new connection to any master for a time, and then forwards it at full speed. */
+    public void delayOpening(Duration delay) {
+        relays.values().forEach(relay -> relay.openingDelay = delay);
     }
 
     /** Returns the number of connections to a master so far. */
@@ -63,6 +72,7 @@ public final class Relays implements AutoCloseable {
         private final ServerSocket server;
         private final List<Pair> pairs = new ArrayList<>();
         private int accepted;
+        private volatile Duration openingDelay = Duration.ZERO;
 
         Relay(ServerSocket server) {
             this.server = server;
@@ -72,10 +82,22 @@ public final class Relays implements AutoCloseable {
             while (!server.isClosed()) {
                 try {
                     Socket caller = server.accept();
-                    join(caller);
+                    synchronized (this) {
+                        accepted++;
+                    }
+                    CompletableFuture.delayedExecutor(openingDelay.toMillis(), TimeUnit.MILLISECONDS, Relays::run)
+                            .execute(() -> joinQuietly(caller));
                 } catch (IOException e) {
-                    // The proxy is closed or the master is down. The caller's connection is closed.
+                    // The proxy is closed.
                 }
+            }
+        }
+
+        private void joinQuietly(Socket caller) {
+            try {
+                join(caller);
+            } catch (IOException e) {
+                // The master is down. The caller's connection is closed.
             }
         }
 
@@ -84,7 +106,6 @@ public final class Relays implements AutoCloseable {
                 Pair pair = new Pair(caller, new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort()));
                 synchronized (this) {
                     pairs.add(pair);
-                    accepted++;
                 }
                 run(() -> pair.pump(pair.caller, pair.master));
                 run(() -> pair.pump(pair.master, pair.caller));

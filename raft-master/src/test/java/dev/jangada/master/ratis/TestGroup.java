@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -39,8 +40,8 @@ public final class TestGroup implements AutoCloseable {
     public final FatalRecorder fatal = new FatalRecorder();
     private final Path base;
     private final RaftTuning tuning;
-    private final Map<String, RatisNode> nodes = new TreeMap<>();
-    private final Map<String, LeadershipLog> leaderships = new TreeMap<>();
+    private final Map<String, RatisNode> nodes = new ConcurrentSkipListMap<>();
+    private final Map<String, LeadershipLog> leaderships = new ConcurrentSkipListMap<>();
 
     public TestGroup(Path base, int size, RaftTuning tuning) {
         this(base, LOOPBACK, size, tuning);
@@ -54,13 +55,19 @@ public final class TestGroup implements AutoCloseable {
         this.clusterId = RatisConfiguration.clusterId("test", masters);
     }
 
+    /** Forwards the calls that masters make to {@link Relays#HOST} to the same port of the loopback address. */
+    public interface Proxy {
+        /** Starts to forward a master's port. */
+        void open(String master, int port) throws IOException;
+    }
+
     /** Starts a new group of masters m1, m2 and so on. */
     public static TestGroup started(Path base, int size, RaftTuning tuning) throws MasterStartException {
         return new TestGroup(base, size, tuning).startAll();
     }
 
-    /** Starts a new group of masters that reach each other through relays. */
-    public static TestGroup behind(Relays relays, Path base, int size, RaftTuning tuning)
+    /** Starts a new group of masters that reach each other through proxies. */
+    public static TestGroup behind(Proxy relays, Path base, int size, RaftTuning tuning)
             throws MasterStartException, IOException {
         TestGroup group = new TestGroup(base, Relays.HOST, size, tuning);
         for (MasterAddress master : group.masters) {
@@ -142,6 +149,11 @@ public final class TestGroup implements AutoCloseable {
         return node;
     }
 
+    /** Returns the running masters by their ids. */
+    public Map<String, RatisNode> running() {
+        return new TreeMap<>(nodes);
+    }
+
     public LeadershipLog log(String id) {
         LeadershipLog log = leaderships.get(id);
         if (log == null) {
@@ -157,7 +169,12 @@ public final class TestGroup implements AutoCloseable {
 
     /** Waits for a leader that is ready. */
     public RatisNode leader() {
-        return await().atMost(Timeouts.SHORT)
+        return leader(Timeouts.SHORT);
+    }
+
+    /** Waits at most {@code timeout} for a leader that is ready. */
+    public RatisNode leader(Duration timeout) {
+        return await().atMost(timeout)
                 .pollInterval(Duration.ofMillis(5))
                 .until(
                         () -> nodes.values().stream()
@@ -191,7 +208,7 @@ public final class TestGroup implements AutoCloseable {
         }
     }
 
-    static Command registration(String worker) {
+    public static Command registration(String worker) {
         return new Command.RegisterWorker(
                 new WorkerId(worker),
                 "incarnation",

@@ -197,12 +197,16 @@ final class ArchitectureRules {
     }
 
     private ArchRule mastersLoadNoUserCode() {
+        // A backup is an archive. Only the commands of an operator open it, so no class of a master may use it.
+        String backup = root + ".master.ratis.storage.Backup";
         return noClasses()
                 .that(resideInAnyPackage(in("master"), in("console")))
+                .and(not(describe("are the backup", type -> type.getName().equals(backup))))
                 .should()
                 .dependOnClassesThat(describe(
                         "load classes or open archives",
                         type -> Stream.of(
+                                                backup,
                                                 "java.net.URLClassLoader",
                                                 "java.util.zip.ZipFile",
                                                 "java.util.zip.ZipInputStream")

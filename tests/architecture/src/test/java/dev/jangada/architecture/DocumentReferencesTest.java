@@ -50,12 +50,23 @@ class DocumentReferencesTest {
     /** The names in the internals pages and the records that belong to the JDK, Hadoop or S3. */
     private static final Set<String> FOREIGN_NAMES = Set.of(
             "AbortIncompleteMultipartUpload",
+            "AtomicReference",
             "DataOutput",
+            "DivisionInfo",
+            "DivisionPropertiesImpl",
+            "ExitUtils",
             "FileOutputCommitter",
             "FileSystem",
+            "GrpcServices",
             "Iterable",
+            "JvmPauseMonitor",
+            "RaftServer",
+            "RaftServerImpl",
+            "SegmentedRaftLog",
             "Serializable",
+            "ServerState",
             "ServiceLoader",
+            "SimpleStateMachineStorage",
             "String",
             "System",
             "Writable");

@@ -121,8 +121,29 @@ public record JobOutput(JobRequest request, JobIdentity job) {
             transaction().prepare(mode(dataSet().get(), listing), schemas.get());
         } else if (request.hasOutput()) {
             inputs.storage().checkDisjoint(places, files, directory());
-            area().prepare(request.getOutput().getFiles().getOverwrite());
+            prepareArea(request.getOutput().getFiles().getOverwrite());
         }
+    }
+
+    /**
+     * Prepares the directory, unless it holds what a later job has published. The masters run the jobs of one path in order,
+     * so only a job that a recovery has brought back can find that.
+     */
+    private void prepareArea(boolean overwrite) throws StorageException {
+        Optional<JobIdentity> later = overwrite
+                ? Storages.byPath()
+                        .ancestors(directory())
+                        .get(0)
+                        .publisher()
+                        .filter(other -> other.cluster().equals(job.cluster()) && job.isBeforeJobWithTag(other.tag()))
+                : Optional.empty();
+        if (later.isPresent()) {
+            throw StorageException.permanent("The output " + displayName() + " was published by "
+                    + later.get().job()
+                    + ", which was submitted after " + job.job()
+                    + ". A job does not replace newer data: to replace it, submit the job again.");
+        }
+        area().prepare(overwrite);
     }
 
     /** Prepares the output of a job whose inputs only its plugin knows. */
@@ -175,7 +196,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
                     .orElse("There is no output of a job at " + directory() + ": name the directory that holds "
                             + OutputArea.MANIFEST + "."));
         }
-        area().prepare(true);
+        prepareArea(true);
     }
 
     /**

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.jangada.protocol.v1.WorkerMessage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,6 +34,9 @@ final class LeaderSearch {
     /** Gives more time to the first search, whose TLS handshakes are slow, and to a master whose last Hello has failed. */
     private static final int SLOW_FACTOR = 3;
 
+    /** Limits the timeout of a Hello to about an hour. */
+    private static final int MAX_DOUBLINGS = 8;
+
     /**
      * For this long after losing the leader, rounds follow each other quickly, because an election takes about a
      * second.
@@ -50,6 +54,9 @@ final class LeaderSearch {
     private final Set<String> askedThisRound = new HashSet<>();
     private final Set<String> answered = new HashSet<>();
     private final Set<String> failed = new LinkedHashSet<>();
+    /** How many Hellos in a row each master has left unanswered. */
+    private final Map<String, Integer> timeouts = new HashMap<>();
+
     private @Nullable String hint;
     private @Nullable MasterStream latest;
     private int position;
@@ -129,7 +136,7 @@ final class LeaderSearch {
         }
         MasterStream stream = network.open(address);
         askedThisRound.add(address);
-        long timeout = HELLO_TIMEOUT * (failed.contains(address) ? SLOW_FACTOR : slowness);
+        long timeout = timeout(address);
         open.put(address, new Hello(stream, now, timeout, stream.isReady()));
         latest = stream;
         askAt = now + waitNanos;
@@ -139,6 +146,15 @@ final class LeaderSearch {
     /** Sends a Hello to {@code address} now, and waits for its answer as usual. */
     void ask(String address, long now) {
         ask(address, now, HEDGE * slowness);
+    }
+
+    /**
+     * Returns the time that the next Hello gets. It doubles from the third unanswered one on, because the connection or the
+     * commit of the registration may take any time. A master that is down fails at once, and so causes no backoff.
+     */
+    private long timeout(String address) {
+        int doublings = Math.min(Math.max(0, timeouts.getOrDefault(address, 0) - 1), MAX_DOUBLINGS);
+        return (HELLO_TIMEOUT * (failed.contains(address) ? SLOW_FACTOR : slowness)) << doublings;
     }
 
     private Set<String> unreachable(long now) {
@@ -165,6 +181,7 @@ final class LeaderSearch {
     void refused(MasterStream stream, String reason, long now) {
         answered.add(stream.address());
         failed.remove(stream.address());
+        timeouts.remove(stream.address());
         drop(stream, reason, now);
     }
 
@@ -193,6 +210,7 @@ final class LeaderSearch {
         askedThisRound.clear();
         answered.clear();
         failed.clear();
+        timeouts.clear();
         hint = null;
         latest = null;
         slowness = 1;
@@ -203,6 +221,7 @@ final class LeaderSearch {
         open.replaceAll((address, hello) -> hello.at(now));
         for (Hello hello : List.copyOf(open.values())) {
             if (now - hello.sentAt() >= hello.timeout()) {
+                timeouts.merge(hello.stream().address(), 1, Integer::sum);
                 failed(hello.stream(), "no answer within " + hello.timeout() / 1_000_000 + " ms", now);
             }
         }

@@ -1,6 +1,7 @@
 package dev.jangada.worker.session;
 
 import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.protocol.DiskProbe;
 import dev.jangada.protocol.HealthProbe;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
@@ -59,6 +60,9 @@ public final class Telemetry implements AutoCloseable {
     private final LinkProber prober;
     private final DirectoryChecks directories = new DirectoryChecks();
     private final boolean isEmbedded;
+
+    /** Null in an embedded cluster, which has no other worker to use instead. */
+    private final @Nullable DiskProbe disk;
     /** The counters of finished attempts. Guarded by itself. */
     private final WorkerMetrics.Builder totals = WorkerMetrics.newBuilder();
 
@@ -93,6 +97,7 @@ public final class Telemetry implements AutoCloseable {
         this.directory = directory;
         this.others = others;
         this.resources = measureResources();
+        this.disk = isEmbedded ? null : new DiskProbe(directory.path(), () -> resources = measureResources());
         var unused = threads.scheduleWithFixedDelay(this::measure, 0, 1, TimeUnit.SECONDS);
     }
 
@@ -101,14 +106,22 @@ public final class Telemetry implements AutoCloseable {
         return isEmbedded ? ResourceUse.ofHeap() : directory.measure();
     }
 
+    private long diskStallMillis() {
+        return disk == null ? 0 : disk.stalledMillis();
+    }
+
+    /** Touches no disk, so that it can report one that hangs. */
     private void measure() {
-        resources = measureResources();
+        if (isEmbedded) {
+            resources = measureResources();
+        }
         WorkerMetrics.Builder metrics = others.get();
         synchronized (totals) {
             metrics.mergeFrom(totals.build());
         }
         unreported.set(metrics.setResources(resources)
                 .addAllUnreachableStorage(storageProber.poll(monotonicMillis()))
+                .setDiskStallMillis(diskStallMillis())
                 .setProbeAddress(probeAddress)
                 .setStaleAddress(staleAddress)
                 .setClockMillis(System.currentTimeMillis())
@@ -147,7 +160,8 @@ public final class Telemetry implements AutoCloseable {
         return liveness()
                 .check("leader", now.isAttached(), "attached", "not attached; " + now.problem())
                 .check("shutdown", !now.isDraining(), "not requested", "draining before it exits")
-                .disk(resources);
+                .disk(resources)
+                .writes(diskStallMillis());
     }
 
     void updateStatus(SessionStatus now) {
@@ -272,6 +286,9 @@ public final class Telemetry implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
+        if (disk != null) {
+            disk.close();
+        }
         prober.close();
         storage.close();
         probeThreads.shutdownNow();

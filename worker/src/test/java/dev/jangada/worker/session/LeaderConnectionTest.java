@@ -246,4 +246,20 @@ class LeaderConnectionTest {
         assertThat(core.isAttached()).isTrue();
         assertThat(relayed.isClosed).isTrue();
     }
+
+    /** A connection may take any time to open, and a registration any time to commit. */
+    @Test
+    void helloThatNeedsMinutesIsAnsweredInTheEnd() {
+        pass(0);
+        FakeStream waiting = to("m1");
+        int openSeconds = 0;
+        for (int second = 0; second < 1_000 && openSeconds < 150; second++) {
+            pass(1_000);
+            openSeconds = waiting.isClosed ? 0 : openSeconds + 1;
+            waiting = to("m1");
+        }
+
+        assertThat(waiting.isClosed).isFalse();
+        assertThat(openSeconds).isEqualTo(150);
+    }
 }

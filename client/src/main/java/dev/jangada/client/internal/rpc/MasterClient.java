@@ -11,10 +11,13 @@ import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.data.Warehouse;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.MessageHeaders;
+import dev.jangada.protocol.StallTimeout;
+import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
 import dev.jangada.protocol.v1.ChangeMastersResponse;
 import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.protocol.v1.DownloadBackupRequest;
 import dev.jangada.protocol.v1.DrainWorkerRequest;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.FindJobRequest;
@@ -41,10 +44,13 @@ import dev.jangada.protocol.v1.WorkerInfo;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -412,6 +418,36 @@ public final class MasterClient implements AutoCloseable {
                 ClientGrpc.getResumeJobMethod(),
                 ResumeJobRequest.newBuilder().setJob(job).setChanges(changes).build(),
                 "jobs status " + job);
+    }
+
+    /**
+     * Writes a part of a backup to {@code out}. It waits for a leader, but does not continue with the next one.
+     *
+     * @param artifact the digest of an artifact, or an empty string for a snapshot of the state
+     * @throws IOException if the download or {@code out} fails
+     */
+    public void downloadBackup(String artifact, OutputStream out) throws IOException {
+        LeaderSearch search = search(ClientGrpc.getDownloadBackupMethod());
+        var unused = call(
+                search, ClientGrpc.getListWorkersMethod(), ListWorkersRequest.getDefaultInstance(), Optional::empty);
+        DownloadBackupRequest request = DownloadBackupRequest.newBuilder()
+                .setHeader(view.header())
+                .setArtifact(artifact)
+                .build();
+        try {
+            Iterator<ArtifactChunk> chunks = ClientGrpc.newBlockingStub(channels.to(search.target()))
+                    .withInterceptors(new StallTimeout(timeouts.total()))
+                    .downloadBackup(request);
+            while (chunks.hasNext()) {
+                chunks.next().getBytes().writeTo(out);
+            }
+        } catch (StatusRuntimeException e) {
+            CallFailure failure = CallFailure.of(e);
+            if (failure.refusal().isPresent()) {
+                throw failure.refusal().get();
+            }
+            throw new IOException(search.target() + ": " + failure.text(), e);
+        }
     }
 
     private LeaderSearch search(MethodDescriptor<?, ?> method) {

@@ -65,7 +65,7 @@ public final class ConnectivityProblems {
         storage(soft.availability().storageOutages().stream().filter(outage -> outage.affects(job.spec())))
                 .forEach(problem -> findings.add(problem.getMessage()));
         soft.availability().unavailable().entrySet().stream()
-                .filter(worker -> worker.getValue() == Availability.Reason.DISK_FULL)
+                .filter(worker -> worker.getValue() != Availability.Reason.CUT_OFF)
                 .limit(MAX_SUBJECTS)
                 .forEach(worker -> findings.add("Worker " + worker.getKey() + " gets no tasks: "
                         + worker.getValue().clause() + "."));

@@ -3,6 +3,8 @@ package dev.jangada.console.view.diagnosis;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.command.EventKind;
+import dev.jangada.master.ratis.ReplicaHealth;
+import dev.jangada.protocol.DiskProbe;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
@@ -26,10 +28,13 @@ final class MasterProblems {
     private static final long BEHIND = 1_000;
 
     /**
-     * The limit for the median fsync time. The median keeps one stall from being reported for minutes. For comparison,
-     * etcd recommends a tenth of this value at the 99th percentile.
+     * A disk is slow if writes have recently waited this long, and its median sync has been as slow for minutes. For
+     * comparison, etcd recommends a tenth of this value at the 99th percentile.
      */
-    private static final double SLOW_SYNC_SECONDS = 0.1;
+    private static final long SLOW_SYNC_MILLIS = 100;
+
+    /** A disk is slow if writes have waited this long for most of the last ten seconds. */
+    private static final long SLOW_WAIT_MILLIS = 500;
 
     /**
      * A follower that has not heard from a leader for this long (several election timeouts) is not just waiting for an
@@ -59,7 +64,9 @@ final class MasterProblems {
 
     /** Returns how many more masters can fail before the majority is lost. Negative if it is already lost. */
     private int spare() {
-        int deaf = (int) masters.stream().filter(this::missesLeader).count();
+        int deaf = (int) masters.stream()
+                .filter(master -> missesLeader(master) || master.getDiskStallMillis() >= DiskProbe.STALLED.toMillis())
+                .count();
         return masters.size() - missing.size() - deaf - (masters.size() / 2 + 1);
     }
 
@@ -133,7 +140,16 @@ final class MasterProblems {
             long lag = committed - master.getAppliedIndex();
             if (!master.getAlive()) {
                 problems.add(missing(master));
-            } else if (lag > BEHIND || missesLeader(master)) {
+            } else if (master.getLoopStallMillis() >= ReplicaHealth.LOOP_STALLED.toMillis()) {
+                problems.add(Problems.of(
+                        EventKind.MASTER_BEHIND,
+                        "master/" + master.getId(),
+                        "Master " + master.getId() + " answers, but its scheduler has been stuck for "
+                                + Phrases.duration(master.getLoopStallMillis()) + ".",
+                        "Take a thread dump of it with 'kill -QUIT', report that as a bug, and restart the master.",
+                        ""));
+            } else if ((lag > BEHIND || missesLeader(master))
+                    && diskProblem(master).isEmpty()) {
                 String how = missesLeader(master)
                         ? " is running, but does not hear from the leader, "
                                 + leader.orElseThrow().getId() + "."
@@ -218,15 +234,27 @@ final class MasterProblems {
                                     : ""),
                     hasUploads ? "jangada uploads list" : ""));
         }
-        if (master.getSyncP50Seconds() > SLOW_SYNC_SECONDS) {
+        Optional<String> problem = diskProblem(master);
+        if (problem.isPresent()) {
             boolean leads = master.getRole().equals("LEADER");
             problems.add(Problems.of(
                     EventKind.DISK_SLOW,
                     subject,
-                    disk + " is slow: syncing the log takes "
-                            + Phrases.duration((long) (master.getSyncP50Seconds() * 1000)) + ".",
-                    "Give it a dedicated disk" + (leads ? "; until then, transfer leadership to another master:" : "."),
+                    disk + " " + problem.get() + ".",
+                    "Check that disk, and give the master one of its own"
+                            + (leads ? "; until then, transfer leadership to another master:" : "."),
                     leads ? "jangada masters transfer" : ""));
         }
+    }
+
+    /** Returns a verb phrase about a disk that hangs or is slow. Such a disk also explains why its master lags. */
+    private static Optional<String> diskProblem(MasterInfo master) {
+        long wait = master.getDiskWaitMillis();
+        if (master.getDiskStallMillis() >= DiskProbe.STALLED.toMillis()) {
+            return Optional.of("hangs: a write has been waiting for " + Phrases.duration(master.getDiskStallMillis()));
+        }
+        boolean isSlow = wait >= SLOW_WAIT_MILLIS
+                || (wait > SLOW_SYNC_MILLIS && master.getSyncP50Seconds() * 1000 > SLOW_SYNC_MILLIS);
+        return isSlow ? Optional.of("is slow: writes wait for " + Phrases.duration(wait)) : Optional.empty();
     }
 }

@@ -6,11 +6,13 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.FailedAttempt;
+import dev.jangada.master.leader.HangingWorkers;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.ResourceUse;
@@ -72,6 +74,10 @@ final class WorkerProblems {
                                         + " Free space on the disk of "
                                         + worker.profile().directory() + ". To keep it out of service:",
                                 drain)));
+                soft.metrics(worker.id())
+                        .flatMap(HangingWorkers::reason)
+                        .ifPresent(reason -> problems.add(
+                                hanging(worker, reason, soft.availability().getsTasks(worker))));
                 exclusion
                         .fromAll(worker.id())
                         .map(why -> why + ".")
@@ -105,6 +111,20 @@ final class WorkerProblems {
             }
         }
         return excluded;
+    }
+
+    private static Problem hanging(Worker worker, Availability.Reason reason, boolean getsTasks) {
+        boolean isDisk = reason == Availability.Reason.DISK_HANGS;
+        return Problems.of(
+                isDisk ? EventKind.DISK_SLOW : EventKind.WORKER_EXCLUDED,
+                "worker/" + worker.id(),
+                "Worker " + worker.id() + " answers, but " + reason.clause() + ".",
+                (getsTasks ? "Its tasks wait." : "It gets no tasks meanwhile.")
+                        + (isDisk
+                                ? " Check the disk of " + worker.profile().directory() + ", and its other disks."
+                                : " Check whether that process is stopped, or its host is short of memory.")
+                        + " To keep it out of service:",
+                "jangada workers drain " + worker.id());
     }
 
     /** Describes a flapping worker. Draining is suggested only for an active worker, since no other can be drained. */

@@ -84,11 +84,11 @@ class ClusterDiagnosisTest {
 
     @Test
     void lagAndDisksAreNamedBeyondTheirThresholds() {
-        m1.setSyncP50Seconds(0.1);
+        m1.setSyncP50Seconds(0.1).setDiskWaitMillis(499);
         m2.setAppliedIndex(4_000);
         assertThat(problems()).isEmpty();
 
-        m1.setSyncP50Seconds(0.2);
+        m1.setSyncP50Seconds(0.2).setDiskWaitMillis(200);
         m2.setAppliedIndex(3_999);
         m3.setResources(FULL);
         cluster.measure(W1.worker(), FULL);
@@ -206,12 +206,29 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void diskIsJudgedByItsRecentWrites() {
+        m1.setSyncP50Seconds(3);
+        assertThat(problems()).as("a disk that has recovered").isEmpty();
+
+        m1.setSyncP50Seconds(0.033).setDiskWaitMillis(3_000);
+        assertThat(problems()).containsExactly("DEGRADED DISK_SLOW master/m1");
+    }
+
+    @Test
+    void masterWhoseDiskHangsIsNotBlamedOnTheNetwork() {
+        m2.setDiskStallMillis(20_000).setRole("CANDIDATE").setAppliedIndex(0);
+
+        assertThat(problems()).containsExactly("DEGRADED DISK_SLOW master/m2");
+        assertThat(status().getSummary().getMessage()).contains("The disk of master m2 hangs");
+    }
+
+    @Test
     void masterThatAnswersIsNeverToBeReplaced() {
         m1.setResources(FULL);
-        m2.setSyncP50Seconds(1).setAppliedIndex(0);
+        m2.setDiskWaitMillis(1_000).setAppliedIndex(0);
         m3.setRole("CANDIDATE");
 
-        assertThat(problems()).hasSize(4);
+        assertThat(problems()).hasSize(3);
         assertNoRemovalIsAdvised();
         assertThat(status().getMargins(0)).doesNotContain("masters that can fail");
     }

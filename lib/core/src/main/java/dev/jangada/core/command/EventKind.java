@@ -32,7 +32,7 @@ public enum EventKind {
     MASTER_DOWN,
     /** A master is lagging behind the leader's log. */
     MASTER_BEHIND,
-    /** A master's disk is slow to sync. */
+    /** A disk is slow or hangs. */
     DISK_SLOW,
     /** A disk is nearly full. */
     DISK_FULL,

@@ -1,5 +1,6 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.core.Generations;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
@@ -56,10 +57,13 @@ final class ClusterDecisions {
      * Names the incarnation of the cluster, unless it has a current one. Without incarnations:
      *
      * <ol>
-     *   <li>A cluster is bootstrapped again or recovered, so job ids are used again.
+     *   <li>A cluster is bootstrapped again, so job ids are used again.
      *   <li>The new job-1 finds the manifest of the old job-1 at its output path.
      *   <li>It takes the manifest for its own, and reports success without publishing.
      * </ol>
+     *
+     * <p>Any job that is unfinished by then has survived a recovery, and is paused. It may have finished or been cancelled
+     * in the entries that were lost, so only the operator can tell whether it should run.
      */
     static Reply beginIncarnation(CommandContext context, Command.BeginIncarnation command) {
         if (!Incarnation.isValidName(command.name())) {
@@ -67,7 +71,14 @@ final class ClusterDecisions {
                     Refusal.INVALID, "an incarnation name must have 1 to 32 lower-case letters or digits");
         }
         if (!context.state().incarnation().isCurrentIn(context.position().term())) {
-            context.emit(new Event.IncarnationBegan(command.name()));
+            boolean isRecovery = Generations.of(context.position().term()) > 0;
+            context.emit(
+                    new Event.IncarnationBegan(context.state().incarnation().successor(command.name())));
+            if (isRecovery) {
+                List.copyOf(context.state().liveJobs()).stream()
+                        .filter(job -> job.state().canBeStopped())
+                        .forEach(job -> SuspensionDecisions.pause(context, job));
+            }
         }
         return CommandContext.accepted();
     }

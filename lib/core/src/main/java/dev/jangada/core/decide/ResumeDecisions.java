@@ -10,6 +10,7 @@ import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Job;
@@ -60,7 +61,12 @@ final class ResumeDecisions {
                         "another request to resume " + job
                                 + " is being checked: wait for it, or withdraw it by pausing the job");
             }
-            boolean needsCheck = !onlyContinues(job, request) || (mayHaveNewInputs(job) && !request.keepsResults());
+            if (job.state() == JobState.PUBLISHING && !onlyContinues(job, request)) {
+                return CommandContext.refused(
+                        Refusal.WRONG_STATE, job + " has only its output left to publish: resume it without options");
+            }
+            boolean needsCheck = job.state().isWorking()
+                    && (!onlyContinues(job, request) || (mayHaveNewInputs(job) && !request.keepsResults()));
             Optional<String> problem = JobSpecValidator.validate(request.token(), request.applyTo(job.spec()))
                     .or(() -> needsCheck ? validate(job, request) : Optional.empty());
             if (problem.isPresent()) {

@@ -27,20 +27,27 @@ final class SuspensionDecisions {
 
     static Reply pause(CommandContext context, Command.PauseJob command) {
         return withOpenJob(context, command.job(), "paused", job -> {
-            if (job.resume().pending().isPresent()) {
-                stopAttempts(context, job);
-                context.emit(new Event.ResumeRefused(job.id(), "the request was withdrawn by pausing the job"));
-            } else if (!job.isSuspended()) {
-                suspend(context, job, Optional.empty());
-            }
+            pause(context, job);
             return CommandContext.accepted();
         });
     }
 
-    /** Applies {@code then} to a job that still has a step to run. Otherwise returns a refusal. */
+    /** Pauses a job, or withdraws its request to resume. Only a recovery pauses a job that is publishing. */
+    static void pause(CommandContext context, Job job) {
+        if (job.resume().pending().isPresent()) {
+            stopAttempts(context, job);
+            context.emit(new Event.ResumeRefused(job.id(), "the request was withdrawn by pausing the job"));
+        } else if (!job.isSuspended()) {
+            suspend(context, job, Optional.empty());
+        }
+    }
+
+    /** Applies {@code then} to a job that still has a step to run or is paused. Otherwise returns a refusal. */
     static Reply withOpenJob(CommandContext context, JobId id, String action, Function<Job, Reply> then) {
         return JobDecisions.withJob(
-                context, id, job -> job.state().isWorking() ? then.apply(job) : tooLate(job, action));
+                context,
+                id,
+                job -> job.state().isWorking() || job.isSuspended() ? then.apply(job) : tooLate(job, action));
     }
 
     private static Reply tooLate(Job job, String action) {

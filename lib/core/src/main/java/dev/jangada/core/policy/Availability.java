@@ -27,7 +27,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Determines which workers get no tasks because their disk is full or their links are down. Immutable.
+ * Determines which workers get no tasks because their disk is full, they cannot work, or their links are down.
+ * Immutable.
  *
  * <p>No link between two available workers is known to be down, and failed links alone never remove the last worker.
  * During a network partition, a job therefore runs on one side.
@@ -62,6 +63,10 @@ public final class Availability {
     public enum Reason {
         /** Its disk is full. */
         DISK_FULL("its disk is full"),
+        /** Its disk has not finished a write for a long time. */
+        DISK_HANGS("its disk does not finish writes"),
+        /** One of its executor processes has sent nothing for a long time. */
+        EXECUTOR_HANGS("one of its executors does not respond"),
         /** A link between it and an available worker is down. */
         CUT_OFF("it is cut off from other workers");
 
@@ -99,13 +104,15 @@ public final class Availability {
      *
      * @param fullDisks the free bytes of each worker whose disk counts as full
      * @param staleAddresses the workers that advertise an address that they no longer have; a failed link is their fault
+     * @param hanging the workers that answer but cannot work; they get tasks only if no other worker does
      */
     public static Availability of(
             ClusterState state,
             List<FailedLink> failedLinks,
             Map<WorkerId, Long> fullDisks,
-            Set<WorkerId> staleAddresses) {
-        if (failedLinks.isEmpty() && fullDisks.isEmpty()) {
+            Set<WorkerId> staleAddresses,
+            Map<WorkerId, Reason> hanging) {
+        if (failedLinks.isEmpty() && fullDisks.isEmpty() && hanging.isEmpty()) {
             return ALL;
         }
         Map<WorkerId, Integer> slots = new TreeMap<>();
@@ -121,6 +128,13 @@ public final class Availability {
                 unavailable.put(worker, Reason.DISK_FULL);
             }
         });
+        if (!hanging.keySet().containsAll(slots.keySet())) {
+            hanging.forEach((worker, reason) -> {
+                if (slots.remove(worker) != null) {
+                    unavailable.put(worker, reason);
+                }
+            });
+        }
         Map<WorkerId, Set<WorkerId>> conflicts = conflicts(failedLinks);
         List<WorkerId> order = byPreference(slots, conflicts, failing(state));
         order.sort(Comparator.comparing(staleAddresses::contains));
@@ -307,23 +321,19 @@ public final class Availability {
 
     /**
      * Returns commands that release the map and reduce attempts queued on unavailable workers, which would otherwise
-     * fail one by one. Attempts that have started may still succeed and are not released.
+     * fail one by one. Attempts that have started may still succeed, and are released only if their worker's disk hangs.
      */
     public List<Command.ReleaseAttempt> releases(ClusterState state) {
         List<Command.ReleaseAttempt> releases = new ArrayList<>();
         unavailable.forEach((id, reason) -> {
             for (Attempt attempt : state.worker(id).map(Worker::liveById).orElse(List.of())) {
-                if (mayRelease(state, attempt)) {
+                if ((isQueued(attempt) || reason == Reason.DISK_HANGS) && isWithinLossBudget(state, attempt)) {
                     String why = "taken back from worker " + id + ": " + reason.clause();
                     releases.add(new Command.ReleaseAttempt(attempt.id(), attempt.worker(), why));
                 }
             }
         });
         return releases;
-    }
-
-    private static boolean mayRelease(ClusterState state, Attempt attempt) {
-        return isQueued(attempt) && isWithinLossBudget(state, attempt);
     }
 
     static boolean isQueued(Attempt attempt) {

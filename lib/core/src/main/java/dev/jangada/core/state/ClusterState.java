@@ -3,6 +3,7 @@ package dev.jangada.core.state;
 import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.Generations;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.LogFormat;
@@ -191,9 +192,14 @@ public final class ClusterState {
         return jobsSubmitted;
     }
 
+    /** Returns the number below those of all future jobs. It jumps at a recovery, beyond the ids of the lost jobs. */
+    public long lastJobNumber() {
+        return Generations.jobsBefore(Generations.of(incarnation.term())) + jobsSubmitted;
+    }
+
     /** Returns the id that the next job will get. */
     public JobId nextJobId() {
-        return new JobId("job-" + (jobsSubmitted + 1));
+        return new JobId("job-" + (lastJobNumber() + 1));
     }
 
     /** Returns all retained jobs, in submission order. */

@@ -176,7 +176,7 @@ public final class Invariants {
                 checks == (job.resume().pending().isPresent() ? 1 : 0),
                 "its checks do not match its request to resume",
                 job);
-        require(!isSuspended || job.state().isWorking(), "it is suspended without work to resume", job);
+        require(!isSuspended || job.state().canBeStopped(), "it is suspended without work to resume", job);
         require(
                 !job.state().isWorking()
                         || job.state() == JobState.SUBMITTED

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,7 @@ class AvailabilityTest {
     }
 
     private Availability with(FailedLink... cuts) {
-        return Availability.of(world.state(), List.of(cuts), Map.of(), Set.of());
+        return Availability.of(world.state(), List.of(cuts), Map.of(), Set.of(), Map.of());
     }
 
     private static List<String> out(Availability availability) {
@@ -57,9 +58,9 @@ class AvailabilityTest {
     void workerWithAStaleAddressIsBlamedForTheLinksToIt() {
         List<FailedLink> cuts = List.of(cut(w2, w1));
 
-        assertThat(out(Availability.of(world.state(), cuts, Map.of(), Set.of(w1.worker()))))
+        assertThat(out(Availability.of(world.state(), cuts, Map.of(), Set.of(w1.worker()), Map.of())))
                 .containsExactly("w1");
-        assertThat(out(Availability.of(world.state(), List.of(), Map.of(), Set.of(w1.worker()))))
+        assertThat(out(Availability.of(world.state(), List.of(), Map.of(), Set.of(w1.worker()), Map.of())))
                 .isEmpty();
     }
 
@@ -79,7 +80,7 @@ class AvailabilityTest {
                     cuts.add(pairs.get(pair));
                 }
             }
-            List<String> out = out(Availability.of(world.state(), cuts, Map.of(), Set.of()));
+            List<String> out = out(Availability.of(world.state(), cuts, Map.of(), Set.of(), Map.of()));
             List<Set<String>> ends = cuts.stream()
                     .map(cut -> Set.of(cut.from().value(), cut.to().id()))
                     .toList();
@@ -110,7 +111,7 @@ class AvailabilityTest {
     void sideThatCannotWorkIsNotChosen() {
         List<FailedLink> cuts = List.of(cut(w1, w2));
         assertThat(out(with(cut(w1, w2)))).containsExactly("w2");
-        assertThat(Availability.of(world.state(), cuts, Map.of(w1.worker(), 0L), Set.of())
+        assertThat(Availability.of(world.state(), cuts, Map.of(w1.worker(), 0L), Set.of(), Map.of())
                         .unavailable())
                 .isEqualTo(Map.of(w1.worker(), Availability.Reason.DISK_FULL));
 
@@ -127,10 +128,14 @@ class AvailabilityTest {
     void fullDiskGetsNoTasksUnlessAllAreNearlyFull() {
         world.planned(w1, 3, 1);
         long some = Availability.LAST_RESORT_BYTES;
-        assertThat(place(Availability.of(world.state(), List.of(), Map.of(w1.worker(), some), Set.of())))
+        assertThat(place(Availability.of(world.state(), List.of(), Map.of(w1.worker(), some), Set.of(), Map.of())))
                 .containsExactly("MAP w2@1");
         assertThat(out(Availability.of(
-                        world.state(), List.of(), Map.of(w1.worker(), some, w2.worker(), some - 1), Set.of())))
+                        world.state(),
+                        List.of(),
+                        Map.of(w1.worker(), some, w2.worker(), some - 1),
+                        Set.of(),
+                        Map.of())))
                 .containsExactly("w2");
     }
 
@@ -182,7 +187,7 @@ class AvailabilityTest {
     void jobCanBeCancelledWhenAllDisksAreFull() {
         JobId job = world.planned(w1, 3, 1);
         Availability none =
-                Availability.of(world.state(), List.of(), Map.of(w1.worker(), 0L, w2.worker(), 0L), Set.of());
+                Availability.of(world.state(), List.of(), Map.of(w1.worker(), 0L, w2.worker(), 0L), Set.of(), Map.of());
         assertThat(place(none)).isEmpty();
         world.apply(new Command.CancelJob(job, "no room"));
         assertThat(place(none)).containsExactly("ABORT w1@1");
@@ -196,7 +201,7 @@ class AvailabilityTest {
             world.commitMap(world.run(map(job, index), w1), w1);
         }
         assertThat(place(Availability.ALL)).containsExactly("MAP w1@1");
-        assertThat(place(Availability.of(world.state(), List.of(), Map.of(w1.worker(), 0L), Set.of())))
+        assertThat(place(Availability.of(world.state(), List.of(), Map.of(w1.worker(), 0L), Set.of(), Map.of())))
                 .containsExactly("MAP w2@1");
     }
 
@@ -269,5 +274,16 @@ class AvailabilityTest {
                 .isTrue();
         assertThat(new StorageOutage(w1.worker(), "s3://other", "timed out").affects(spec))
                 .isFalse();
+    }
+
+    @Test
+    void workerThatCannotWorkGetsNoTasksUnlessNoOtherCan() {
+        Map<WorkerId, Availability.Reason> hanging = new TreeMap<>(Map.of(w1.worker(), Availability.Reason.DISK_HANGS));
+        assertThat(out(Availability.of(world.state(), List.of(), Map.of(), Set.of(), hanging)))
+                .containsExactly("w1");
+
+        world.state().workers().forEach(worker -> hanging.put(worker.id(), Availability.Reason.EXECUTOR_HANGS));
+        assertThat(out(Availability.of(world.state(), List.of(), Map.of(), Set.of(), hanging)))
+                .isEmpty();
     }
 }

@@ -3,6 +3,7 @@ package dev.jangada.master.grpc.peer;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.protocol.AdaptiveTimeout;
 import dev.jangada.protocol.PortCheck;
 import dev.jangada.protocol.SingleResponse;
 import dev.jangada.protocol.StallTimeout;
@@ -42,7 +43,7 @@ public final class PeerCalls implements AutoCloseable {
     private static final Duration SURVEY_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration SURVEY_CACHE_TIME = Duration.ofMillis(900);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration ARTIFACTS_TIMEOUT = Duration.ofSeconds(8);
+
     private static final Duration SAMPLES_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TRANSFER_STALL = Duration.ofSeconds(20);
 
@@ -51,6 +52,9 @@ public final class PeerCalls implements AutoCloseable {
     private final ReplicatedCore core;
     private final Function<DescribeRequest, MasterInfo> self;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+    /** A submission fails if this time passes without an answer. */
+    private final AdaptiveTimeout artifactsTimeout = new AdaptiveTimeout(Duration.ofSeconds(8));
+
     private final PeerLinks links = new PeerLinks();
     private CompletableFuture<List<MasterInfo>> cachedSurvey = new CompletableFuture<>();
     private CompletableFuture<List<PeerLink>> raftPorts = CompletableFuture.completedFuture(List.of());
@@ -244,8 +248,17 @@ public final class PeerCalls implements AutoCloseable {
         FindMissingArtifactsRequest.Builder request =
                 FindMissingArtifactsRequest.newBuilder().setHeader(header()).addAllDigests(digests);
         submitter.ifPresent(request::setSubmitter);
+        Duration timeout = artifactsTimeout.current();
+        long start = System.nanoTime();
         return SingleResponse.<FindMissingArtifactsResponse>of(
-                        answer -> stub(master, ARTIFACTS_TIMEOUT).findMissingArtifacts(request.build(), answer))
+                        answer -> stub(master, timeout).findMissingArtifacts(request.build(), answer))
+                .whenComplete((answer, failure) -> {
+                    if (failure == null) {
+                        artifactsTimeout.completed(Duration.ofNanos(System.nanoTime() - start));
+                    } else if (Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                        artifactsTimeout.expired(timeout);
+                    }
+                })
                 .thenApply(FindMissingArtifactsResponse::getDigestsList);
     }
 

@@ -36,6 +36,7 @@ import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
 import dev.jangada.protocol.v1.ChangeMastersResponse;
 import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.protocol.v1.DownloadBackupRequest;
 import dev.jangada.protocol.v1.DrainWorkerRequest;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
@@ -342,11 +343,28 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         return Errors.exception(
                 ErrorCode.UNKNOWN_JOB,
                 "there is no job " + id
-                        + (number == 0 || number > state.jobsSubmitted()
+                        + (number == 0 || number > state.lastJobNumber()
                                 ? ": it was never submitted"
-                                : " any more: it has ended, and its summary was dropped, because it was older than the"
-                                        + " masters' --job-retention or newer jobs needed the space; jangada events"
-                                        + " may still show how it ended"));
+                                : number <= state.lastJobNumber() - state.jobsSubmitted()
+                                        ? ": it is from before the recovery of the masters, and was lost in it or has been dropped since"
+                                        : " any more: it has ended, and its summary was dropped, because it was older than the"
+                                                + " masters' --job-retention or newer jobs needed the space; jangada events"
+                                                + " may still show how it ended"));
+    }
+
+    @Override
+    public void downloadBackup(DownloadBackupRequest request, StreamObserver<ArtifactChunk> call) {
+        try {
+            var unused = guard.leader(request.getHeader());
+        } catch (RuntimeException e) {
+            call.onError(Responses.status(guard, e));
+            return;
+        }
+        if (request.getArtifact().isEmpty()) {
+            artifacts.sendSnapshot((ServerCallStreamObserver<ArtifactChunk>) call);
+        } else {
+            artifacts.send(request.getArtifact(), (ServerCallStreamObserver<ArtifactChunk>) call);
+        }
     }
 
     @Override

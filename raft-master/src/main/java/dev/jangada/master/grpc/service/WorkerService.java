@@ -131,6 +131,10 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                 return;
             }
             LeaderSession session = leader;
+            if (session != null && !guard.currentLeadership().session().equals(Optional.of(session))) {
+                end(); // The loop closes its streams when the term ends, but it may be stuck.
+                return;
+            }
             if (message.getPing() && session != null) {
                 // Answered here, because a leader whose loop is busy has not failed.
                 forward(LeaderMessage.newBuilder()

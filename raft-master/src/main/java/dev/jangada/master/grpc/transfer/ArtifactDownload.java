@@ -34,8 +34,16 @@ public final class ArtifactDownload {
 
     /** Starts sending the artifact, which must be stored on {@code disk}. */
     synchronized void begin(ArtifactRepository disk) throws IOException {
-        length = disk.length(digest);
-        bytes = disk.open(digest);
+        begin(disk.length(digest), disk.open(digest));
+    }
+
+    /** Starts sending {@code content}, and closes it at the end. */
+    synchronized void begin(long contentLength, InputStream content) {
+        length = contentLength;
+        bytes = content;
+        if (isOver) {
+            close();
+        }
         send();
     }
 

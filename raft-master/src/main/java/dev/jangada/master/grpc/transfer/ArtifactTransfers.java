@@ -1,12 +1,15 @@
 package dev.jangada.master.grpc.transfer;
 
 import com.google.protobuf.ByteString;
+import dev.jangada.api.internal.Causes;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.master.artifact.ArtifactRepository;
 import dev.jangada.master.artifact.UploadSpace;
+import dev.jangada.master.codec.SnapshotCodec;
 import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.ErrorCode;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -286,6 +290,30 @@ public final class ArtifactTransfers implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             download.fail(e);
         }
+    }
+
+    /** Streams a snapshot that includes every change acknowledged before this call. */
+    public void sendSnapshot(ServerCallStreamObserver<ArtifactChunk> call) {
+        ArtifactDownload download = new ArtifactDownload(guard, "", call);
+        ReplicatedCore core = guard.core();
+        var unused = core.readPoint()
+                .thenAcceptAsync(
+                        index -> {
+                            // Only the copy is made under the lock of the state.
+                            var copy = core.read(state -> Map.entry(core.applied(), state.image()));
+                            ByteString snapshot = SnapshotCodec.encode(
+                                            guard.clusterId(),
+                                            copy.getKey().term(),
+                                            copy.getKey().index(),
+                                            copy.getValue())
+                                    .toByteString();
+                            download.begin(snapshot.size(), snapshot.newInput());
+                        },
+                        copying)
+                .exceptionally(failure -> {
+                    download.fail(new CompletionException(Causes.unwrap(failure)));
+                    return null;
+                });
     }
 
     private void fetchAndSend(String digest, ArtifactDownload download) {

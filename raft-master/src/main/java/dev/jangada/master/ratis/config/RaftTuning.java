@@ -10,8 +10,8 @@ import java.time.Duration;
  * @param electionTimeoutMax the upper bound of the election timeout, before any {@link ElectionBackoff}
  * @param firstElectionMin the lower bound for the first election after a start
  * @param firstElectionMax the upper bound for the first election after a start
- * @param stepDownAfter how long a leader may go without hearing from a majority
- * @param closeAfterPause the longest process pause after which the replica keeps running
+ * @param waitAfterStepDown how long a leader that has lost its majority does not stand for election
+ * @param scale the value of {@code --timeout-scale}, which the durations of this record already include
  * @param segmentBytes the size of a log segment
  * @param preallocatedBytes the increment by which a segment file grows
  * @param snapshotEntries the number of log entries between snapshots
@@ -26,8 +26,8 @@ public record RaftTuning(
         Duration electionTimeoutMax,
         Duration firstElectionMin,
         Duration firstElectionMax,
-        Duration stepDownAfter,
-        Duration closeAfterPause,
+        Duration waitAfterStepDown,
+        int scale,
         long segmentBytes,
         long preallocatedBytes,
         long snapshotEntries,
@@ -47,7 +47,7 @@ public record RaftTuning(
                 Duration.ofMillis(200),
                 Duration.ofMillis(500),
                 Duration.ofSeconds(1),
-                Duration.ofSeconds(300),
+                1,
                 2 * MIB,
                 MIB,
                 10_000,
@@ -58,15 +58,15 @@ public record RaftTuning(
                 256 * MIB);
     }
 
-    /** Returns the tuning for a single embedded master. It elects itself immediately and survives a laptop's sleep. */
+    /** Returns the tuning for a single embedded master. It elects itself immediately. */
     public static RaftTuning single() {
         return new RaftTuning(
                 Duration.ofMillis(300),
                 Duration.ofMillis(600),
                 Duration.ofMillis(1),
                 Duration.ofMillis(10),
-                Duration.ofHours(1),
-                Duration.ofDays(1),
+                Duration.ofSeconds(1),
+                1,
                 8 * MIB,
                 64 * KIB,
                 20_000,
@@ -84,15 +84,15 @@ public record RaftTuning(
                 electionTimeoutMax.multipliedBy(factor),
                 firstElectionMin,
                 firstElectionMax,
-                stepDownAfter.multipliedBy(factor),
-                closeAfterPause.multipliedBy(factor),
+                waitAfterStepDown.multipliedBy(factor),
+                scale * factor,
                 segmentBytes,
                 preallocatedBytes,
                 snapshotEntries,
                 retainedSnapshots,
                 retainedEntries,
                 snapshotAtStop,
-                reconnects,
+                reconnects.scaled(factor),
                 freeSpaceMinBytes);
     }
 
@@ -108,8 +108,8 @@ public record RaftTuning(
                 electionTimeoutMax,
                 firstElectionMin,
                 firstElectionMax,
-                stepDownAfter,
-                closeAfterPause,
+                waitAfterStepDown,
+                scale,
                 bytesPerSegment,
                 Math.min(preallocatedBytes, bytesPerSegment),
                 entries,

@@ -1,18 +1,11 @@
 package dev.jangada.master.ratis.config;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
-import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
-import org.apache.ratis.protocol.RaftPeerId;
+import java.util.OptionalLong;
 
 /**
- * Decides when to reconnect to silent masters. Ratis has no keep-alive or idle timeout for its connections. Without
- * this policy:
+ * Decides when to replace the connection to one silent master. Ratis has no keep-alive or idle timeout for its
+ * connections. Without this policy:
  *
  * <ol>
  *   <li>The host of follower m2 vanishes without closing its connections.
@@ -22,64 +15,81 @@ import org.apache.ratis.protocol.RaftPeerId;
  *   <li>When another follower stops, the cluster commits nothing, although a majority is running.
  * </ol>
  *
+ * <p>A connection that is still opening is silent too. Each replacement therefore gets twice the time of the one before
+ * it. A connection that has failed is not opening, and is replaced at a constant interval. That ends the backoff of gRPC,
+ * which would grow to two minutes.
+ *
  * <p>With the default times, a dead connection delays a follower by about seven seconds. Three pass in silence, and
  * Ratis waits three more for the old streams to end.
  *
  * <p>The caller supplies the time. Not thread-safe.
  */
 public final class ReconnectPolicy {
+    /** The usual times apply again after the master has not been silent for this long. */
+    static final Duration RECOVERY = Duration.ofMinutes(1);
+
+    private static final int MAX_DOUBLINGS = 9;
+
     private final Times times;
-    private final Map<RaftPeerId, Long> last = new HashMap<>();
-    private long leaderKnownNanos;
+    private OptionalLong replacedNanos = OptionalLong.empty();
+    private long silentAtNanos;
+
+    /** The number of connections in a row that were replaced although they had not failed. */
+    private int unanswered;
 
     /**
      * The timeouts for reconnecting.
      *
      * @param silence how long a leader tolerates a silent follower
-     * @param leaderless how long a master may be without a leader before it reconnects to all peers, and how long a
-     *     leader may take to become ready
-     * @param pause the minimum interval between reconnects to one peer
+     * @param opening how long a connection may take to open at first, which is also how long a leader may commit nothing
+     * @param pause the interval between replacements of a connection that has failed
      */
-    public record Times(Duration silence, Duration leaderless, Duration pause) {
-        /**
-         * The defaults. The leaderless timeout exceeds an election on a busy machine, so that reconnects do not disrupt
-         * one.
-         */
+    public record Times(Duration silence, Duration opening, Duration pause) {
+        /** The defaults. A connection gets longer than an election takes on a busy machine, so that none is disrupted. */
         static final Times USUAL = new Times(Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofSeconds(5));
+
+        Times scaled(int factor) {
+            return new Times(silence.multipliedBy(factor), opening.multipliedBy(factor), pause.multipliedBy(factor));
+        }
     }
 
-    public ReconnectPolicy(Times times, long nowNanos) {
+    public ReconnectPolicy(Times times) {
         this.times = times;
-        this.leaderKnownNanos = nowNanos;
     }
 
     /**
-     * Returns the peers to reconnect to now. A leader reconnects to silent followers. Any other master reconnects to
-     * all peers if it has been without a leader for too long.
+     * Returns whether to replace the connection now.
      *
-     * @param role this master's Ratis role
-     * @param isLeaderKnown whether this master is the leader or knows the leader
-     * @param others the other masters
+     * @param silence how long this master has been waiting for any answer of the other
+     * @param isLeader whether this master leads, and so has had a working connection
+     * @param hasFailed whether the latest call has failed, instead of being unanswered
      */
-    public List<RaftPeerId> due(
-            RoleInfoProto role, boolean isLeaderKnown, Collection<RaftPeerId> others, long nowNanos) {
-        if (isLeaderKnown) {
-            leaderKnownNanos = nowNanos;
-        }
-        List<RaftPeerId> silent = new ArrayList<>();
-        if (role.hasLeaderInfo()) {
-            for (ServerRpcProto follower : role.getLeaderInfo().getFollowerInfoList()) {
-                if (follower.getLastRpcElapsedTimeMs() >= times.silence().toMillis()) {
-                    silent.add(RaftPeerId.valueOf(follower.getId().getId()));
-                }
+    public boolean isDue(Duration silence, boolean isLeader, boolean hasFailed, long nowNanos) {
+        if (silence.compareTo(times.silence()) < 0) {
+            if (nowNanos - silentAtNanos >= RECOVERY.toNanos()) {
+                unanswered = 0;
             }
-        } else if (nowNanos - leaderKnownNanos >= times.leaderless().toNanos()) {
-            silent.addAll(others);
+            return false;
         }
-        silent.removeIf(peer -> last.containsKey(peer)
-                && nowNanos - last.get(peer) < times.pause().toNanos());
-        silent.forEach(peer -> last.put(peer, nowNanos));
-        last.keySet().retainAll(others);
-        return silent;
+        silentAtNanos = nowNanos;
+        long waitedNanos = replacedNanos.isPresent()
+                ? Math.min(silence.toNanos(), nowNanos - replacedNanos.getAsLong())
+                : silence.toNanos();
+        if (waitedNanos < timeout(isLeader, hasFailed).toNanos()) {
+            return false;
+        }
+        replacedNanos = OptionalLong.of(nowNanos);
+        unanswered = hasFailed ? 1 : Math.min(unanswered + 1, MAX_DOUBLINGS + 1);
+        return true;
+    }
+
+    private Duration timeout(boolean isLeader, boolean hasFailed) {
+        if (hasFailed) {
+            return times.pause();
+        }
+        if (unanswered == 0) {
+            return isLeader ? times.silence() : times.opening();
+        }
+        return times.opening().multipliedBy(1L << (unanswered - 1));
     }
 }

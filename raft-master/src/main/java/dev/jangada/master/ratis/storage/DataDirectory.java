@@ -4,6 +4,8 @@ import dev.jangada.api.internal.Platform;
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.StartMode;
+import dev.jangada.master.ratis.workaround.OfflineLog;
+import dev.jangada.master.replication.DurableFiles;
 import dev.jangada.master.replication.HandshakeClient;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
@@ -15,11 +17,13 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -46,6 +50,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+
+    /** The file that names the next generation while a recovery is under way. */
+    private static final String RECOVERY = "recovery";
 
     private final Path directory;
     private final FileChannel lockFile;
@@ -132,8 +139,9 @@ public final class DataDirectory {
                 cause);
     }
 
-    private static void refuseHalfRecovered(Path directory, MasterIdentity identity) throws MasterStartException {
-        if (Files.exists(groupDirectory(directory, identity, identity.generation() + 1))) {
+    private static void refuseHalfRecovered(Path directory, MasterIdentity identity)
+            throws IOException, MasterStartException {
+        if (unfinishedRecovery(directory, identity).isPresent()) {
             throw new MasterStartException(
                     Reason.STORAGE_MISSING,
                     "the recovery of master " + identity.masterId() + " was interrupted: run 'jangada masters recover"
@@ -364,7 +372,7 @@ public final class DataDirectory {
                 .resolve("raft-meta"));
     }
 
-    private static Path groupDirectory(Path directory, MasterIdentity identity, long generation) {
+    static Path groupDirectory(Path directory, MasterIdentity identity, long generation) {
         return directory
                 .resolve("raft")
                 .resolve(RaftPeers.groupId(identity.clusterId(), generation)
@@ -400,10 +408,32 @@ public final class DataDirectory {
         }
     }
 
+    /** Returns the generation that an interrupted recovery was about to start. */
+    OptionalLong unfinishedRecovery() throws IOException {
+        return unfinishedRecovery(directory, identity);
+    }
+
+    private static OptionalLong unfinishedRecovery(Path directory, MasterIdentity identity) throws IOException {
+        Path file = directory.resolve(RECOVERY);
+        try {
+            long next =
+                    Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
+            return next > identity.generation() ? OptionalLong.of(next) : OptionalLong.empty();
+        } catch (NumberFormatException e) {
+            throw new IOException(file + " is damaged", e);
+        }
+    }
+
+    /** Records that a recovery into this generation is under way. */
+    void beginRecovery(long generation) throws IOException {
+        DurableFiles.replace(directory.resolve(RECOVERY), (generation + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Records that a new generation of the cluster starts with only this master. */
     void beginGeneration(long generation) throws IOException {
         identity = identity.inGeneration(generation);
         identity.write(directory);
+        Files.delete(directory.resolve(RECOVERY));
     }
 
     /** Records that this master was removed from its cluster and must not start again. */

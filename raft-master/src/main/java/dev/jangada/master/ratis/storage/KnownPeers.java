@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis.storage;
 
+import dev.jangada.master.replication.DurableFiles;
 import dev.jangada.master.replication.PeerHandshake;
 import dev.jangada.master.replication.PeerHandshake.KnownPeer;
 import java.io.IOException;
@@ -9,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The persistent record of the other masters, in the file {@code peers}. Each line has a master's member id, API
@@ -24,6 +27,10 @@ public final class KnownPeers {
 
     private final Path directory;
     private final Map<String, KnownPeer> known = new TreeMap<>();
+    /** Held while the file is written. The lock of this object is not, because a disk can hang. */
+    private final Lock writing = new ReentrantLock();
+
+    private boolean isWriteDue;
     private long writtenAt;
 
     private KnownPeers(Path directory) {
@@ -73,7 +80,23 @@ public final class KnownPeers {
      *
      * <p>Otherwise a master with an old disk would overwrite the only evidence against it, and pass its next check.
      */
-    public synchronized void note(PeerHandshake met, long nowNanos) throws IOException {
+    public void note(PeerHandshake met, long nowNanos) throws IOException {
+        remember(met, nowNanos);
+        // A caller does not wait for another's write. Otherwise a disk that hangs would take all threads of the API.
+        while (isWriteDue() && writing.tryLock()) {
+            try {
+                DurableFiles.replace(directory.resolve(FILE), takeContent());
+            } finally {
+                writing.unlock();
+            }
+        }
+    }
+
+    private synchronized boolean isWriteDue() {
+        return isWriteDue;
+    }
+
+    private synchronized void remember(PeerHandshake met, long nowNanos) {
         KnownPeer before = known.get(met.master());
         boolean contradicts = before != null
                 && (!before.disk().equals(met.disk())
@@ -89,18 +112,19 @@ public final class KnownPeers {
                 before == null || before.boot() != now.boot() || !before.api().equals(now.api());
         boolean hasGrown = before != null && before.index() != index && nowNanos - writtenAt > NANOS_BETWEEN_WRITES;
         if (isNews || hasGrown) {
-            write();
+            isWriteDue = true;
             writtenAt = nowNanos;
         }
     }
 
-    private void write() throws IOException {
+    private synchronized byte[] takeContent() {
+        isWriteDue = false;
         StringBuilder text = new StringBuilder();
         for (KnownPeer one : known.values()) {
             text.append(String.join(
                             " ", one.master(), one.api(), one.disk(), one.boot() + " " + one.index(), one.start()))
                     .append('\n');
         }
-        DurableFiles.replace(directory.resolve(FILE), text.toString().getBytes(StandardCharsets.UTF_8));
+        return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

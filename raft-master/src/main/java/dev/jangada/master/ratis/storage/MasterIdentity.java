@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis.storage;
 
+import dev.jangada.master.replication.DurableFiles;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;

@@ -2,18 +2,21 @@ package dev.jangada.master.ratis.storage;
 
 import dev.jangada.api.internal.Platform;
 import dev.jangada.core.Generations;
+import dev.jangada.core.LogFormat;
+import dev.jangada.master.ratis.workaround.CommitMark;
+import dev.jangada.master.ratis.workaround.OfflineLog;
+import dev.jangada.master.replication.AppliedCore;
+import dev.jangada.master.replication.DurableFiles;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.master.replication.MemberIds;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
@@ -44,14 +47,19 @@ public final class QuorumRecovery implements AutoCloseable {
     private final TermIndex last;
     private final RaftPeerProto self;
     private final List<String> others;
-    private final long generation;
+    private final List<UnfinishedJob> jobs;
 
-    private QuorumRecovery(DataDirectory directory, TermIndex last, RaftPeerProto self, List<String> others) {
+    private QuorumRecovery(
+            DataDirectory directory,
+            TermIndex last,
+            RaftPeerProto self,
+            List<String> others,
+            List<UnfinishedJob> jobs) {
         this.directory = directory;
         this.last = last;
         this.self = self;
         this.others = others;
-        this.generation = directory.identity().generation() + 1;
+        this.jobs = jobs;
     }
 
     /**
@@ -64,8 +72,9 @@ public final class QuorumRecovery implements AutoCloseable {
         try {
             MasterIdentity identity = data.identity();
             Path from = data.groupDirectory(identity.generation());
-            Path to = data.groupDirectory(identity.generation() + 1);
-            Path log = Files.exists(from) ? from : to;
+            Path log = Files.exists(from)
+                    ? from
+                    : data.groupDirectory(data.unfinishedRecovery().orElse(identity.generation()));
             if (!Files.exists(log.resolve("current").resolve("raft-meta"))) {
                 throw new MasterStartException(
                         Reason.STORAGE_MISSING,
@@ -80,7 +89,7 @@ public final class QuorumRecovery implements AutoCloseable {
                     configuration[0] = entry;
                 }
             });
-            return of(data, stopped.last(), configuration[0]);
+            return of(data, stopped.last(), configuration[0], replay(identity.clusterId(), stopped));
         } catch (IOException | RuntimeException e) {
             data.closeQuietly();
             throw new MasterStartException(
@@ -94,12 +103,34 @@ public final class QuorumRecovery implements AutoCloseable {
         }
     }
 
+    /** Applies the whole log, as the master will after the recovery, and returns the jobs that have not ended. */
+    private static List<UnfinishedJob> replay(String cluster, OfflineLog log) throws IOException {
+        AppliedCore core = new AppliedCore(cluster, LogFormat.latest());
+        TermIndex snapshot = log.lastSnapshot();
+        if (snapshot.getIndex() >= 0) {
+            core.restore(
+                    new Snapshots(cluster, LogFormat.latest())
+                            .read(log.snapshotFile(snapshot), snapshot)
+                            .state(),
+                    new AppliedCore.LogPosition(snapshot.getTerm(), snapshot.getIndex()));
+        }
+        log.read(entry -> {
+            if (entry.hasStateMachineLogEntry() && entry.getIndex() > core.appliedIndex()) {
+                core.apply(
+                        new AppliedCore.LogPosition(entry.getTerm(), entry.getIndex()),
+                        entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+            }
+        });
+        return core.read(UnfinishedJob::of);
+    }
+
     private static @Nullable LogEntryProto configurationFile(Path group) throws IOException {
         Path file = group.resolve("current").resolve("raft-meta.conf");
         return Files.exists(file) ? LogEntryProto.parseFrom(Files.readAllBytes(file)) : null;
     }
 
-    private static QuorumRecovery of(DataDirectory data, TermIndex last, @Nullable LogEntryProto configuration)
+    private static QuorumRecovery of(
+            DataDirectory data, TermIndex last, @Nullable LogEntryProto configuration, List<UnfinishedJob> jobs)
             throws MasterStartException {
         List<String> others = new ArrayList<>();
         RaftPeerProto self = null;
@@ -122,7 +153,7 @@ public final class QuorumRecovery implements AutoCloseable {
                     "master " + data.identity().masterId()
                             + " has not become a member of its cluster yet: recover on a master that is one");
         }
-        return new QuorumRecovery(data, last, self, others);
+        return new QuorumRecovery(data, last, self, others, jobs);
     }
 
     /** Returns the cluster's id. */
@@ -150,33 +181,29 @@ public final class QuorumRecovery implements AutoCloseable {
         return last.getTerm();
     }
 
-    /** Returns the new generation. */
-    public long generation() {
-        return generation;
+    /** Returns the jobs that have not ended in this master's log. */
+    public List<UnfinishedJob> unfinishedJobs() {
+        return jobs;
     }
 
-    /** Performs the recovery. The master can be started afterwards. */
-    public void run() throws IOException {
-        Path from = directory.groupDirectory(generation - 1);
+    /** Performs the recovery, and returns the new generation. The master can be started afterwards. */
+    public long run() throws IOException {
+        long before = directory.identity().generation();
+        long generation = directory.unfinishedRecovery().orElseGet(() -> NewGeneration.after(before));
+        // From here until the end of this method, the master cannot start in either group.
+        directory.beginRecovery(generation);
+        Path from = directory.groupDirectory(before);
         Path to = directory.groupDirectory(generation);
         if (Files.exists(from)) {
-            // From here until the end of this method, the master cannot start in either group.
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
             DurableFiles.syncParent(to);
         }
-        Path current = to.resolve("current");
-        LogEntryProto alone = LogEntryProto.newBuilder()
-                .setTerm(last.getTerm())
-                .setIndex(last.getIndex() + 1)
-                .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(self))
-                .build();
-        DurableFiles.replace(current.resolve("raft-meta.conf"), alone.toByteArray());
-        String meta = "term=" + Generations.termBefore(generation) + "\nvotedFor=\n";
-        DurableFiles.replace(current.resolve("raft-meta"), meta.getBytes(StandardCharsets.ISO_8859_1));
+        NewGeneration.writeMetadata(to, generation, last, self);
         // The operator has accepted the loss of all entries after the last one, even if this master had applied them.
         Files.deleteIfExists(to.resolve(CommitMark.FILE));
         Platform.sync(to);
         directory.beginGeneration(generation);
+        return generation;
     }
 
     /** Unlocks the directory. */

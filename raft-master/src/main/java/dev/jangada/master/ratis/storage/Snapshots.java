@@ -1,13 +1,16 @@
 package dev.jangada.master.ratis.storage;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.MalformedMessageException;
+import dev.jangada.master.codec.SnapshotCodec;
+import dev.jangada.master.ratis.workaround.OfflineLog;
+import dev.jangada.master.ratis.workaround.SynchronizedStorage;
 import dev.jangada.master.replication.AppliedCore;
+import dev.jangada.master.replication.DurableFiles;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SnapshotFile;
@@ -21,15 +24,12 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.zip.CRC32C;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
@@ -47,9 +47,6 @@ import org.slf4j.LoggerFactory;
  * applying continues.
  */
 public final class Snapshots {
-    /** The newest snapshot format that this version supports. */
-    static final int FORMAT = 1;
-
     /** The advice for a snapshot that this version cannot read. */
     private static final String NEWER_VERSION = "start a newer version on this directory";
 
@@ -70,36 +67,6 @@ public final class Snapshots {
     public Snapshots(String clusterId, int knownLogFormat) {
         this.clusterId = clusterId;
         this.knownLogFormat = knownLogFormat;
-    }
-
-    /**
-     * Works around two races in the Ratis class. It throws a NullPointerException if the first snapshot appears while
-     * another thread is looking for one. It also deletes digest files that have no snapshot yet, so cleanup must not
-     * run during a write.
-     */
-    public static final class SynchronizedStorage extends SimpleStateMachineStorage {
-        private final BooleanSupplier isWriting;
-        private @Nullable SingleFileSnapshotInfo latest;
-
-        public SynchronizedStorage(BooleanSupplier isWriting) {
-            this.isWriting = isWriting;
-        }
-
-        @Override
-        public void cleanupOldSnapshots(@Nullable SnapshotRetentionPolicy policy) throws IOException {
-            if (!isWriting.getAsBoolean()) { // only this thread starts writes
-                super.cleanupOldSnapshots(policy);
-            }
-        }
-
-        @Override
-        public synchronized @Nullable SingleFileSnapshotInfo updateLatestSnapshot(
-                @Nullable SingleFileSnapshotInfo found) {
-            if (found != null) {
-                latest = super.updateLatestSnapshot(found);
-            }
-            return latest;
-        }
     }
 
     /** A state that was read from a snapshot, with its log position. */
@@ -163,13 +130,23 @@ public final class Snapshots {
             throw damaged(file, "its MD5 file is missing");
         }
         MD5FileUtil.verifySavedMD5(file.toFile(), digest);
+        return read(file, info.getTermIndex());
+    }
+
+    /** Reads and checks the snapshot file that was taken at {@code place}. */
+    Restored read(Path file, TermIndex place) throws IOException {
         SnapshotFile snapshot;
         try {
             snapshot = SnapshotFile.parseFrom(ByteBuffer.wrap(Files.readAllBytes(file)));
         } catch (InvalidProtocolBufferException e) {
             throw damaged(file, "it is not a snapshot");
         }
-        check(file, info.getTermIndex(), snapshot);
+        return decode(file, place, snapshot);
+    }
+
+    /** Checks a snapshot, and returns its state. {@code file} is for messages. */
+    Restored decode(Path file, TermIndex place, SnapshotFile snapshot) throws IOException {
+        check(file, place, snapshot);
         try {
             ClusterState state = ClusterState.of(Codecs.STATE.decode(SavedState.parseFrom(snapshot.getBody())));
             if (state.format() > knownLogFormat) {
@@ -178,7 +155,7 @@ public final class Snapshots {
             if (state.hash() != snapshot.getStateHash()) {
                 throw damaged(file, "its state does not match the recorded hash");
             }
-            return new Restored(info.getTermIndex(), state);
+            return new Restored(place, state);
         } catch (InvalidProtocolBufferException | MalformedMessageException | RuntimeException e) {
             throw damaged(file, String.valueOf(e.getMessage()));
         }
@@ -186,10 +163,10 @@ public final class Snapshots {
 
     /** Checks the snapshot's envelope: format, checksum, cluster and log position. */
     void check(Path file, TermIndex place, SnapshotFile snapshot) throws IOException {
-        if (snapshot.getFormat() > FORMAT) {
-            throw tooNew(file, "format", snapshot.getFormat(), FORMAT, NEWER_VERSION);
+        if (snapshot.getFormat() > SnapshotCodec.FORMAT) {
+            throw tooNew(file, "format", snapshot.getFormat(), SnapshotCodec.FORMAT, NEWER_VERSION);
         }
-        if (snapshot.getBodyCrc32C() != crc(snapshot.getBody())) {
+        if (snapshot.getBodyCrc32C() != SnapshotCodec.checksum(snapshot.getBody())) {
             throw damaged(file, "its checksum is wrong");
         }
         if (!snapshot.getClusterId().equals(clusterId)) {
@@ -344,29 +321,14 @@ public final class Snapshots {
     }
 
     private ByteBuffer content(TermIndex place, AppliedCore.StateCopy frozen) {
-        ByteString body = Codecs.STATE.encode(frozen.image()).toByteString();
-        SnapshotFile snapshot = SnapshotFile.newBuilder()
-                .setFormat(FORMAT)
-                .setClusterId(clusterId)
-                .setTerm(place.getTerm())
-                .setIndex(place.getIndex())
-                .setStateHash(frozen.image().hash())
-                .setBodyCrc32C(crc(body))
-                .setBody(body)
-                .build();
+        SnapshotFile snapshot = SnapshotCodec.encode(clusterId, place.getTerm(), place.getIndex(), frozen.image());
         return ByteBuffer.wrap(snapshot.toByteArray());
     }
 
-    private static MD5Hash digest(ByteBuffer content) {
+    static MD5Hash digest(ByteBuffer content) {
         var md5 = MD5FileUtil.newMD5();
         md5.update(content);
         return MD5Hash.newInstance(md5.digest());
-    }
-
-    private static int crc(ByteString body) {
-        CRC32C crc = new CRC32C();
-        body.asReadOnlyByteBufferList().forEach(crc::update);
-        return (int) crc.getValue();
     }
 
     /** Makes it durable that the leader's snapshot was renamed into place. */

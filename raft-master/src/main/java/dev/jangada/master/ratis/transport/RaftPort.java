@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis.transport;
 
-import dev.jangada.master.replication.FatalErrorHandler;
+import dev.jangada.master.ratis.workaround.RequestFilters;
 import dev.jangada.protocol.ConnectionCounter;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Credentials;
@@ -15,7 +15,6 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
@@ -45,28 +44,20 @@ public final class RaftPort implements GrpcServices.Customizer {
     /** A leader needs only two streams per follower, plus vote and election requests. */
     private static final int MAX_CALLS_PER_CONNECTION = 100;
 
-    private static final int HANDSHAKE_SECONDS = 10;
+    /** Only bounds what a caller without TLS can hold. Netty ends a TLS handshake after 10 s. */
+    private static final int HANDSHAKE_SECONDS = 120;
 
     private final RaftPeerId self;
     private final Security security;
     private final RefusalCounter refusals;
-    private final DurableVotes votes;
-    private final FatalErrorHandler fatal;
-    private final LocalReplica replica = new LocalReplica();
+    private final RequestFilters filters;
 
-    /**
-     * Creates the customizer.
-     *
-     * @param syncVote makes this master's vote durable, or throws
-     * @param fatal ends the process
-     */
-    public RaftPort(
-            RaftPeerId self, Security security, RefusalCounter refusals, Runnable syncVote, FatalErrorHandler fatal) {
-        this.fatal = fatal;
-        this.votes = new DurableVotes(syncVote);
+    /** Creates the customizer. {@code filters} see the requests of callers that are masters. */
+    public RaftPort(RaftPeerId self, Security security, RefusalCounter refusals, RequestFilters filters) {
+        this.self = self;
         this.security = security;
         this.refusals = refusals;
-        this.self = self;
+        this.filters = filters;
     }
 
     /** Returns the Ratis parameters that install this customizer. */
@@ -88,24 +79,12 @@ public final class RaftPort implements GrpcServices.Customizer {
         return parameters;
     }
 
-    /** Starts guarding the replica, which does not exist yet when the port is created. */
-    public void guard(RaftServer.Division division) {
-        replica.set(division);
-    }
-
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         security.credentials().ifPresent(own -> builder.sslContext(serverContext(own)));
-        return builder.channelFactory(this::listener)
+        return filters.addTo(builder)
+                .channelFactory(this::listener)
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
-                .intercept(votes)
-                .intercept(new DurableAppends(replica))
-                .intercept(new SnapshotVoteFilter(replica))
-                .intercept(new LateRequestFilter(replica))
-                .intercept(new ContradictionCheck(replica, fatal))
-                .intercept(new SerialRequests()) // the interceptors above run under its lock
-                .intercept(new CommitIndexLimiter())
-                .intercept(new MisroutedMessageFilter(self))
                 .intercept(new RaftServiceFilter(self, security, refusals)) // the last interceptor runs first
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 .maxConnectionAge(CONNECTION_SECONDS, TimeUnit.SECONDS);

@@ -7,6 +7,8 @@ import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.TestGroup;
 import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.master.ratis.config.StartMode;
+import dev.jangada.master.ratis.workaround.CommitMark;
+import dev.jangada.master.ratis.workaround.OfflineLog;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.StateDigest;
@@ -156,7 +158,7 @@ public class RatisRecoveryIT {
     }
 
     /** Writes the first 41 bytes of an entry after the last one, and leaves zeros after them. */
-    static void tear(Path log) throws IOException {
+    public static void tear(Path log) throws IOException {
         for (Map.Entry<Path, byte[]> segment : segments(log).entrySet()) {
             if (segment.getKey().getFileName().toString().startsWith("log_inprogress_")) {
                 byte[] bytes = Arrays.copyOf(segment.getValue(), segment.getValue().length + 4096);

@@ -12,6 +12,8 @@ import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.GoldenFiles;
 import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.codec.SampleSteps;
+import dev.jangada.master.codec.SnapshotCodec;
+import dev.jangada.master.ratis.workaround.OfflineLog;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SnapshotFile;
@@ -95,7 +97,7 @@ class RecordedLogTest {
         AppliedCore.StateCopy frozen = core.freeze();
         ByteString body = Codecs.STATE.encode(frozen.image()).toByteString();
         SnapshotFile snapshot = SnapshotFile.newBuilder()
-                .setFormat(Snapshots.FORMAT)
+                .setFormat(SnapshotCodec.FORMAT)
                 .setClusterId(clusterOf(version))
                 .setIndex(frozen.index())
                 .setStateHash(frozen.image().hash())
@@ -155,7 +157,7 @@ class RecordedLogTest {
     void recordedSnapshotDecodesToExpectedState(Path log) throws Exception {
         SnapshotFile snapshot = SnapshotFile.parseFrom(Files.readAllBytes(log.resolve("snapshot.bin")));
         ClusterImage image = Codecs.STATE.decode(SavedState.parseFrom(snapshot.getBody()));
-        assertThat(snapshot.getFormat()).isLessThanOrEqualTo(Snapshots.FORMAT);
+        assertThat(snapshot.getFormat()).isLessThanOrEqualTo(SnapshotCodec.FORMAT);
         assertThat(ClusterState.of(image).hash()).isEqualTo(snapshot.getStateHash());
         GoldenFiles.check(log.resolve("snapshot.txt"), image.toString());
     }
@@ -163,11 +165,11 @@ class RecordedLogTest {
     @Test
     void snapshotOfALaterFormatIsRefusedWithAMessage() {
         SnapshotFile later =
-                SnapshotFile.newBuilder().setFormat(Snapshots.FORMAT + 1).build();
+                SnapshotFile.newBuilder().setFormat(SnapshotCodec.FORMAT + 1).build();
         assertThatThrownBy(() -> new Snapshots("test", LogFormat.latest())
                         .check(Path.of("snapshot.1_2"), TermIndex.valueOf(1, 2), later))
                 .isInstanceOf(SnapshotDamagedException.class)
-                .hasMessageContaining("snapshot.1_2 has format " + (Snapshots.FORMAT + 1))
+                .hasMessageContaining("snapshot.1_2 has format " + (SnapshotCodec.FORMAT + 1))
                 .hasMessageContaining("start a newer version on this directory");
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.master.ratis.TestGroup;
 import dev.jangada.master.ratis.config.RaftTuning;
+import dev.jangada.master.ratis.workaround.RequestFilters;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
 import dev.jangada.testsupport.LongForm;
@@ -100,7 +101,11 @@ class RaftPortIT {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .bossEventLoopGroup(network)
                 .workerEventLoopGroup(network);
-        new RaftPort(SELF, Security.NONE, new RefusalCounter(), () -> {}, (code, message, cause) -> {})
+        new RaftPort(
+                        SELF,
+                        Security.NONE,
+                        new RefusalCounter(),
+                        new RequestFilters(SELF, () -> {}, (code, message, cause) -> {}))
                 .customize(builder, EnumSet.allOf(GrpcServices.Type.class));
         change.accept(builder);
         server = builder.addService(new Replica()).build().start();

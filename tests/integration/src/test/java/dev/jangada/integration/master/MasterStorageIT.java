@@ -10,7 +10,10 @@ import dev.jangada.integration.support.ServerGroup;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.testsupport.Tool;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +88,51 @@ class MasterStorageIT {
                 group.leaderOtherThan(first);
                 client.submit(Job.builtIn("noop"));
                 assertThat(client.jobs(0)).hasSize(2);
+            }
+        }
+    }
+
+    /** The first entry of a term needs several syncs, which together take longer than any timer of a term. */
+    @Test
+    void onlyMasterWhoseSyncsTakeFourSecondsKeepsItsFirstTerm() {
+        try (ServerGroup group = new ServerGroup(directory.resolve("servers"), 1, 0)) {
+            group.startUnder(strace("delay_enter=4000000"), "m1", "--bootstrap");
+            try (Jangada client = Jangada.connect(group.api(), Timeouts.LONG)) {
+                client.submit(Job.builtIn("noop"));
+                assertThat(client.masters().masters().get(0).term()).isOne();
+            }
+        }
+    }
+
+    /** Every sync hangs, also those of votes and of the small files that the threads of the API write. */
+    @Test
+    void leaderWhoseDiskHangsIsReplacedAndNamed() throws IOException {
+        try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 0);
+                Jangada client = Jangada.connect(group.api())) {
+            String leader = group.leader();
+            List<String> command = new ArrayList<>(strace("delay_enter=600000000"));
+            command.remove("--seccomp-bpf");
+            command.addAll(List.of("-p", String.valueOf(group.pid(leader))));
+            Process strace = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            try {
+                await().atMost(Timeouts.LONG)
+                        .pollInterval(Duration.ofSeconds(1))
+                        .untilAsserted(() -> {
+                            client.submit(Job.builtIn("noop"));
+
+                            assertThat(group.seenBy(group.leaderOtherThan(leader)))
+                                    .anyMatch(master ->
+                                            master.getId().equals(leader) && master.getDiskStallMillis() > 30_000);
+                        });
+                TestTerminal status = new TestTerminal();
+                status.run("status", "--masters", group.api());
+                assertThat(status.out())
+                        .contains("The disk of master " + leader + " hangs")
+                        .doesNotContain("cannot be reached");
+            } finally {
+                strace.destroyForcibly();
             }
         }
     }

@@ -59,7 +59,9 @@ class RecoveryIT {
                             "nothing was changed");
             TestTerminal done =
                     run(ExitCode.SUCCEEDED, "masters", "recover", "--directory", home, "--accept-data-loss");
-            assertThat(done.out()).contains("m1 is now the only master of cluster test-cluster, in generation 1");
+            assertThat(done.out())
+                    .contains("m1 is now the only master of cluster test-cluster, in generation ")
+                    .containsPattern(job + " .* paused .*" + directory.resolve("out"));
             group.start("m1");
             assertThat(group.leader()).isEqualTo("m1");
 
@@ -79,6 +81,8 @@ class RecoveryIT {
             group.awaitEqual("m1", "m4");
             Files.createFile(gate);
             try (Jangada jangada = Jangada.connect(group.api())) {
+                assertThat(jangada.job(job).status().state()).isEqualTo(JobState.PAUSED);
+                run(ExitCode.SUCCEEDED, "jobs", "resume", job, "--masters", group.api());
                 assertThat(jangada.job(job).await(Timeouts.MEDIUM).state()).isEqualTo(JobState.SUCCEEDED);
                 assertThat(jangada.workers())
                         .singleElement()

@@ -198,6 +198,11 @@ public final class ServerGroup implements AutoCloseable {
         return Optional.ofNullable(processes.get(name)).orElseThrow();
     }
 
+    /** Returns the process id of a server. */
+    public long pid(String name) {
+        return process(name).pid();
+    }
+
     public boolean runs(String name) {
         return processes.containsKey(name) && process(name).isAlive();
     }

@@ -346,4 +346,14 @@ public final class ChildExecutor implements Executor {
                 .mapToLong(Long::longValue)
                 .summaryStatistics();
     }
+
+    /**
+     * Returns the longest time for which a child of this process has not reported. Call it once per second: it counts the
+     * calls, so that a pause of this process is not blamed on its children.
+     */
+    public static Duration checkSilence() {
+        ChildProcess.SILENT_CHECKS.replaceAll((pid, checks) -> checks + 1);
+        return Duration.ofSeconds(
+                ChildProcess.SILENT_CHECKS.values().stream().max(Long::compare).orElse(0L));
+    }
 }

@@ -39,6 +39,9 @@ final class ChildProcess {
     /** The heap in use by each live child, by process id. It is static because children can outlast a worker epoch. */
     static final Map<Long, Long> HEAPS_USED = new ConcurrentHashMap<>();
 
+    /** How often each live child has been checked since its last periodic report, by process id. */
+    static final Map<Long, Long> SILENT_CHECKS = new ConcurrentHashMap<>();
+
     private final Process process;
     private final boolean isWrapped;
     private final int mounts = MountNamespace.version();
@@ -240,6 +243,7 @@ final class ChildProcess {
             for (ExecutorEvent event = frames.next(); event != null; event = frames.next()) {
                 if (event.hasResources()) {
                     HEAPS_USED.put(pid(), event.getResources().getHeapUsedBytes());
+                    SILENT_CHECKS.put(pid(), 0L);
                 } else {
                     owner().event(this, event);
                 }
@@ -251,6 +255,7 @@ final class ChildProcess {
             kill(); // The output ended in the middle of a frame.
         }
         HEAPS_USED.remove(pid());
+        SILENT_CHECKS.remove(pid());
         int exitCode = awaitExit();
         allEnded.join();
         endedAs(new End(exitCode, stray)).ended(this, exitCode, stray);
