@@ -63,9 +63,8 @@ public record Transaction(VersionLog log, JobIdentity job) {
         } else if (mode == Mode.CREATE && base.exists()) {
             throw StorageException.permanent("The data set '" + log.name()
                     + "' exists; give --overwrite to replace it or --append to add to it, or choose another name.");
-        } else {
-            checkNotNewer(base);
         }
+        checkNotNewer(base);
         begin(appends ? Version.Operation.APPEND : Version.Operation.SAVE, base, mode != Mode.APPEND, schemas);
     }
 
@@ -76,15 +75,12 @@ public record Transaction(VersionLog log, JobIdentity job) {
     }
 
     /**
-     * Refuses to replace or remove what a later job has written. A job finds that if a recovery has brought it back, or if
-     * an append has overtaken it.
+     * Refuses to replace, hide or remove what a later job has written. A job finds that if a recovery has brought it back, or
+     * if a job with another mode has overtaken it.
      */
     private void checkNotNewer(Version latest) throws StorageException {
-        Version changed = latest.changed() == latest.number()
-                ? latest
-                : log.read(latest.changed()).orElse(latest);
-        if (job.isBeforeJobWithTag(changed.writer())) {
-            throw StorageException.permanent("The data set '" + log.name() + "' was changed by " + changed.writer()
+        if (job.isBeforeJobWithTag(latest.lastJob())) {
+            throw StorageException.permanent("The data set '" + log.name() + "' was changed by " + latest.lastJob()
                     + ", which was submitted after " + job.job()
                     + ". A job does not replace newer data: to replace it, submit the job again.");
         }
@@ -113,7 +109,7 @@ public record Transaction(VersionLog log, JobIdentity job) {
      * Removes the data set and deletes its runs.
      *
      * @return false if the removal is not prepared, which is also the case after an earlier call has finished
-     * @throws StorageException if the data set now belongs to another user, the job was aborted, or the storage fails
+     * @throws StorageException if the data set now belongs to another user, a later job has changed it, the job was aborted, or the storage fails
      */
     public boolean remove() throws StorageException {
         Optional<WriteIntent> intent = log.intent(job.tag());
@@ -122,6 +118,7 @@ public record Transaction(VersionLog log, JobIdentity job) {
         }
         Version own = log.commit(job.tag(), intent.get().base(), Version.Operation.REMOVE, latest -> {
             checkOwner(latest);
+            checkNotNewer(latest);
             return Version.Content.NONE;
         });
         if (own.operation() != Version.Operation.REMOVE) {

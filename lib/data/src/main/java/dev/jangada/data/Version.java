@@ -1,6 +1,7 @@
 package dev.jangada.data;
 
 import dev.jangada.api.internal.SchemaCodec;
+import dev.jangada.storage.JobIdentity;
 import java.time.Instant;
 import java.util.List;
 
@@ -13,13 +14,21 @@ import java.util.List;
  * @param writer the writer's tag
  * @param parent the tag of the previous version's writer
  * @param changed the number of the last version that changed the objects
+ * @param lastJob the tag of the last submitted job that has changed the objects; empty if there is none
  * @param content the schemas, runs and owner
  */
 public record Version(
-        long number, Instant time, Operation operation, String writer, String parent, long changed, Content content) {
+        long number,
+        Instant time,
+        Operation operation,
+        String writer,
+        String parent,
+        long changed,
+        String lastJob,
+        Content content) {
     private static final int HASH_BITS = 30;
 
-    static final Version NONE = new Version(0, Instant.EPOCH, Operation.REMOVE, "", "", 0, Content.NONE);
+    static final Version NONE = new Version(0, Instant.EPOCH, Operation.REMOVE, "", "", 0, "", Content.NONE);
 
     /** A kind of change. */
     public enum Operation {
@@ -110,6 +119,8 @@ public record Version(
 
     Version next(Instant now, Operation how, String by, Content made) {
         boolean isSame = how == Operation.MERGE || how == Operation.ABANDON;
-        return new Version(number + 1, now, how, by, writer, isSame ? changed : number + 1, made);
+        return isSame
+                ? new Version(number + 1, now, how, by, writer, changed, lastJob, made)
+                : new Version(number + 1, now, how, by, writer, number + 1, JobIdentity.laterJobTag(lastJob, by), made);
     }
 }

@@ -23,7 +23,12 @@ record TestWriter(Manifest manifest) {
 
     static TestWriter write(Warehouse warehouse, Transaction.Mode mode, int parts, Map<String, String> objects)
             throws IOException {
-        JobIdentity job = Transaction.writer("job-1");
+        return write(Transaction.writer("job-1"), warehouse, mode, parts, objects);
+    }
+
+    static TestWriter write(
+            JobIdentity job, Warehouse warehouse, Transaction.Mode mode, int parts, Map<String, String> objects)
+            throws IOException {
         Transaction transaction = new Transaction(warehouse.versions("x"), job);
         transaction.prepare(mode, TEXTS);
         List<PartSummary> written = new ArrayList<>();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.data.Transaction.Mode;
+import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
@@ -225,6 +226,30 @@ public abstract class WarehouseContract extends OwnershipContract {
         new Maintenance(log).remove();
         texts(warehouse).putAll(NEW);
         assertThat(log.replacerOf(saver)).isPresent();
+    }
+
+    @Test
+    void jobDoesNotChangeWhatALaterJobHasWrittenWhateverHappenedSince() throws IOException {
+        Warehouse warehouse = withOld();
+        VersionLog log = warehouse.versions("x");
+        Transaction removal = new Transaction(log, new JobIdentity("c", "0123456789abcdef", "job-8"));
+        removal.prepareRemoval();
+        JobIdentity later = new JobIdentity("c", "0123456789abcdef", "job-10");
+        write(later, warehouse, Mode.APPEND, 1, NEW).publish(warehouse);
+        assertThatThrownBy(removal::remove).hasMessageContaining("job-10, which was submitted after job-8");
+        removal.abort();
+
+        texts(warehouse).putAll(OTHER);
+        new Maintenance(log).compact(Maintenance.GRACE);
+        new Maintenance(later(warehouse, 2).versions("x")).compact(Maintenance.GRACE);
+
+        Transaction earlier = new Transaction(log, new JobIdentity("c", "0123456789abcdef", "job-9"));
+        for (Mode mode : List.of(Mode.REPLACE, Mode.APPEND, Mode.UPDATE)) {
+            assertThatThrownBy(() -> earlier.prepare(mode, TestWriter.TEXTS))
+                    .hasMessageContaining("job-10, which was submitted after job-9");
+        }
+        assertThatThrownBy(earlier::prepareRemoval).hasMessageContaining("job-10, which was submitted after job-9");
+        assertThat(all(warehouse)).isEqualTo(Map.of("a", "old", "b", "new", "c", "new", "d", "other"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.jangada.storage;
 
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,11 +56,26 @@ public record JobIdentity(String cluster, String incarnation, String job, Princi
      * one cluster, with any number of recoveries between them.
      */
     public boolean isBeforeJobWithTag(String tag) {
+        return ofTag(tag)
+                .filter(other -> origin(other.incarnation).equals(origin(incarnation)))
+                .filter(other -> isBefore(new JobIdentity(cluster, incarnation, other.job)))
+                .isPresent();
+    }
+
+    /**
+     * Returns the {@linkplain #tag tag} {@code next} if it is that of a job, unless that job was submitted before the one with
+     * the tag {@code known}. Otherwise returns {@code known}, which may be empty.
+     */
+    public static String laterJobTag(String known, String next) {
+        return ofTag(next).filter(job -> !job.isBeforeJobWithTag(known)).isPresent() ? next : known;
+    }
+
+    /** A tag does not name the cluster. A writer that is not a job has a tag of another form. */
+    private static Optional<JobIdentity> ofTag(String tag) {
         int start = tag.lastIndexOf("-job-");
-        if (start < 0 || !origin(tag.substring(0, start)).equals(origin(incarnation))) {
-            return false;
-        }
-        return isBefore(new JobIdentity(cluster, incarnation, tag.substring(start + 1)));
+        return start < 0
+                ? Optional.empty()
+                : Optional.of(new JobIdentity("", tag.substring(0, start), tag.substring(start + 1)));
     }
 
     private static String origin(String incarnation) {

@@ -321,19 +321,29 @@ public final class Availability {
 
     /**
      * Returns commands that release the map and reduce attempts queued on unavailable workers, which would otherwise
-     * fail one by one. Attempts that have started may still succeed, and are released only if their worker's disk hangs.
+     * fail one by one. Other attempts may still succeed, and are released only if their worker hangs.
      */
     public List<Command.ReleaseAttempt> releases(ClusterState state) {
         List<Command.ReleaseAttempt> releases = new ArrayList<>();
         unavailable.forEach((id, reason) -> {
             for (Attempt attempt : state.worker(id).map(Worker::liveById).orElse(List.of())) {
-                if ((isQueued(attempt) || reason == Reason.DISK_HANGS) && isWithinLossBudget(state, attempt)) {
+                if ((isQueued(attempt) || isHeldUp(attempt, reason)) && isWithinLossBudget(state, attempt)) {
                     String why = "taken back from worker " + id + ": " + reason.clause();
                     releases.add(new Command.ReleaseAttempt(attempt.id(), attempt.worker(), why));
                 }
             }
         });
         return releases;
+    }
+
+    private static boolean isHeldUp(Attempt attempt, Reason reason) {
+        TaskKind kind = attempt.id().task().kind();
+        if (kind == TaskKind.ABORT) {
+            return false; // A cleanup may have to run on this worker.
+        }
+        // The silent executor may be that of another job. A map or reduce that it holds up gets a speculative attempt.
+        boolean canSpeculate = kind == TaskKind.MAP || kind == TaskKind.REDUCE;
+        return reason == Reason.DISK_HANGS || (reason == Reason.EXECUTOR_HANGS && !canSpeculate);
     }
 
     static boolean isQueued(Attempt attempt) {

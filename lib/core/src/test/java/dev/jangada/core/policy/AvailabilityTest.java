@@ -277,6 +277,23 @@ class AvailabilityTest {
     }
 
     @Test
+    void startedAttemptsLeaveAHangingWorkerUnlessSpeculationCanRescueThem() {
+        AttemptId map = world.run(map(world.planned(w2, 1, 1), 0), w1);
+        AttemptId plan = world.run(new TaskId(world.submit(), TaskKind.PLAN, 0), w1);
+
+        assertThat(releasedFromW1(Availability.Reason.EXECUTOR_HANGS)).containsExactly(plan);
+        assertThat(releasedFromW1(Availability.Reason.DISK_HANGS)).containsExactlyInAnyOrder(map, plan);
+    }
+
+    private List<AttemptId> releasedFromW1(Availability.Reason reason) {
+        return Availability.of(world.state(), List.of(), Map.of(), Set.of(), Map.of(w1.worker(), reason))
+                .releases(world.state())
+                .stream()
+                .map(Command.ReleaseAttempt::attempt)
+                .toList();
+    }
+
+    @Test
     void workerThatCannotWorkGetsNoTasksUnlessNoOtherCan() {
         Map<WorkerId, Availability.Reason> hanging = new TreeMap<>(Map.of(w1.worker(), Availability.Reason.DISK_HANGS));
         assertThat(out(Availability.of(world.state(), List.of(), Map.of(), Set.of(), hanging)))

@@ -21,6 +21,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -210,7 +211,7 @@ public final class Backup implements AutoCloseable {
      * @throws BackupException if the directory is not empty
      */
     public long restore(Path directory, MasterAddress master) throws IOException {
-        boolean existed = Files.exists(directory);
+        boolean existed = Files.exists(directory, LinkOption.NOFOLLOW_LINKS);
         if (existed) {
             refuseUsed(directory);
         }

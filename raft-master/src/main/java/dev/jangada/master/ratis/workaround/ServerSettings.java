@@ -25,8 +25,7 @@ public final class ServerSettings {
         setReplication(properties);
         ignorePauses(properties);
         // One setting is the deadline of votes and of appends. Ratis reads it for votes when the server is built, and
-        // for
-        // appends in each term. A vote needs no deadline, because a candidate cancels its requests when it gives up.
+        // for appends in each term. A vote needs no deadline, because a candidate cancels it when it gives up.
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, NEVER);
         RaftServer server = builder.setProperties(properties)
                 .setStateMachineRegistry(group -> {

@@ -36,6 +36,9 @@ final class ChildProcess {
 
     private static final long EXIT_GRACE_MILLIS = 2_000;
 
+    /** Half of the silence after which the leader gives the worker no more tasks. */
+    private static final long MAX_SILENT_CHECKS = 10;
+
     /** The heap in use by each live child, by process id. It is static because children can outlast a worker epoch. */
     static final Map<Long, Long> HEAPS_USED = new ConcurrentHashMap<>();
 
@@ -201,11 +204,28 @@ final class ChildProcess {
         }
     }
 
-    /** Closes the command pipe, which makes the child exit. */
+    /** Closes the command pipe, which makes the child exit. A child that does not exit in time is killed. */
     void end() {
-        if (!commands.offer(Optional.empty())) {
+        if (commands.offer(Optional.empty())) {
+            killLater();
+        } else {
             kill();
         }
+    }
+
+    /** Kills the child unless it exits by itself in time. */
+    void killLater() {
+        CompletableFuture.delayedExecutor(EXIT_GRACE_MILLIS, TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    if (isAlive()) {
+                        kill();
+                    }
+                });
+    }
+
+    /** Returns whether the child has missed several of its periodic reports. */
+    boolean isSilent() {
+        return SILENT_CHECKS.getOrDefault(pid(), 0L) >= MAX_SILENT_CHECKS;
     }
 
     /** Kills the child. */

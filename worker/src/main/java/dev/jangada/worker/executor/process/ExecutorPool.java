@@ -122,7 +122,7 @@ final class ExecutorPool implements ChildProcess.Owner {
     }
 
     /**
-     * Stops children that have been idle too long. The timeout is shorter while the worker is busy and needs the
+     * Stops children that have been idle too long, or that hang. The timeout is shorter while the worker is busy and needs the
      * memory. On an idle worker, the most recently used child stays longer: interactive jobs arrive minutes apart, and
      * that child has already compiled their code. It took a word count of 1 GB from 3.75 s to 3.2 s.
      */
@@ -132,10 +132,11 @@ final class ExecutorPool implements ChildProcess.Owner {
         used.removeIf(one -> {
             Duration whileQuiet = one.equals(last) ? idlePolicy.lastWhileQuiet() : idlePolicy.time();
             boolean isOld = now - one.sinceNanos > (isQuiet ? whileQuiet : idlePolicy.whileBusy()).toNanos();
-            if (isOld) {
+            boolean isUseless = isOld || one.child.isSilent();
+            if (isUseless) {
                 one.child.end();
             }
-            return isOld;
+            return isUseless;
         });
     }
 

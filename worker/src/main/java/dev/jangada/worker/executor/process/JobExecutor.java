@@ -288,7 +288,6 @@ final class JobExecutor implements ChildProcess.Owner {
                         ExecutorCommand.newBuilder().setStart(assignment).build()));
         if (closing) {
             started.end();
-            killLater(started);
         }
     }
 
@@ -367,7 +366,6 @@ final class JobExecutor implements ChildProcess.Owner {
                 after(Executor.STOP_GRACE_MILLIS, () -> endIfStillHere(asked));
             } else if (child != null) {
                 child.end();
-                killLater(child);
             } else {
                 unsent.addAll(running.keySet());
                 running.clear();
@@ -382,7 +380,6 @@ final class JobExecutor implements ChildProcess.Owner {
     private synchronized void endIfStillHere(ChildProcess asked) {
         if (asked.equals(child)) {
             asked.end();
-            killLater(asked);
         }
     }
 
@@ -404,7 +401,6 @@ final class JobExecutor implements ChildProcess.Owner {
             if (!closing || reuseGroup().isEmpty() || !answer.getLeft().isEmpty()) {
                 LOG.debug("the executor of {} is not reused: it leaked {}", answer.getJob(), answer.getLeft());
                 from.end();
-                killLater(from);
                 return;
             }
             child = null;
@@ -412,7 +408,6 @@ final class JobExecutor implements ChildProcess.Owner {
         }
         if (!launcher.vacate(this)) {
             from.end();
-            killLater(from);
             return;
         }
         resources.spares().giveBack(from, reuseGroup().orElseThrow());
@@ -459,12 +454,7 @@ final class JobExecutor implements ChildProcess.Owner {
             seen.clear();
             retiring++;
             idle.end();
-            killLater(idle);
         }
-    }
-
-    private void killLater(ChildProcess ended) {
-        after(Executor.STOP_GRACE_MILLIS, ended::kill);
     }
 
     private void after(long millis, Runnable action) {
@@ -499,7 +489,7 @@ final class JobExecutor implements ChildProcess.Owner {
                 synchronized (this) {
                     exitReport = event.getExitReason();
                 }
-                killLater(from); // A shutdown hook of user code might never return.
+                from.killLater(); // A shutdown hook of user code might never return.
             }
             case RESOURCES, EVENT_NOT_SET -> {
                 // ChildProcess handles RESOURCES, and unknown events are ignored.

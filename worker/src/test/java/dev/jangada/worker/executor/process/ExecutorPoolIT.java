@@ -157,6 +157,22 @@ class ExecutorPoolIT {
     }
 
     @Test
+    void aChildThatFreezesInThePoolIsKilled() throws Exception {
+        restart(NEVER_EXPIRES);
+        ProcessHandle child = childOfJob(builtIn("job-1", "behave"));
+        await().until(() -> ChildProcess.SILENT_CHECKS.containsKey(child.pid()));
+        assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + child.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
+
+        await().atMost(Timeouts.SHORT).until(() -> {
+            ChildExecutor.checkSilence();
+            return !child.isAlive() && !ChildProcess.SILENT_CHECKS.containsKey(child.pid());
+        });
+    }
+
+    @Test
     void aChildThatHasRunUserCodeServesNoOtherJob() throws Exception {
         ProcessHandle first = childOfJob(misbehaving("job-1", "behave"));
         assertThat(first.isAlive()).isFalse();
