@@ -187,6 +187,7 @@ class PowerCutIT {
     void recoveryReadsATornLogAndCanBeRepeated() throws Exception {
         writeLog();
         RatisRecoveryIT.tear(storage.resolve("current"));
+        Files.writeString(group.directory("m1").resolve("recovery"), "1\n");
         Files.move(
                 storage,
                 storage.resolveSibling(
