@@ -61,6 +61,6 @@ class OldestHadoopIT {
 
         assertThat(shell.succeed(useOldest + jangada + " run wordcount in --output " + output + "; " + jangada + " cat "
                         + output))
-                .containsPattern("raft\\s+2");
+                .contains("raft\\t2");
     }
 }
