@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimStream implements MasterStream {
     private static final long RETRANSMIT = 100 * EventQueue.MILLI;
-    /** gRPC pings an idle connection after 10 s at the earliest, and the product then waits 5 s for the answer. */
-    private static final long KEEP_ALIVE = 15 * EventQueue.SECOND;
+    /** gRPC pings an idle connection after 10 s at the earliest, and the product then waits 110 s for the answer. */
+    private static final long KEEP_ALIVE = 120 * EventQueue.SECOND;
 
     private static final long CONNECT_TIMEOUT = 2 * EventQueue.SECOND;
     private static final long HOLD_HELLO = 800 * EventQueue.MILLI;

@@ -21,8 +21,8 @@ import java.util.Random;
 /** The faults of a node's power, disk and connections. */
 record MachineFaults(ProcessCluster cluster, NodeDisks disks) {
 
-    /** Longer than the interval at which a master replaces a connection that has failed. */
-    private static final Duration SLOW_OPENING = Duration.ofSeconds(7);
+    /** Longer than the time that a master first gives a connection, and than Netty's default for a TLS handshake. */
+    private static final Duration SLOW_OPENING = Duration.ofSeconds(12);
 
     List<Variant> variants() {
         return List.of(

@@ -41,6 +41,7 @@ public final class Proxies implements AutoCloseable {
     private final LinkRules rules = new LinkRules();
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<Channel> servers = new CopyOnWriteArrayList<>();
+    private final Map<Integer, String> nodes = new ConcurrentHashMap<>();
     private final List<Forwarder> forwarders = new CopyOnWriteArrayList<>();
     private final ExecutorService asking =
             Executors.newFixedThreadPool(MAX_PARALLEL_LOOKUPS, DaemonThreads.named("chaos-proxy-callers"));
@@ -103,7 +104,17 @@ public final class Proxies implements AutoCloseable {
             throw new IllegalStateException("the proxy of " + node + " cannot listen at " + at, bound.cause());
         }
         servers.add(bound.channel());
-        return ((InetSocketAddress) bound.channel().localAddress()).getPort();
+        int port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+        nodes.put(port, node);
+        return port;
+    }
+
+    /** Returns the ports of the proxies in front of a node. */
+    public List<Integer> ports(String node) {
+        return nodes.keySet().stream()
+                .filter(port -> node.equals(nodes.get(port)))
+                .sorted()
+                .toList();
     }
 
     private void accept(String node, String host, Channel caller) {

@@ -4,13 +4,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Records the events of a run in the order in which they were observed. Thread-safe. */
 public final class Timeline {
     private static final int MAX_ENTRIES = 20_000;
     private static final Duration REMINDER_INTERVAL = Duration.ofSeconds(20);
 
-    private final long startNanos = System.nanoTime();
+    private final LongSupplier nanoClock;
+    private final long startNanos;
     private final List<Entry> entries = new ArrayList<>();
     private final Consumer<Entry> listener;
     private String awaited = "";
@@ -56,12 +58,18 @@ public final class Timeline {
 
     /** Creates an empty timeline that starts now. The listener receives each entry. */
     public Timeline(Consumer<Entry> listener) {
+        this(listener, System::nanoTime);
+    }
+
+    Timeline(Consumer<Entry> listener, LongSupplier nanoClock) {
         this.listener = listener;
+        this.nanoClock = nanoClock;
+        this.startNanos = nanoClock.getAsLong();
     }
 
     /** Returns the time since the start of the run. */
     public Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - startNanos);
+        return Duration.ofNanos(nanoClock.getAsLong() - startNanos);
     }
 
     /** Adds an entry. */

@@ -13,10 +13,12 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.netty.InternalNettyChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
-import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
@@ -53,23 +55,42 @@ public final class Transport {
     public static final int LINK_SAMPLE_BYTES = 256 << 10;
 
     /**
-     * Allows for one lost packet. Netty's default of 30 s would keep a channel stuck at the address of a removed
-     * container.
+     * The time after which any port closes a connection that is silent, or has not finished its handshakes. It is the longest
+     * time that a TCP segment is assumed to live (RFC 9293, section 3.4.2), so a slow connection is not mistaken for a dead one.
      */
-    private static final int CONNECT_MILLIS = 2_000;
+    public static final int MAX_SILENCE_SECONDS = 120;
+
+    /** The silence after which gRPC sends a ping. It raises any shorter time to this one. */
+    public static final int KEEP_ALIVE_SECONDS = 10;
 
     private Transport() {}
 
     /**
-     * Builds a channel. With certificates, it connects only to masters of this cluster. It replaces a connection on
-     * which calls time out and no data arrives.
+     * Builds a channel on the shared event loops of gRPC. With certificates, it connects only to masters of this cluster. It
+     * replaces a connection on which calls time out and no data arrives.
      */
     public static ManagedChannel open(NettyChannelBuilder builder, Security security) {
+        InternalNettyChannelBuilder.useNioTransport(builder); // gRPC accepts a channel factory only with event loops
+        return build(builder, security);
+    }
+
+    /** Builds a channel as {@link #open(NettyChannelBuilder, Security)} does, on NIO event loops that the caller owns. */
+    public static ManagedChannel open(NettyChannelBuilder builder, Security security, EventLoopGroup network) {
+        return build(builder.eventLoopGroup(network), security);
+    }
+
+    private static ManagedChannel build(NettyChannelBuilder builder, Security security) {
         SilentConnections silence = new SilentConnections(System::nanoTime);
-        builder.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS).intercept(silence);
-        ManagedChannel channel = secured(builder, security);
+        ManagedChannel channel =
+                secured(builder.channelFactory(Transport::socket).intercept(silence), security);
         silence.onSilence(channel::enterIdle);
         return channel;
+    }
+
+    private static NioSocketChannel socket() {
+        NioSocketChannel socket = new NioSocketChannel();
+        socket.pipeline().addFirst(new HandshakeTimeouts());
+        return socket;
     }
 
     private static ManagedChannel secured(NettyChannelBuilder builder, Security security) {

@@ -1,6 +1,7 @@
 package dev.jangada.master.grpc;
 
 import dev.jangada.protocol.ConnectionCounter;
+import dev.jangada.protocol.HandshakeTimeouts;
 import dev.jangada.protocol.RefusalCounter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -47,7 +48,7 @@ final class ApiListener extends NioServerSocketChannel {
             return 0;
         }
         NioSocketChannel connection = new NioSocketChannel(this, socket);
-        connection.pipeline().addFirst(new ProtocolDetector(from));
+        connection.pipeline().addFirst(new HandshakeTimeouts(), new ProtocolDetector(from));
         accepted.add(connection);
         return 1;
     }

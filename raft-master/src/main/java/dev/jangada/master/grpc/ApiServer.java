@@ -38,9 +38,6 @@ public final class ApiServer implements AutoCloseable {
     private static final int MESSAGE_BYTES_MAX = 4 << 20;
     private static final int HEADER_BYTES_MAX = 16 << 10;
     private static final int MAX_CALLS_PER_CONNECTION = 200;
-    private static final int HANDSHAKE_SECONDS = 10;
-    private static final int KEEP_ALIVE_SECONDS = 10;
-    private static final int KEEP_ALIVE_ANSWER_SECONDS = 5;
     private static final int CLIENTS_KEEP_ALIVE_SECONDS = 2;
     private static final int DESCRIBING_THREADS = 4;
     private static final int IDLE_MINUTES = 5;
@@ -86,7 +83,7 @@ public final class ApiServer implements AutoCloseable {
                 .workerEventLoopGroup(network)
                 .channelFactory(() -> new ApiListener(refusals, credentials.isPresent()))
                 .maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)
-                .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                .handshakeTimeout(Transport.MAX_SILENCE_SECONDS, TimeUnit.SECONDS)
                 .addStreamTracerFactory(answers)
                 .intercept(answers)
                 .intercept(callers)
@@ -95,8 +92,8 @@ public final class ApiServer implements AutoCloseable {
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .maxInboundMetadataSize(HEADER_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
-                .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(KEEP_ALIVE_ANSWER_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTime(Transport.KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(Transport.MAX_SILENCE_SECONDS - Transport.KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(CLIENTS_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true);
         services.forEach(builder::addService);

@@ -17,6 +17,7 @@ import dev.jangada.master.ratis.workaround.ProcessHooks;
 import dev.jangada.master.ratis.workaround.RequestFilters;
 import dev.jangada.master.ratis.workaround.ServerSettings;
 import dev.jangada.master.ratis.workaround.ServerShutdown;
+import dev.jangada.master.ratis.workaround.SlowHandshakes;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.HandshakeClient;
@@ -119,6 +120,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     public static RatisNode start(RatisConfiguration configuration, HandshakeClient handshakes)
             throws MasterStartException {
         ProcessHooks.disableRatisExits();
+        SlowHandshakes.allow();
         DataDirectory directory = DataDirectory.open(configuration, handshakes);
         try {
             return new RatisNode(configuration, directory);

@@ -3,6 +3,7 @@ package dev.jangada.master.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.Transport;
 import dev.jangada.security.Security;
 import dev.jangada.testsupport.LongForm;
 import java.io.OutputStream;
@@ -24,7 +25,7 @@ class ApiServerIT {
                         new RefusalCounter(),
                         List.of());
                 Socket silent = new Socket(loopback, server.port())) {
-            silent.setSoTimeout(60_000); // The default timeout of gRPC is two minutes.
+            silent.setSoTimeout(2 * Transport.MAX_SILENCE_SECONDS * 1_000);
             silent.getInputStream().transferTo(OutputStream.nullOutputStream());
             assertThat(silent.getInputStream().read()).isEqualTo(-1);
         }

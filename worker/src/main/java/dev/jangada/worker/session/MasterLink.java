@@ -22,14 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MasterLink implements MasterStream {
 
-    /**
-     * Detects a dead connection that carries no pings, such as that of an artifact download. gRPC raises any shorter
-     * interval to 10 s, so {@link LeaderConnection} does not rely on this.
-     */
-    private static final int KEEPALIVE_MILLIS = 10_000;
-
-    private static final int KEEPALIVE_ANSWER_MILLIS = 5_000;
-
     private final String address;
     private final ManagedChannel channel;
     private final Listener listener;
@@ -61,14 +53,15 @@ final class MasterLink implements MasterStream {
         return link;
     }
 
-    /** Creates a channel to a master. */
+    /** Creates a channel to a master. Its keep-alive only frees a dead connection. {@link LeaderConnection} notices one sooner. */
     static ManagedChannel channel(String address, Security security) {
         return Transport.open(
                 NettyChannelBuilder.forTarget("dns:///" + address)
                         .directExecutor()
                         .disableRetry()
-                        .keepAliveTime(KEEPALIVE_MILLIS, TimeUnit.MILLISECONDS)
-                        .keepAliveTimeout(KEEPALIVE_ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+                        .keepAliveTime(Transport.KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                        .keepAliveTimeout(
+                                Transport.MAX_SILENCE_SECONDS - Transport.KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                         .maxInboundMessageSize(Transport.MAX_LEADER_MESSAGE_BYTES),
                 security);
     }

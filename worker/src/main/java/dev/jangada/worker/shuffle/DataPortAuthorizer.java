@@ -2,6 +2,7 @@ package dev.jangada.worker.shuffle;
 
 import dev.jangada.protocol.ConnectionCounter;
 import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.Transport;
 import dev.jangada.security.Access;
 import dev.jangada.security.Identity;
 import dev.jangada.security.Security;
@@ -14,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.CertificateException;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -59,6 +61,7 @@ public final class DataPortAuthorizer {
             engine.setEnabledProtocols(new String[] {Tls.VERSION});
             engine.setEnabledCipherSuites(new String[] {Tls.BULK_CIPHER});
             SslHandler handler = new SslHandler(engine);
+            handler.setHandshakeTimeout(Transport.MAX_SILENCE_SECONDS, TimeUnit.SECONDS);
             handler.handshakeFuture().addListener(done -> {
                 // A timeout shows a broken link or a paused peer, and says nothing about who connected.
                 if (done.cause() instanceof SSLException && !(done.cause() instanceof SslHandshakeTimeoutException)) {

@@ -13,10 +13,11 @@ import java.util.function.BooleanSupplier;
  * therefore delays a job no more than a killed one does, plus the time that the leader needs to suspect it.
  *
  * @param isLost tests whether the output being read has been declared lost, or its worker has a new address
+ * @param factor multiplies the time, for a worker that has been too slow before
  */
-record FetchTimeout(BooleanSupplier isLost) {
+record FetchTimeout(BooleanSupplier isLost, int factor) {
     /** The policy for connections that fetch no output. */
-    static final FetchTimeout TIMEOUT_ONLY = new FetchTimeout(() -> false);
+    static final FetchTimeout TIMEOUT_ONLY = new FetchTimeout(() -> false, 1);
 
     /** The socket's read timeout, which is how often {@link #isLost} is checked. */
     static final int POLL_MILLIS = 500;
@@ -35,7 +36,7 @@ record FetchTimeout(BooleanSupplier isLost) {
             try {
                 return read.run();
             } catch (SocketTimeoutException e) {
-                if (waited >= MAX_MILLIS || isLost.getAsBoolean()) {
+                if (waited >= MAX_MILLIS * factor || isLost.getAsBoolean()) {
                     throw e;
                 }
             }

@@ -3,12 +3,15 @@ package dev.jangada.worker.shuffle;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.formats.BulkInputStream;
+import dev.jangada.protocol.ConnectBackoff;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchAnswer;
 import dev.jangada.protocol.v1.FetchRequest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -30,7 +33,9 @@ final class ShuffleClient implements Closeable {
     /** The least number of tries per segment. */
     static final int MAX_TRIES = 3;
 
-    private static final int CONNECT_MILLIS = 2_000;
+    /** Outlives the attempts, so that a later one waits longer for a slow worker. */
+    private static final ConnectBackoff BACKOFF = new ConnectBackoff();
+
     private static final long PAUSE_MILLIS = 50;
     private static final long MAX_PAUSE_MILLIS = 500;
 
@@ -39,7 +44,7 @@ final class ShuffleClient implements Closeable {
 
     private final Predicate<AttemptRef> isLost;
     private final ShuffleClientTls tls;
-    private final FetchTimeout timeout;
+
     private final RetryRule retryRule;
     /**
      * The requests whose segments are not completely read. The first is the current one, with the offset at which to
@@ -50,6 +55,8 @@ final class ShuffleClient implements Closeable {
     private @Nullable ShuffleConnection connection;
     private String address;
     private int failures;
+    /** When the connection was begun, on the monotonic clock. */
+    private long connectNanos;
     /** When the caller began to wait, on the monotonic clock. */
     private long waitsSinceNanos;
 
@@ -74,7 +81,7 @@ final class ShuffleClient implements Closeable {
     ShuffleClient(
             Supplier<String> latestAddress, ShuffleClientTls tls, Predicate<AttemptRef> isLost, RetryRule retryRule) {
         this.retryRule = retryRule;
-        this.timeout = new FetchTimeout(() -> isLost() || hasMoved());
+
         this.tls = tls;
         this.isLost = isLost;
         this.latestAddress = latestAddress;
@@ -109,14 +116,19 @@ final class ShuffleClient implements Closeable {
                 send(connection, requests);
             }
         } catch (IOException e) {
-            disconnect(); // The next read retries.
-            failures++;
+            failed(e); // The next read retries.
         }
     }
 
     private ShuffleConnection connect() throws IOException {
+        int factor = BACKOFF.factor(address);
+        connectNanos = System.nanoTime();
         ShuffleConnection opened = ShuffleConnection.open(
-                address, CONNECT_MILLIS, tls, asked.element().getHolder().getWorker(), timeout);
+                address,
+                (int) ConnectBackoff.FIRST.toMillis() * factor,
+                tls,
+                asked.element().getHolder().getWorker(),
+                new FetchTimeout(() -> isLost() || hasMoved(), factor));
         connection = opened;
         send(opened, asked);
         return opened;
@@ -162,6 +174,7 @@ final class ShuffleClient implements Closeable {
         ShuffleConnection open = connection == null ? connect() : connection;
         if (!isAnswered) {
             FetchAnswer answer = open.responses().next();
+            BACKOFF.opened(address, Duration.ofNanos(System.nanoTime() - connectNanos));
             if (!answer.getRefusal().isEmpty()) {
                 throw FetchException.gone(answer.getRefusal(), null);
             }
@@ -188,9 +201,16 @@ final class ShuffleClient implements Closeable {
         return -1;
     }
 
-    private void retry(IOException cause) throws IOException {
+    private void failed(IOException cause) {
+        if (cause instanceof SocketTimeoutException) {
+            BACKOFF.expired(address);
+        }
         disconnect();
         failures++;
+    }
+
+    private void retry(IOException cause) throws IOException {
+        failed(cause);
         String message = address + ": " + cause.getMessage();
         if (cause instanceof FetchException fetch && fetch.isGone()) {
             throw FetchException.gone(message, cause);

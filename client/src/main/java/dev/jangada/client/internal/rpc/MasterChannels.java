@@ -13,7 +13,6 @@ import io.grpc.stub.ClientCalls;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -70,12 +69,11 @@ final class MasterChannels implements AutoCloseable {
     private ManagedChannel open(HostPort master) {
         return Transport.open(
                 builder(master)
-                        .eventLoopGroup(network)
-                        .channelType(NioSocketChannel.class)
                         .initialFlowControlWindow(FIRST_WINDOW_BYTES)
                         .maxInboundMessageSize(MAX_ANSWER)
                         .disableServiceConfigLookUp(),
-                security);
+                security,
+                network);
     }
 
     /** IP literals bypass gRPC's name resolver, which is slow to load. */

@@ -3,6 +3,7 @@ package dev.jangada.master.ratis.transport;
 import dev.jangada.master.ratis.workaround.RequestFilters;
 import dev.jangada.protocol.ConnectionCounter;
 import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.Transport;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.Role;
 import dev.jangada.security.Security;
@@ -44,9 +45,6 @@ public final class RaftPort implements GrpcServices.Customizer {
     /** A leader needs only two streams per follower, plus vote and election requests. */
     private static final int MAX_CALLS_PER_CONNECTION = 100;
 
-    /** Only bounds what a caller without TLS can hold. Netty ends a TLS handshake after 10 s. */
-    private static final int HANDSHAKE_SECONDS = 120;
-
     private final RaftPeerId self;
     private final Security security;
     private final RefusalCounter refusals;
@@ -84,7 +82,7 @@ public final class RaftPort implements GrpcServices.Customizer {
         security.credentials().ifPresent(own -> builder.sslContext(serverContext(own)));
         return filters.addTo(builder)
                 .channelFactory(this::listener)
-                .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                .handshakeTimeout(Transport.MAX_SILENCE_SECONDS, TimeUnit.SECONDS)
                 .intercept(new RaftServiceFilter(self, security, refusals)) // the last interceptor runs first
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 .maxConnectionAge(CONNECTION_SECONDS, TimeUnit.SECONDS);

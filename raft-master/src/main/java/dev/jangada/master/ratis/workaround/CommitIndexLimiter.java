@@ -1,7 +1,6 @@
 package dev.jangada.master.ratis.workaround;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -31,13 +30,9 @@ final class CommitIndexLimiter implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            @Override
-            @SuppressWarnings("unchecked") // the copy has the same class as the original
-            public void onMessage(Q message) {
-                super.onMessage(message instanceof AppendEntriesRequestProto append ? (Q) bounded(append) : message);
-            }
-        };
+        return Listeners.rewriting(
+                next.startCall(call, headers),
+                message -> message instanceof AppendEntriesRequestProto append ? bounded(append) : message);
     }
 
     /** Returns the request with its commit index limited to the last entry that it verifies. */

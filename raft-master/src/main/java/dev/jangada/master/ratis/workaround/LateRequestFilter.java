@@ -5,7 +5,6 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -30,19 +29,12 @@ record LateRequestFilter(LocalReplica replica) implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            @Override
-            @SuppressWarnings("unchecked") // the copy has the same class as the original
-            public void onMessage(Q message) {
-                if (message instanceof AppendEntriesRequestProto append) {
-                    super.onMessage((Q) harmless(append));
-                } else if (message instanceof InstallSnapshotRequestProto snapshot) {
-                    super.onMessage((Q) harmless(snapshot));
-                } else {
-                    super.onMessage(message);
-                }
+        return Listeners.rewriting(next.startCall(call, headers), message -> {
+            if (message instanceof AppendEntriesRequestProto append) {
+                return harmless(append);
             }
-        };
+            return message instanceof InstallSnapshotRequestProto snapshot ? harmless(snapshot) : message;
+        });
     }
 
     /**

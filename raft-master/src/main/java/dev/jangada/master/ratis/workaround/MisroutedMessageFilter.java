@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis.workaround;
 
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -8,7 +9,6 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -36,42 +36,18 @@ record MisroutedMessageFilter(RaftPeerId self) implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            private boolean isRefused;
+        return Listeners.refusing(call, next.startCall(call, headers), this::refusal);
+    }
 
-            @Override
-            public void onMessage(Q message) {
-                if (isRefused) {
-                    return;
-                }
-                ByteString meant = request(message).getReplyId();
-                if (meant.equals(self.toByteString())) {
-                    super.onMessage(message);
-                    return;
-                }
-                isRefused = true;
-                String sentence = "this is master " + self + ", and the message is for "
-                        + (meant.isEmpty()
-                                ? "nobody"
-                                : RaftPeerId.valueOf(meant).toString());
-                call.close(Status.FAILED_PRECONDITION.withDescription(sentence), new Metadata());
-                super.onCancel();
-            }
-
-            @Override
-            public void onHalfClose() {
-                if (!isRefused) {
-                    super.onHalfClose();
-                }
-            }
-
-            @Override
-            public void onCancel() {
-                if (!isRefused) {
-                    super.onCancel();
-                }
-            }
-        };
+    private Optional<Status> refusal(Object message) {
+        ByteString meant = request(message).getReplyId();
+        if (meant.equals(self.toByteString())) {
+            return Optional.empty();
+        }
+        String recipient =
+                meant.isEmpty() ? "nobody" : RaftPeerId.valueOf(meant).toString();
+        return Optional.of(Status.FAILED_PRECONDITION.withDescription(
+                "this is master " + self + ", and the message is for " + recipient));
     }
 
     private static RaftRpcRequestProto request(Object message) {

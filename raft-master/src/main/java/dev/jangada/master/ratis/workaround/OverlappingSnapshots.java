@@ -1,11 +1,11 @@
 package dev.jangada.master.ratis.workaround;
 
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -33,38 +33,13 @@ record OverlappingSnapshots(LocalReplica replica) implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            private boolean isRefused;
-
-            @Override
-            public void onMessage(Q message) {
-                if (isRefused) {
-                    return;
-                }
-                if (message instanceof InstallSnapshotRequestProto request && !mayInstall(request, call)) {
-                    // The leader sends a heartbeat, and then the snapshot again.
-                    isRefused = true;
-                    call.close(Status.UNAVAILABLE.withDescription("not ready for a snapshot"), new Metadata());
-                    super.onCancel();
-                } else {
-                    super.onMessage(message);
-                }
-            }
-
-            @Override
-            public void onHalfClose() {
-                if (!isRefused) {
-                    super.onHalfClose();
-                }
-            }
-
-            @Override
-            public void onCancel() {
-                if (!isRefused) {
-                    super.onCancel();
-                }
-            }
-        };
+        // After a refusal, the leader sends a heartbeat, and then the snapshot again.
+        return Listeners.refusing(
+                call,
+                next.startCall(call, headers),
+                message -> message instanceof InstallSnapshotRequestProto request && !mayInstall(request, call)
+                        ? Optional.of(Status.UNAVAILABLE.withDescription("not ready for a snapshot"))
+                        : Optional.empty());
     }
 
     private boolean mayInstall(InstallSnapshotRequestProto request, ServerCall<?, ?> call) {
