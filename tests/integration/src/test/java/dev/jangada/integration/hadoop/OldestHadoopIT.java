@@ -34,7 +34,7 @@ class OldestHadoopIT {
                 .isEqualTo(HadoopInstallation.OLDEST_VERSION + ".0");
         Path java = Runtime.version().feature() <= HadoopInstallation.newestJava(HadoopInstallation.OLDEST_VERSION)
                 ? Path.of(System.getProperty("java.home"))
-                : Tool.JDK_17.require().getParent().getParent();
+                : Tool.JDK_17.require().resolve("../..").normalize();
         useOldest = "export HADOOP_HOME='" + home + "' HADOOP_JAVA_HOME='" + java + "'; ";
         shell = new UserShell(directory);
         shell.write("in", "raft sail raft\n");
