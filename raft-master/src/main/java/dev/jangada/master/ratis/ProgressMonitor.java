@@ -110,7 +110,8 @@ final class ProgressMonitor implements AutoCloseable {
                 Collections.max(List.of(ownLag.typical(), syncTime())),
                 Collections.max(List.of(ownLag.current(), Duration.ofMillis(disk.stalledMillis()))),
                 loop.stalledFor(nowNanos));
-        Duration commitTimeout = electionTimeout.backedOff(tuning.reconnects().opening());
+        Duration commitTimeout =
+                tuning.reconnects().opening().plus(electionTimeout.allowance().multipliedBy(2));
         if (commits.isStalled(role, commitTimeout, nowNanos)) {
             warn("no entry has been committed for " + commitTimeout.toSeconds() + " s");
             transfer.stepDown();

@@ -145,7 +145,7 @@ final class ReplicaWatchdog {
         electionTimeout.adjust(runningNanos);
         progress.sample(runningNanos);
         if (ticks % TICKS_BETWEEN_STALL_CHECKS == 0) {
-            peers.check(role, runningNanos);
+            peers.check(role, electionTimeout.allowance(), runningNanos);
             peers.majorityRoundTrip()
                     .ifPresent(roundTrip -> electionTimeout.measured(roundTrip, progress.syncTime(), runningNanos));
             progress.check(role, runningNanos);

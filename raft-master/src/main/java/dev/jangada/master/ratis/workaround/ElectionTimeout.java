@@ -58,6 +58,11 @@ public final class ElectionTimeout {
         return usual.multipliedBy(factor);
     }
 
+    /** Returns by how much the backoff has lengthened the timeout. It covers several round trips of a slow group. */
+    public Duration allowance() {
+        return tuning.electionTimeoutMax().multipliedBy(factor - 1L);
+    }
+
     /** Records the time in which a majority has answered this master while it had no leader, and that of its own syncs. */
     public void measured(Duration roundTrip, Duration sync, long nowNanos) {
         Duration needed = roundTrip.multipliedBy(ROUND_TRIPS).plus(sync.multipliedBy(SYNCS));

@@ -51,8 +51,13 @@ public final class PeerConnections implements AutoCloseable {
         this.loggedNanos = nowNanos;
     }
 
-    /** Probes and reconnects where that is due. Call it several times per second. */
-    public void check(RoleInfoProto role, long nowNanos) {
+    /**
+     * Probes and reconnects where that is due. Call it several times per second.
+     *
+     * @param allowance how much longer than usual an answer may take. A leader that replaces a slow connection loses the
+     *     confirmations that are on their way, and must then give up its term.
+     */
+    public void check(RoleInfoProto role, Duration allowance, long nowNanos) {
         List<RaftPeer> others = others();
         connections.forEach((id, connection) -> {
             if (others.stream().noneMatch(peer -> peer.getId().equals(id))) {
@@ -70,7 +75,7 @@ public final class PeerConnections implements AutoCloseable {
             explain(others, leaderless);
         }
         for (RaftPeer peer : others) {
-            check(peer.getId(), role, leaderless, nowNanos);
+            check(peer.getId(), role, leaderless, allowance, nowNanos);
         }
     }
 
@@ -84,13 +89,13 @@ public final class PeerConnections implements AutoCloseable {
                         .toList();
     }
 
-    private void check(RaftPeerId peer, RoleInfoProto role, Duration leaderless, long nowNanos) {
+    private void check(RaftPeerId peer, RoleInfoProto role, Duration leaderless, Duration allowance, long nowNanos) {
         Connection connection = connection(peer);
         PeerProbe probe = connection.probe();
         Duration waited = role.hasLeaderInfo() ? followerSilence(role, peer) : leaderless;
         // The streams of a leader can be on a dead connection while a probe gets a new one.
         Duration silence = role.hasLeaderInfo()
-                ? waited
+                ? waited.minus(probe.hasFailed() ? Duration.ZERO : allowance)
                 : Collections.min(List.of(waited, probe.silence().orElse(waited)));
         if (connection.policy().isDue(silence, role.hasLeaderInfo(), probe.hasFailed(), nowNanos)) {
             LOG.debug("reconnecting master={} to={}, which {}", division.getId(), peer, probe.describe());
@@ -110,10 +115,12 @@ public final class PeerConnections implements AutoCloseable {
                 peer, id -> new Connection(new PeerProbe(division, id, threads), new ReconnectPolicy(times)));
     }
 
+    /** Ratis starts a term as if each follower had been silent for an election timeout, which can be very long. */
     private static Duration followerSilence(RoleInfoProto role, RaftPeerId peer) {
         return role.getLeaderInfo().getFollowerInfoList().stream()
                 .filter(follower -> follower.getId().getId().equals(peer.toByteString()))
-                .map(follower -> Duration.ofMillis(follower.getLastRpcElapsedTimeMs()))
+                .map(follower ->
+                        Duration.ofMillis(Math.min(follower.getLastRpcElapsedTimeMs(), role.getRoleElapsedTimeMs())))
                 .findFirst()
                 .orElse(Duration.ZERO);
     }

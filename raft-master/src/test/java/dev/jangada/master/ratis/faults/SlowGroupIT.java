@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,16 +27,19 @@ class SlowGroupIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path base;
 
-    /** Waits until a leader has committed an entry and confirmed a read. A slow group may lose some leaders first. */
-    private static void assertWorks(TestGroup group) {
-        await().atMost(Timeouts.LONG)
-                .ignoreExceptionsInstanceOf(ExecutionException.class)
-                .untilAsserted(() -> {
-                    RatisNode leader = group.leader(Timeouts.LONG);
-                    leader.propose(leader.leadership().term(), List.of(TestGroup.registration("w1")))
-                            .get();
-                    leader.readPoint().get();
-                });
+    /**
+     * Waits until a leader has committed an entry and confirmed a read. A slow group may lose some leaders first. Each split
+     * vote takes up to sixteen times the {@code latency} of a message.
+     */
+    private static void assertWorks(TestGroup group, Duration latency) {
+        Duration timeout = Timeouts.LONG.plus(latency.multipliedBy(50));
+        ConditionFactory patiently = await().atMost(timeout).ignoreExceptionsInstanceOf(ExecutionException.class);
+        patiently.untilAsserted(() -> {
+            RatisNode leader = group.leader(timeout);
+            leader.propose(leader.leadership().term(), List.of(TestGroup.registration("w1")))
+                    .get();
+        });
+        patiently.untilAsserted(() -> group.leader(timeout).readPoint().get());
     }
 
     private void electOverSlowConnections(Duration opening) throws Exception {
@@ -45,7 +51,7 @@ class SlowGroupIT {
             group.crash(group.leader().leadership().self());
             group.masters.forEach(master -> relays.cut(master.id()));
 
-            assertWorks(group);
+            assertWorks(group, Duration.ZERO);
         }
     }
 
@@ -70,7 +76,7 @@ class SlowGroupIT {
             proxies.network.apply(message -> Fate.after(latency.toMillis()));
             group.crash(group.leader().leadership().self());
 
-            assertWorks(group);
+            assertWorks(group, latency);
         }
     }
 
@@ -83,6 +89,7 @@ class SlowGroupIT {
     @LongForm
     @ParameterizedTest
     @ValueSource(ints = {2, 6})
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void leaderIsElectedAtEachDelayOfMessages(int seconds) throws Exception {
         electOverSlowLinks(Duration.ofSeconds(seconds));
     }
