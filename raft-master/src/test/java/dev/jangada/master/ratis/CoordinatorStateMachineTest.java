@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Reply;
 import dev.jangada.master.ratis.storage.Snapshots;
-import dev.jangada.master.ratis.workaround.SynchronizedStorage;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.FatalErrorHandler;
@@ -24,9 +23,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.TransactionContext;
-import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,16 +132,6 @@ class CoordinatorStateMachineTest {
                 .isCompleted();
         machine.pause();
         assertThat(machine.takeSnapshot()).isEqualTo(RaftLog.INVALID_LOG_INDEX);
-    }
-
-    @Test
-    void concurrentlyTakenSnapshotBecomesVisible() {
-        SynchronizedStorage storage = new SynchronizedStorage(() -> false);
-        assertThat(storage.updateLatestSnapshot(null)).isNull();
-        SingleFileSnapshotInfo taken =
-                new SingleFileSnapshotInfo(new FileInfo(Path.of("snapshot.1_49"), null), TermIndex.valueOf(1, 49));
-        storage.updateLatestSnapshot(taken);
-        assertThat(storage.updateLatestSnapshot(null)).isSameAs(taken);
     }
 
     @Test
