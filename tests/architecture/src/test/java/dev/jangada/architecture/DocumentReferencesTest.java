@@ -67,6 +67,7 @@ class DocumentReferencesTest {
             "ServerState",
             "ServiceLoader",
             "SimpleStateMachineStorage",
+            "SslHandler",
             "String",
             "System",
             "Writable");
