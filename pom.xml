@@ -35,7 +35,7 @@
     <module>lib/testing</module>
     <module>lib/security</module>
     <module>lib/protocol</module>
-    <module>lib/core</module>
+    <module>coordinator/core</module>
     <module>lib/storage</module>
     <module>lib/data</module>
     <module>lib/engine</module>
@@ -57,7 +57,7 @@
     <module>release/licenses</module>
     <module>release/client</module>
     <module>release/embedded</module>
-    <module>simulator</module>
+    <module>coordinator/simulator</module>
     <module>chaos</module>
     <module>tests/s3-server</module>
     <module>tests/integration</module>

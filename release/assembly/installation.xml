@@ -11,7 +11,7 @@
       <directory>..</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
-        <include>bin/*</include>
+        <include>bin/jangada*</include>
         <include>docker/**</include>
         <include>docs/**</include>
         <include>examples/**</include>
@@ -22,9 +22,11 @@
         <include>SECURITY.md</include>
       </includes>
       <excludes>
+        <exclude>docker/README.md</exclude>
         <exclude>docker/helm/**</exclude>
         <exclude>docker/kubernetes/jangada.yaml</exclude>
         <exclude>docs/_screenshots/**</exclude>
+        <exclude>examples/README.md</exclude>
         <exclude>examples/pom.xml</exclude>
         <exclude>examples/src/**</exclude>
         <exclude>**/target/**</exclude>

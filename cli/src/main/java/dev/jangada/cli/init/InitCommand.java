@@ -76,7 +76,7 @@ public final class InitCommand implements Callable<Integer> {
             // In a clone, the directory is also the Maven module of the built-in jobs.
             files = all.filter(Files::isRegularFile)
                     .map(home::relativize)
-                    .filter(file -> !file.getName(1).toString().matches("src|target|.*pom\\.xml"))
+                    .filter(file -> !file.getName(1).toString().matches("src|target|README\\.md|.*pom\\.xml"))
                     .toList();
         }
         prepare(files);

@@ -14,7 +14,7 @@ import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.SchemaSources;
 import dev.jangada.planner.transform.Pair;
-import dev.jangada.scripts.json.JsonText;
+import dev.jangada.scripts.json.JsonStrings;
 import dev.jangada.scripts.streaming.Lines;
 import dev.jangada.scripts.table.JsonLinesOutput;
 import dev.jangada.scripts.table.JsonRows;
@@ -113,7 +113,7 @@ final class Endpoints {
                     keys.toJson(object.key(), key);
                     value.clear();
                     values.toJson(object.value(), value);
-                    out.emit(JsonText.view(key), JsonText.view(value));
+                    out.emit(JsonStrings.view(key), JsonStrings.view(value));
                 }));
     }
 

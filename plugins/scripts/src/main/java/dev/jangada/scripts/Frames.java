@@ -3,7 +3,7 @@ package dev.jangada.scripts;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.pipe.CommandException;
-import dev.jangada.scripts.json.JsonText;
+import dev.jangada.scripts.json.JsonStrings;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -55,7 +55,7 @@ final class Frames {
     static void write(char letter, ByteSink out, Utf8... parts) {
         out.write((byte) letter);
         writeInt(Stream.of(parts).mapToInt(Utf8::length).sum(), out);
-        Stream.of(parts).forEach(part -> JsonText.append(part, out));
+        Stream.of(parts).forEach(part -> JsonStrings.append(part, out));
     }
 
     /** Returns the payload for a list of records: their number, their lengths, and their bytes. */
@@ -63,8 +63,8 @@ final class Frames {
         ByteSink payload = new ByteSink(64);
         writeInt(records.size(), payload);
         records.forEach(record -> writeInt(record.length(), payload));
-        records.forEach(record -> JsonText.append(record, payload));
-        return JsonText.view(payload);
+        records.forEach(record -> JsonStrings.append(record, payload));
+        return JsonStrings.view(payload);
     }
 
     /** Passes on the records of a payload in the form of {@link #list}, and returns their number. */
@@ -83,9 +83,9 @@ final class Frames {
     static Utf8 pair(Utf8 first, Utf8 second) {
         ByteSink both = new ByteSink(Integer.BYTES + first.length() + second.length());
         writeInt(first.length(), both);
-        JsonText.append(first, both);
-        JsonText.append(second, both);
-        return JsonText.view(both);
+        JsonStrings.append(first, both);
+        JsonStrings.append(second, both);
+        return JsonStrings.view(both);
     }
 
     static Utf8 first(Utf8 pair) {

@@ -12,7 +12,7 @@ import dev.jangada.api.type.JsonValue;
 import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.CommandScope;
 import dev.jangada.pipe.RunningCommand;
-import dev.jangada.scripts.json.JsonText;
+import dev.jangada.scripts.json.JsonStrings;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -107,7 +107,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
             offsets.putLong(hasOffsets ? out.context().offset() : -1);
         }
         Frames.writeInt(record.length(), lengths);
-        JsonText.append(record, records);
+        JsonStrings.append(record, records);
         if (lengths.length() == MAX_BATCH_RECORDS * Integer.BYTES || records.length() >= MAX_BATCH_BYTES) {
             sendBatch(process);
         }
@@ -131,8 +131,8 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
                 'B',
                 process.input(),
                 Utf8.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(count).array()),
-                JsonText.view(lengths),
-                JsonText.view(records),
+                JsonStrings.view(lengths),
+                JsonStrings.view(records),
                 Utf8.wrap(offsets.array(), 0, offsets.position()));
         sent += count;
         lengths.clear();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.scripts.json.JsonText;
+import dev.jangada.scripts.json.JsonStrings;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
 import java.nio.charset.StandardCharsets;
@@ -27,11 +27,11 @@ class ScriptJobIT {
 
     private static LocalRun job(String process, String nodes) {
         ByteSink quoted = new ByteSink(64);
-        JsonText.writeString(Utf8.of(process), quoted);
+        JsonStrings.writeString(Utf8.of(process), quoted);
         String plan = """
                 {"protocol": 2, "name": "test", "context": {}, "command": ["sh", "-c", %s],
                  "nodes": [%s]}
-                """.formatted(JsonText.view(quoted), nodes);
+                """.formatted(JsonStrings.view(quoted), nodes);
         LocalRun run = LocalRun.of(new ScriptJob());
         ScriptPlan.parse(plan.getBytes(StandardCharsets.UTF_8))
                 .toArguments(Map.of(), List.of())

@@ -4,7 +4,7 @@ import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.workaround.CommitStall;
 import dev.jangada.master.ratis.workaround.ElectionTimeout;
-import dev.jangada.master.replication.StallDetector;
+import dev.jangada.master.replication.StallTimer;
 import dev.jangada.protocol.DiskProbe;
 import java.time.Duration;
 import java.util.Arrays;
@@ -42,7 +42,7 @@ final class ProgressMonitor implements AutoCloseable {
     private final WriteLag ownLag = new WriteLag();
     private final WriteLag followerLag = new WriteLag();
     private final CommitStall commits;
-    private final StallDetector loop;
+    private final StallTimer loop;
     private volatile Supplier<OptionalLong> loopRounds = OptionalLong::empty;
     private volatile ReplicaHealth health = ReplicaHealth.UNKNOWN;
     private long followedNanos;
@@ -59,7 +59,7 @@ final class ProgressMonitor implements AutoCloseable {
         this.tuning = configuration.tuning();
         this.disk = new DiskProbe(configuration.directory(), () -> {});
         this.commits = new CommitStall(division, nowNanos);
-        this.loop = new StallDetector(nowNanos);
+        this.loop = new StallTimer(nowNanos);
         this.followedNanos = nowNanos;
     }
 

@@ -6,7 +6,7 @@ import dev.jangada.master.ratis.storage.DataDirectory;
 import dev.jangada.master.ratis.workaround.ElectionTimeout;
 import dev.jangada.master.ratis.workaround.PeerConnections;
 import dev.jangada.master.replication.FatalErrorHandler;
-import dev.jangada.master.replication.StallDetector;
+import dev.jangada.master.replication.StallTimer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
@@ -58,7 +58,7 @@ final class ReplicaWatchdog {
     private final FatalErrorHandler fatal;
     private final Removal removal;
     private final ScheduledExecutorService thread;
-    private final StallDetector applying = new StallDetector(0);
+    private final StallTimer applying = new StallTimer(0);
     private final ElectionTimeout electionTimeout;
     private final PeerConnections peers;
     private final ProgressMonitor progress;

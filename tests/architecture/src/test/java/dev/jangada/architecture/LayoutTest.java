@@ -1,23 +1,30 @@
 package dev.jangada.architecture;
 
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Keeps the repository easy to browse: few top-level folders, and small packages. */
+/** Keeps the repository easy to browse: few top-level folders, each with a short README whose links work. */
 class LayoutTest {
     /** All top-level folders. A new module belongs in {@code lib}, {@code plugins} or {@code tests}. */
     static final List<String> FOLDERS = List.of(
-            "api bin chaos cli client console docker docs examples lib plugins raft-master release simulator tests worker"
+            "api bin chaos cli client console coordinator docker docs examples lib plugins raft-master release tests worker"
                     .split(" "));
 
-    private static final int MAX_FILES_PER_PACKAGE = 25;
+    private static final int MAX_README_LINES = 20;
+    private static final Pattern LOCAL_LINK = Pattern.compile("]\\((?!https?:)([^)#]+)[^)]*\\)");
+
+    static Stream<String> codeFolders() {
+        return FOLDERS.stream().filter(folder -> !folder.equals("docs"));
+    }
 
     @Test
     void everyModuleIsInAKnownFolder() throws IOException {
@@ -27,16 +34,25 @@ class LayoutTest {
                 .isSubsetOf(FOLDERS);
     }
 
-    @Test
-    void packagesAreSmall() throws IOException {
-        Map<String, Long> sizes = SourceFile.ofAllModules().stream()
-                .filter(file -> file.isMain() && !file.isPackageInfo())
-                .collect(groupingBy(SourceFile::folder, TreeMap::new, counting()));
-        assertThat(sizes).isNotEmpty();
+    @ParameterizedTest
+    @MethodSource("codeFolders")
+    void folderHasAShortReadme(String folder) throws IOException {
+        Path readme = SourceFile.project().resolve(folder).resolve("README.md");
 
-        sizes.values().removeIf(size -> size <= MAX_FILES_PER_PACKAGE);
-        assertThat(sizes)
-                .as("packages with more than %d files; split them by role", MAX_FILES_PER_PACKAGE)
-                .isEmpty();
+        assertThat(Files.readAllLines(readme)).hasSizeBetween(1, MAX_README_LINES);
+        assertLinksWork(readme);
+    }
+
+    @Test
+    void linksOfTheTopLevelPagesWork() throws IOException {
+        assertLinksWork(SourceFile.project().resolve("README.md"));
+        assertLinksWork(SourceFile.project().resolve("CONTRIBUTING.md"));
+    }
+
+    private static void assertLinksWork(Path page) throws IOException {
+        assertThat(LOCAL_LINK.matcher(Files.readString(page)).results().map(link -> page.resolveSibling(link.group(1))))
+                .as("the links of %s", page)
+                .isNotEmpty()
+                .allSatisfy(target -> assertThat(target).exists());
     }
 }

@@ -11,7 +11,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.ExactSum;
 import dev.jangada.api.type.Type;
 import dev.jangada.pipe.CommandException;
-import dev.jangada.scripts.json.JsonText;
+import dev.jangada.scripts.json.JsonStrings;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.Set;
@@ -118,10 +118,10 @@ public final class BuiltInReducers {
 
     private static Utf8 line(Utf8 key, Object result) {
         ByteSink line = new ByteSink(key.length() + 16);
-        JsonText.append(key, line);
+        JsonStrings.append(key, line);
         line.write((byte) '\t');
-        JsonText.append(result instanceof Utf8 text ? text : Utf8.of(result.toString()), line);
-        return JsonText.view(line);
+        JsonStrings.append(result instanceof Utf8 text ? text : Utf8.of(result.toString()), line);
+        return JsonStrings.view(line);
     }
 
     private static String quoted(Utf8 text) {

@@ -13,7 +13,7 @@ import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.CommandScope;
 import dev.jangada.pipe.RunningCommand;
 import dev.jangada.planner.check.CombinerCheck;
-import dev.jangada.scripts.json.JsonText;
+import dev.jangada.scripts.json.JsonStrings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -87,10 +87,10 @@ final class CombinerOperator implements Operator<Utf8, Utf8> {
         if (linesByKey.isEmpty()) {
             return;
         }
-        run(new TreeMap<>(linesByKey).values().stream().map(JsonText::view).toList(), out::emit, out.context());
+        run(new TreeMap<>(linesByKey).values().stream().map(JsonStrings::view).toList(), out::emit, out.context());
         if (needsCheck) {
             needsCheck = false;
-            check(JsonText.view(Collections.max(linesByKey.values(), Comparator.comparingInt(ByteSink::length))));
+            check(JsonStrings.view(Collections.max(linesByKey.values(), Comparator.comparingInt(ByteSink::length))));
         }
         linesByKey.clear();
         bufferedBytes = 0;
@@ -102,7 +102,7 @@ final class CombinerOperator implements Operator<Utf8, Utf8> {
                 CommandScope.current().inputs(),
                 printed -> lines.accept(Lines.withoutCr(printed)))) {
             for (Utf8 block : blocks) {
-                JsonText.append(block, running.input());
+                JsonStrings.append(block, running.input());
                 running.sendIfFull();
             }
             running.finish(context);

@@ -8,7 +8,7 @@ import dev.jangada.api.internal.codec.EscapedBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
-import dev.jangada.scripts.json.JsonText;
+import dev.jangada.scripts.json.JsonStrings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -128,12 +128,12 @@ final class KeyFields {
         }
         appendTerminated(key);
         encoded.writeLong(KeyBytes.hash(key.bytes(), key.offset(), end(key, partitionFields)));
-        return JsonText.view(encoded);
+        return JsonStrings.view(encoded);
     }
 
     private void appendTerminated(Utf8 text) {
         int start = encoded.length();
-        JsonText.append(text, encoded);
+        JsonStrings.append(text, encoded);
         EscapedBytes.escape(encoded, start);
     }
 
@@ -179,7 +179,7 @@ final class KeyFields {
      */
     void join(Utf8 shuffledKey, Utf8 value, boolean alwaysTab, ByteSink out) {
         int keyLength = isCustom() ? keyLength(value) : 0;
-        JsonText.append(isCustom() ? value.slice(0, keyLength) : shuffledKey, out);
+        JsonStrings.append(isCustom() ? value.slice(0, keyLength) : shuffledKey, out);
         if (value.length() > keyLength) {
             out.write((byte) '\t');
             out.write(value.bytes(), value.offset() + keyLength + 1, value.length() - keyLength - 1);

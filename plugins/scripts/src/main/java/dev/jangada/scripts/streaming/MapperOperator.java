@@ -7,7 +7,7 @@ import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.pipe.CommandScope;
 import dev.jangada.pipe.RunningCommand;
-import dev.jangada.scripts.json.JsonText;
+import dev.jangada.scripts.json.JsonStrings;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ final class MapperOperator implements Operator<Utf8, Utf8> {
                     List.of(input),
                     printed -> out.emit(Lines.withoutCr(printed)));
         }
-        JsonText.append(Lines.withoutCr(line), running.input());
+        JsonStrings.append(Lines.withoutCr(line), running.input());
         running.input().write((byte) '\n');
         running.sendIfFull();
     }

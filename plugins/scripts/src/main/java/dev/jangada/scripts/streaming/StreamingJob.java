@@ -14,7 +14,7 @@ import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.PipeOperator;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.transform.Pair;
-import dev.jangada.scripts.json.JsonText;
+import dev.jangada.scripts.json.JsonStrings;
 import dev.jangada.scripts.table.JsonRows;
 import dev.jangada.tables.csv.CsvDialect;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +34,7 @@ public final class StreamingJob implements JobDefinition {
 
         @Override
         public void encode(Utf8 line, ByteSink out) {
-            JsonText.append(line, out);
+            JsonStrings.append(line, out);
         }
 
         @Override
@@ -45,7 +45,7 @@ public final class StreamingJob implements JobDefinition {
         @Override
         public void render(byte[] bytes, int offset, int length, ByteSink out) {
             Utf8 line = Utf8.wrap(bytes, offset, length);
-            JsonText.append(line.slice(line.indexOf('\t') + 1), out);
+            JsonStrings.append(line.slice(line.indexOf('\t') + 1), out);
         }
     };
 
@@ -127,7 +127,7 @@ public final class StreamingJob implements JobDefinition {
         return sorted.flatMap(Type.TEXT, (pair, out) -> {
             line.clear();
             fields.join((Utf8) pair.key(), (Utf8) pair.value(), false, line);
-            out.emit(JsonText.view(line));
+            out.emit(JsonStrings.view(line));
         });
     }
 

@@ -8,7 +8,7 @@ import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema;
-import dev.jangada.scripts.json.JsonText;
+import dev.jangada.scripts.json.JsonStrings;
 import dev.jangada.tables.json.JsonFormat;
 import dev.jangada.tables.json.JsonRowParser;
 import dev.jangada.tables.json.JsonRowWriter;
@@ -58,8 +58,8 @@ public final class SchemaJson {
             if (json.byteAt(0) != '"') {
                 throw mismatch(json, "it is not a string");
             }
-            JsonText.readString(json, buffer);
-            Utf8 text = JsonText.view(buffer);
+            JsonStrings.readString(json, buffer);
+            Utf8 text = JsonStrings.view(buffer);
             return type.schema() == Schema.Primitive.TEXT ? text.copy() : text.toByteArray();
         }
         if (parser == null) {
@@ -73,9 +73,9 @@ public final class SchemaJson {
                 return parser.parse(json);
             }
             buffer.writeAscii("{\"value\":");
-            JsonText.append(json, buffer);
+            JsonStrings.append(json, buffer);
             buffer.write((byte) '}');
-            return ((Object[]) parser.parse(JsonText.view(buffer)))[0];
+            return ((Object[]) parser.parse(JsonStrings.view(buffer)))[0];
         } catch (BadRecordException e) {
             throw mismatch(json, String.valueOf(e.getMessage()).replace(" (make the component an Optional)", ""));
         }
@@ -90,9 +90,9 @@ public final class SchemaJson {
     /** Appends a value as JSON, with tags for the types that JSON lacks. A {@code byte[]} that is the whole value becomes a string of the same bytes. */
     public void toJson(Object value, ByteSink out) throws IOException {
         if (isAny) {
-            JsonText.append((Utf8) ((Object[]) value)[0], out);
+            JsonStrings.append((Utf8) ((Object[]) value)[0], out);
         } else if (STRINGS.contains(type.schema())) {
-            JsonText.writeString(value instanceof byte[] bytes ? Utf8.wrap(bytes) : (Utf8) value, out);
+            JsonStrings.writeString(value instanceof byte[] bytes ? Utf8.wrap(bytes) : (Utf8) value, out);
         } else {
             ByteArrayOutputStream text = new ByteArrayOutputStream();
             try (JsonGenerator generator = JsonFormat.FACTORY.createGenerator(text)) {

@@ -7,8 +7,8 @@ import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.physical.Channel;
 import dev.jangada.sql.physical.Fragment;
-import dev.jangada.sql.table.Scan;
 import dev.jangada.sql.table.SplitCopy;
+import dev.jangada.sql.table.TableAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -43,7 +43,8 @@ record FragmentRunner(Fragment fragment, StageTask task, Duck duck) {
         }
         try {
             if (split.isPresent()) {
-                duck.rows("CREATE TEMP VIEW " + Scan.VIEW + " AS " + split.get().query());
+                duck.rows("CREATE TEMP VIEW " + TableAccess.VIEW + " AS "
+                        + split.get().query());
             }
             task.count(
                     Size.ZERO,

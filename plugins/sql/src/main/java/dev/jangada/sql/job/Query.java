@@ -8,7 +8,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.staged.StagePlanning;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.physical.Sizing;
-import dev.jangada.sql.table.TableSurvey;
+import dev.jangada.sql.table.SchemaDetector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,10 +48,10 @@ public record Query(
             if (parts.length == 1
                     ? !option.matches("memory|broadcast-limit|time-zone")
                     : !inputs.containsKey(parts[0])
-                            || !TableSurvey.optionNames().contains(parts[1])) {
+                            || !SchemaDetector.optionNames().contains(parts[1])) {
                 throw new JobDefinitionException(
                         "unknown option '" + option + "': write TABLE.OPTION with one of the tables " + inputs.keySet()
-                                + " and one of " + TableSurvey.optionNames());
+                                + " and one of " + SchemaDetector.optionNames());
             }
         }
         bytes(options, "broadcast-limit", 0);

@@ -26,10 +26,10 @@ import dev.jangada.sql.physical.Distributor;
 import dev.jangada.sql.physical.Fragment;
 import dev.jangada.sql.physical.Sizing;
 import dev.jangada.sql.table.PathColumns;
-import dev.jangada.sql.table.Scan;
+import dev.jangada.sql.table.SchemaDetector;
 import dev.jangada.sql.table.Table;
+import dev.jangada.sql.table.TableAccess;
 import dev.jangada.sql.table.TableSplitting;
-import dev.jangada.sql.table.TableSurvey;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -116,7 +116,8 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
         Map<Table, Map<String, Long>> tables = new LinkedHashMap<>();
         for (String name : query.inputs().keySet()) {
             if (named.contains(name.toLowerCase(Locale.ROOT))) {
-                TableSurvey survey = new TableSurvey(duck, planning, name, query.inputOf(name), query.optionsOf(name));
+                SchemaDetector survey =
+                        new SchemaDetector(duck, planning, name, query.inputOf(name), query.optionsOf(name));
                 Table table = survey.run();
                 tables.put(table, survey.distinctValues(table));
             } else { // DuckDB can then suggest the name.
@@ -214,7 +215,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                             + " after compression: move long lists of values into a table, or divide the query");
         }
         BitSet excluded = new BitSet();
-        for (Scan scan : fragment.branch().scans()) {
+        for (TableAccess scan : fragment.branch().scans()) {
             if (!scan.pathFilters().isEmpty()) {
                 try (Duck duck = new Duck(planning, state.settings(), Duck.Mode.PLAN)) {
                     excluded = PathColumns.excluded(
@@ -271,7 +272,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                         planned.stagesLeft()),
                 branch.scans().stream()
                         .findFirst()
-                        .map(Scan::table)
+                        .map(TableAccess::table)
                         .map(table -> new Stage.Scan(
                                 query.inputOf(table.name()),
                                 new TableSplitting(Optional.of(table), excluded),

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.sql.duck.Column;
-import dev.jangada.sql.table.Scan;
+import dev.jangada.sql.table.TableAccess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -113,7 +113,7 @@ final class Block {
 
     void filter(JsonNode condition) throws IOException {
         List<Expression> implied = new ArrayList<>();
-        List<Scan.Bound> bounds = new ArrayList<>();
+        List<TableAccess.Bound> bounds = new ArrayList<>();
         for (JsonNode each : Syntax.isVolatile(condition) ? List.<JsonNode>of() : Syntax.conjuncts(condition)) {
             implied.add(columns.print(each));
             String type = each.path("type").asText();
@@ -131,11 +131,13 @@ final class Block {
     }
 
     /** The statistics of other types are truncated, or leave out NaN. */
-    private void bound(JsonNode value, boolean isLower, JsonNode limit, List<Scan.Bound> bounds) throws IOException {
+    private void bound(JsonNode value, boolean isLower, JsonNode limit, List<TableAccess.Bound> bounds)
+            throws IOException {
         if (value.path("column_names").size() == 1 && columns.readBy(limit).isEmpty()) {
             Column column = columns.readBy(value).get(0);
             if (column.type().matches("SMALLINT|INTEGER|BIGINT|DATE|TIMESTAMP( WITH TIME ZONE)?")) {
-                bounds.add(new Scan.Bound(column, isLower, columns.print(limit).sql()));
+                bounds.add(new TableAccess.Bound(
+                        column, isLower, columns.print(limit).sql()));
             }
         }
     }

@@ -3,8 +3,8 @@ package dev.jangada.sql.logical;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.SqlType;
-import dev.jangada.sql.table.Scan;
 import dev.jangada.sql.table.Table;
+import dev.jangada.sql.table.TableAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +42,7 @@ public final class FieldUse {
                 .anyMatch(item -> Syntax.function(item).matches("unnest|unlist"));
     }
 
-    /** Returns the {@link Scan#wholeStructs} for a scan of some columns of a table. */
+    /** Returns the {@link TableAccess#wholeStructs} for a scan of some columns of a table. */
     public List<List<String>> wholeStructs(Table table, Set<String> read) {
         List<String> row = table.stored().stream().map(Column::name).toList();
         List<List<String>> structs = new ArrayList<>(isExpanded(row, read) ? List.of(row) : List.of());

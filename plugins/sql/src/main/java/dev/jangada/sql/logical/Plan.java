@@ -1,8 +1,8 @@
 package dev.jangada.sql.logical;
 
 import dev.jangada.sql.duck.Column;
-import dev.jangada.sql.table.Scan;
 import dev.jangada.sql.table.Table;
+import dev.jangada.sql.table.TableAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public sealed interface Plan {
     /**
      * The rows of a table, with a column for each of its own.
      *
-     * @param casts see {@link Scan#casts}
+     * @param casts see {@link TableAccess#casts}
      */
     record Read(Table table, List<Column> columns, List<Column> casts) implements Plan {}
 
@@ -35,7 +35,7 @@ public sealed interface Plan {
      * @param implied deterministic conditions that follow from it
      * @param bounds ranges of columns that follow from it
      */
-    record Filter(Plan input, Expression condition, List<Expression> implied, List<Scan.Bound> bounds)
+    record Filter(Plan input, Expression condition, List<Expression> implied, List<TableAccess.Bound> bounds)
             implements Plan {}
 
     /**

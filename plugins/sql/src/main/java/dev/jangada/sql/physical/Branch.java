@@ -1,6 +1,6 @@
 package dev.jangada.sql.physical;
 
-import dev.jangada.sql.table.Scan;
+import dev.jangada.sql.table.TableAccess;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public record Branch(
         String sql,
-        List<Scan> scans,
+        List<TableAccess> scans,
         List<Channel> channels,
         int maxTasks,
         boolean ordered,
@@ -25,7 +25,7 @@ public record Branch(
         List<String> actions,
         List<String> notes) {
 
-    static Branch of(String sql, List<Scan> scans, List<Channel> channels, int maxTasks, boolean ordered) {
+    static Branch of(String sql, List<TableAccess> scans, List<Channel> channels, int maxTasks, boolean ordered) {
         return new Branch(
                 sql,
                 scans,

@@ -12,8 +12,8 @@ import dev.jangada.sql.logical.FieldUse;
 import dev.jangada.sql.logical.Plan;
 import dev.jangada.sql.logical.PlanProperties;
 import dev.jangada.sql.logical.Translator;
-import dev.jangada.sql.table.Scan;
 import dev.jangada.sql.table.Table;
+import dev.jangada.sql.table.TableAccess;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -163,18 +163,18 @@ public final class Distributor {
                                                 source.apply(column).name())))
                 .map(Expression::sql)
                 .toList();
-        List<Scan.Bound> bounds = filters.stream()
+        List<TableAccess.Bound> bounds = filters.stream()
                 .flatMap(filter -> filter.bounds().stream())
                 .filter(bound -> sources.containsKey(bound.column())
                         && !table.comesFromPath(source.apply(bound.column()).name()))
-                .map(bound -> new Scan.Bound(source.apply(bound.column()), bound.lower(), bound.constant()))
+                .map(bound -> new TableAccess.Bound(source.apply(bound.column()), bound.lower(), bound.constant()))
                 .toList();
         Map<String, Column> byName = new LinkedHashMap<>();
         sources.forEach((column, original) -> byName.put(original.name(), column));
-        Scan scan = new Scan(
+        TableAccess scan = new TableAccess(
                 table, byName, pathFilters, bounds, maxRows, read.casts(), fields.wholeStructs(table, byName.keySet()));
         return Relation.of(
-                Branch.of("FROM " + Scan.VIEW, List.of(scan), List.of(), Integer.MAX_VALUE, true), wanted, size);
+                Branch.of("FROM " + TableAccess.VIEW, List.of(scan), List.of(), Integer.MAX_VALUE, true), wanted, size);
     }
 
     private Relation compute(

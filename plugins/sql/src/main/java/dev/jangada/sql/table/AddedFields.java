@@ -21,7 +21,7 @@ import java.util.TreeMap;
  *
  * @param file the name of the original file
  */
-record AddedFields(Scan scan, String file) {
+record AddedFields(TableAccess scan, String file) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Checks the columns of a Parquet or CSV file. */

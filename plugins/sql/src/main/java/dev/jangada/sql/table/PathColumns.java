@@ -93,7 +93,7 @@ public final class PathColumns {
     }
 
     /** Returns the indexes of the files whose paths fail a condition of a scan. */
-    public static BitSet excluded(Duck duck, Scan scan, List<ListedFile> files) throws IOException {
+    public static BitSet excluded(Duck duck, TableAccess scan, List<ListedFile> files) throws IOException {
         PathColumns paths =
                 new PathColumns(duck, files.stream().map(ListedFile::name).toList());
         StringBuilder values = new StringBuilder("file_index");

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 /** Copies the ranges of a task's split to local files, and presents them to DuckDB as one table. Owned by the task's thread. */
 public final class SplitCopy {
     private final Duck duck;
-    private final Scan scan;
+    private final TableAccess scan;
     private final Table table;
     private final List<Copy> copies = new ArrayList<>();
     private final Map<String, List<Column>> columnsByHeader = new HashMap<>();
@@ -47,7 +47,7 @@ public final class SplitCopy {
     /** A local file, the name of its original, a remark on its line numbers, and the columns to read it with. */
     private record Copy(Path file, String original, String remark, List<Column> columns) {}
 
-    public SplitCopy(Duck duck, Scan scan) {
+    public SplitCopy(Duck duck, TableAccess scan) {
         this.duck = duck;
         this.scan = scan;
         this.table = scan.table();
@@ -156,7 +156,7 @@ public final class SplitCopy {
         StringBuilder line = new StringBuilder();
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             for (int next = in.read();
-                    next >= 0 && next != '\n' && next != '\r' && line.length() < TableSurvey.MAX_LINE_BYTES;
+                    next >= 0 && next != '\n' && next != '\r' && line.length() < SchemaDetector.MAX_LINE_BYTES;
                     next = in.read()) {
                 line.append((char) next);
             }

@@ -101,7 +101,7 @@ public record Table(
                 .map(quoting -> CsvDialect.DEFAULT
                         .withSeparator(separator.charAt(1))
                         .with(quoting)
-                        .withMaxRecordBytes(TableSurvey.MAX_LINE_BYTES));
+                        .withMaxRecordBytes(SchemaDetector.MAX_LINE_BYTES));
     }
 
     /** Returns a call of DuckDB's reader for local files. */

@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis.workaround;
 
-import dev.jangada.master.replication.StallDetector;
+import dev.jangada.master.replication.StallTimer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -30,11 +30,11 @@ public final class CommitStall {
     private static final int TIMEOUTS_FOR_SNAPSHOT = 30;
 
     private final RaftServer.Division division;
-    private final StallDetector progress;
+    private final StallTimer progress;
 
     public CommitStall(RaftServer.Division division, long nowNanos) {
         this.division = division;
-        this.progress = new StallDetector(nowNanos);
+        this.progress = new StallTimer(nowNanos);
     }
 
     /**

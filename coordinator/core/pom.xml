@@ -21,7 +21,7 @@
   </dependencies>
 
   <profiles>
-    <!-- mvn -Ppit test -pl lib/core -am: mutates the bytecode of the policies, or of pit.classes, and runs
+    <!-- mvn -Ppit test -pl coordinator/core -am: mutates the bytecode of the policies, or of pit.classes, and runs
          pit.tests; see docs/internals/verification.md. -->
     <profile>
       <id>pit</id>

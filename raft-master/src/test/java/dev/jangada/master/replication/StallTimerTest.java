@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class StallDetectorTest {
+class StallTimerTest {
     private static final long BEGIN = Long.MAX_VALUE - 1_000_000; // the clock may wrap around
 
-    private final StallDetector standstill = new StallDetector(BEGIN);
+    private final StallTimer standstill = new StallTimer(BEGIN);
 
     private boolean look(long applied, long committed, long millis) {
         return standstill.isStalled(

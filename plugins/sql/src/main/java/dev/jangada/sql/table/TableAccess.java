@@ -13,7 +13,7 @@ import java.util.Map;
  * @param casts the columns that one DuckDB process would convert from the text of a CSV field, each with the type of its cast
  * @param wholeStructs the structs that the query uses whole, each as the names of its fields. The stored columns count as a struct.
  */
-public record Scan(
+public record TableAccess(
         Table table,
         Map<String, Column> columns,
         List<String> pathFilters,

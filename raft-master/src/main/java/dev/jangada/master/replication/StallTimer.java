@@ -3,12 +3,12 @@ package dev.jangada.master.replication;
 import java.time.Duration;
 
 /** Measures how long an index has not advanced although it should. The caller supplies the time. Not thread-safe. */
-public final class StallDetector {
+public final class StallTimer {
     private long index = Long.MIN_VALUE;
     private long movedNanos;
     private long reportedNanos;
 
-    public StallDetector(long nowNanos) {
+    public StallTimer(long nowNanos) {
         this.movedNanos = nowNanos;
         this.reportedNanos = nowNanos;
     }

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lets DuckDB detect the schema of a table from copies of the parts that it would sample itself. Used once, by one thread. */
-public final class TableSurvey {
+public final class SchemaDetector {
     static final int MAX_LINE_BYTES = 16 << 20;
 
     /** The options that only affect the schema. */
@@ -108,7 +108,7 @@ public final class TableSurvey {
     private @Nullable Path merged;
 
     /** Prepares the survey of an input, with the user's options for it. */
-    public TableSurvey(Duck duck, StagePlanning planning, String name, String input, Map<String, String> given)
+    public SchemaDetector(Duck duck, StagePlanning planning, String name, String input, Map<String, String> given)
             throws FormatException {
         this.input = input;
         this.duck = duck;

@@ -11,12 +11,12 @@ import java.util.HexFormat;
  * Converts between bytes and JSON strings. Unlike a JSON library, it passes on bytes that are not UTF-8. Malformed text causes an
  * {@link IllegalArgumentException}. Thread-safe.
  */
-public final class JsonText {
+public final class JsonStrings {
     private static final String ESCAPED = "\"\\/bfnrt";
     private static final String UNESCAPED = "\"\\/\b\f\n\r\t";
     private static final int UNICODE_ESCAPE_BYTES = 6;
 
-    private JsonText() {}
+    private JsonStrings() {}
 
     private static IllegalArgumentException malformed(byte[] json, int at, int end) {
         return new IllegalArgumentException("malformed JSON at " + PrintableText.quoted(json, at, end));
