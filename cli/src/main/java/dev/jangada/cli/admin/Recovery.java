@@ -129,8 +129,9 @@ record Recovery(Terminal terminal) {
         list(jobs);
         if (jobs.stream().anyMatch(job -> !job.isStopping())) {
             terminal.printMessage(
-                    "the paused jobs may have finished in the changes that were lost: look at their outputs,"
-                            + " and then run jangada jobs resume or jangada jobs cancel for each");
+                    "the paused jobs may have finished in the changes that were lost: jangada output verify names the job"
+                            + " that published an output. Check each,"
+                            + " and then run jangada jobs resume or jangada jobs cancel");
         }
     }
 

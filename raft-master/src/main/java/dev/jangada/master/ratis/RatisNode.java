@@ -101,6 +101,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     private final LeaderContactTracker leaderContact = new LeaderContactTracker();
     private final LeadershipTransfer transfer;
     private final Membership membership;
+    private final RaftPort port;
     private final RaftServer server;
     private final RaftServer.Division division;
     private final GroupView view;
@@ -159,9 +160,10 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 tracker,
                 processContext(configuration));
         RequestFilters filters = new RequestFilters(selfId, machine::syncVote, configuration.fatal());
+        this.port = new RaftPort(selfId, configuration.security(), configuration.refusals(), filters);
         RaftServer started = null;
         try {
-            started = buildServer(configuration, machine, filters);
+            started = buildServer(configuration, machine);
             this.division = started.getDivision(groupId);
             filters.guard(division);
             started.start();
@@ -192,10 +194,9 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         LOG.info("replica started cluster={} master={} raft={}", cluster, master, self.raftAddress());
     }
 
-    private RaftServer buildServer(
-            RatisConfiguration configuration, CoordinatorStateMachine machine, RequestFilters filters)
+    private RaftServer buildServer(RatisConfiguration configuration, CoordinatorStateMachine machine)
             throws IOException {
-        RaftPort port = new RaftPort(selfId, configuration.security(), configuration.refusals(), filters);
+
         RaftServer.Builder builder = RaftServer.newBuilder()
                 .setServerId(selfId)
                 .setGroup(RaftPeers.group(groupId, directory.identity().founders()))
@@ -554,6 +555,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             transfer.handOver(STOP_TRANSFER_MILLIS);
         }
         tracker.lost();
+        port.close();
         ServerShutdown.complete(server, division);
         proposals.allUnknown("this master is stopping");
         replies.shutdown();

@@ -130,20 +130,41 @@ public record JobOutput(JobRequest request, JobIdentity job) {
      * so only a job that a recovery has brought back can find that.
      */
     private void prepareArea(boolean overwrite) throws StorageException {
-        Optional<JobIdentity> later = overwrite
-                ? Storages.byPath()
-                        .ancestors(directory())
-                        .get(0)
-                        .publisher()
-                        .filter(other -> other.cluster().equals(job.cluster()) && job.isBeforeJobWithTag(other.tag()))
-                : Optional.empty();
-        if (later.isPresent()) {
-            throw StorageException.permanent("The output " + displayName() + " was published by "
-                    + later.get().job()
-                    + ", which was submitted after " + job.job()
-                    + ". A job does not replace newer data: to replace it, submit the job again.");
+        Optional<String> newer = overwrite ? publisher().flatMap(this::refusalIfLater) : Optional.empty();
+        if (newer.isPresent()) {
+            throw StorageException.permanent(newer.get());
         }
         area().prepare(overwrite);
+    }
+
+    private Optional<JobIdentity> publisher() throws StorageException {
+        return Storages.byPath().ancestors(directory()).get(0).publisher();
+    }
+
+    private Optional<String> refusalIfLater(JobIdentity other) {
+        return other.cluster().equals(job.cluster()) && job.isBeforeJobWithTag(other.tag())
+                ? Optional.of("The output " + displayName() + " was published by " + other.job()
+                        + ", which was submitted after " + job.job()
+                        + ". A job does not replace newer data: to replace it, submit the job again.")
+                : Optional.empty();
+    }
+
+    /**
+     * Explains a missing staging directory, if the output shows that this job or a later one has finished. The masters
+     * forget that in a recovery.
+     */
+    public Optional<String> whyFinished() {
+        try {
+            Optional<JobIdentity> publisher = request.getOutput().hasFiles() ? publisher() : Optional.empty();
+            return publisher.filter(job::equals).isPresent()
+                    ? Optional.of(
+                            "The output " + displayName()
+                                    + " names this job, so it may have been published before the masters"
+                                    + " were recovered. Check it with jangada output verify: if it is complete, nothing is left to do.")
+                    : publisher.flatMap(this::refusalIfLater);
+        } catch (StorageException e) {
+            return Optional.empty(); // The caller then reports the missing directory.
+        }
     }
 
     /** Prepares the output of a job whose inputs only its plugin knows. */
@@ -225,7 +246,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         }
         boolean exists = dataSet().isPresent()
                 ? transaction().dataSetExists()
-                : Storages.byPath().ancestors(directory()).get(0).publisher().isPresent();
+                : publisher().isPresent();
         return exists ? Optional.of(false) : Optional.empty();
     }
 }

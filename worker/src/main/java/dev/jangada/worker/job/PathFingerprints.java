@@ -163,9 +163,10 @@ public record PathFingerprints(PlannerPaths paths) {
     void checkOutput(ExecutorContext context, JobOutput output) throws IOException {
         if (!output.area().isPrepared()) {
             throw new UnsharedPathException(
-                    "The output " + output.displayName() + " is not shared: " + planner()
-                            + " created a staging directory beside it, and " + name(context)
-                            + " does not see that directory (or it was deleted)." + REMEDY,
+                    output.whyFinished()
+                            .orElseGet(() -> "The output " + output.displayName() + " is not shared: " + planner()
+                                    + " created a staging directory beside it, and " + name(context)
+                                    + " does not see that directory (or it was deleted)." + REMEDY),
                     null);
         }
     }

@@ -85,8 +85,11 @@ final class CheckAttempt {
         }
         if (job.description().hasPlan() && !job.output().area().isPrepared()) {
             throw new UnsharedPathException(
-                    "worker " + job.context().worker().getWorker()
-                            + " does not see the job's staging directory: mount it there or, if it was deleted, run the job again",
+                    job.output()
+                            .whyFinished()
+                            .orElseGet(
+                                    () -> "worker " + job.context().worker().getWorker()
+                                            + " does not see the job's staging directory: mount it there or, if it was deleted, run the job again"),
                     null);
         }
         JobCode code = job.classes().code(graph, job.request());

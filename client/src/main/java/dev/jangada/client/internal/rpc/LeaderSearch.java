@@ -197,7 +197,7 @@ final class LeaderSearch {
     /** Restarts the search and its timeouts, after a leader has responded. */
     private void restart() {
         if (!nextNotice.equals(FIRST_NOTICE)) {
-            notices.accept("a leader is responding again, after " + seconds(elapsed()));
+            notices.accept("a master is responding again, after " + seconds(elapsed()));
         }
         nextNotice = FIRST_NOTICE;
         startedAt = clock.now();

@@ -10,6 +10,8 @@ import dev.jangada.security.Security;
 import dev.jangada.security.Tls;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -45,10 +47,13 @@ public final class RaftPort implements GrpcServices.Customizer {
     /** A leader needs only two streams per follower, plus vote and election requests. */
     private static final int MAX_CALLS_PER_CONNECTION = 100;
 
+    private static final int CLOSE_SECONDS = 10;
+
     private final RaftPeerId self;
     private final Security security;
     private final RefusalCounter refusals;
     private final RequestFilters filters;
+    private final List<ServerChannel> listeners = new CopyOnWriteArrayList<>();
 
     /** Creates the customizer. {@code filters} see the requests of callers that are masters. */
     public RaftPort(RaftPeerId self, Security security, RefusalCounter refusals, RequestFilters filters) {
@@ -115,7 +120,17 @@ public final class RaftPort implements GrpcServices.Customizer {
                 }
             }
         });
+        listeners.add(listener);
         return listener;
+    }
+
+    /** Stops listening, and returns once another server can use the port. Ratis would do that only after its replica has closed. */
+    public void close() {
+        for (ServerChannel listener : listeners) {
+            if (listener.isOpen() && listener.isRegistered()) {
+                listener.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+            }
+        }
     }
 
     /**

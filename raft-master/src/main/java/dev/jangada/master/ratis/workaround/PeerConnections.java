@@ -99,7 +99,7 @@ public final class PeerConnections implements AutoCloseable {
                 : Collections.min(List.of(waited, probe.silence().orElse(waited)));
         if (connection.policy().isDue(silence, role.hasLeaderInfo(), probe.hasFailed(), nowNanos)) {
             LOG.debug("reconnecting master={} to={}, which {}", division.getId(), peer, probe.describe());
-            probe.reset();
+            probe.reconnect();
             // Closing the old connection can take seconds if its streams do not end.
             threads.execute(() ->
                     division.getRaftServer().getServerRpc().handleException(peer, new IOException("silent"), true));

@@ -36,6 +36,10 @@ final class PeerProbe {
     private @Nullable Future<?> call;
     private long calls;
     private long calledNanos;
+    /** When the first of the calls began that have been cancelled or are under way since the last result. */
+    private long waitsSinceNanos;
+
+    private boolean isWaiting;
     private OptionalLong answeredNanos = OptionalLong.empty();
     private @Nullable RequestVoteReplyProto answer;
     private @Nullable Throwable failure;
@@ -54,12 +58,20 @@ final class PeerProbe {
         if (call == null && System.nanoTime() - calledNanos >= INTERVAL_NANOS) {
             long number = ++calls;
             calledNanos = System.nanoTime();
+            waitsSinceNanos = isWaiting ? waitsSinceNanos : calledNanos;
+            isWaiting = true;
             call = threads.submit(() -> send(number));
         }
     }
 
     /** Cancels the call, and forgets all results. */
     synchronized void reset() {
+        reconnect();
+        isWaiting = false;
+    }
+
+    /** Like {@link #reset}, but the time for which the master has not answered goes on. */
+    synchronized void reconnect() {
         if (call != null) {
             call.cancel(true);
         }
@@ -93,6 +105,7 @@ final class PeerProbe {
             return;
         }
         call = null;
+        isWaiting = false;
         answer = reply;
         failure = error;
         roundTripBefore = lastRoundTrip;
@@ -126,8 +139,8 @@ final class PeerProbe {
 
     /** Describes the master for the log, as a verb phrase. */
     synchronized String describe() {
-        long waitedSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - calledNanos);
-        if (call != null && waitedSeconds > 0) {
+        long waitedSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - waitsSinceNanos);
+        if (isWaiting && waitedSeconds > 0) {
             return "has not answered for " + waitedSeconds + " s";
         }
         if (answer != null) {

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes a Ratis server without waiting for its event loops. Ratis closes the port and the replica within milliseconds,
+ * Closes a Ratis server without waiting for its event loops. Ratis closes the replica within milliseconds,
  * but then waits two seconds for idle event loops.
  */
 public final class ServerShutdown {
@@ -39,7 +39,7 @@ public final class ServerShutdown {
         }
     }
 
-    /** Closes the server, and returns once its port, log and directory are released. */
+    /** Closes the server, and returns once its log and directory are released. Its port may stay open a little longer. */
     public static void complete(RaftServer server, RaftServer.Division division) {
         Thread closer = begin(server);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);

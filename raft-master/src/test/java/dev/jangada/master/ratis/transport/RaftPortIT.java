@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,6 +59,7 @@ class RaftPortIT {
 
     private final List<String> taken = new CopyOnWriteArrayList<>();
     private final EventLoopGroup network = NettyUtils.newEventLoopGroup("test", 1, true);
+    private RaftPort port;
     private Server server;
     private ManagedChannel channel;
 
@@ -101,12 +103,12 @@ class RaftPortIT {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .bossEventLoopGroup(network)
                 .workerEventLoopGroup(network);
-        new RaftPort(
-                        SELF,
-                        Security.NONE,
-                        new RefusalCounter(),
-                        new RequestFilters(SELF, () -> {}, (code, message, cause) -> {}))
-                .customize(builder, EnumSet.allOf(GrpcServices.Type.class));
+        port = new RaftPort(
+                SELF,
+                Security.NONE,
+                new RefusalCounter(),
+                new RequestFilters(SELF, () -> {}, (code, message, cause) -> {}));
+        port.customize(builder, EnumSet.allOf(GrpcServices.Type.class));
         change.accept(builder);
         server = builder.addService(new Replica()).build().start();
         channel = NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
@@ -145,6 +147,15 @@ class RaftPortIT {
             silent.getInputStream().transferTo(OutputStream.nullOutputStream());
             assertThat(silent.getInputStream().read()).isEqualTo(-1);
         }
+    }
+
+    @Test
+    void portIsFreeOnceItIsClosedAlthoughTheServerIsStillStopping() throws IOException {
+        int number = server.getPort();
+
+        port.close();
+
+        new ServerSocket(number, 1, InetAddress.getLoopbackAddress()).close();
     }
 
     @Test

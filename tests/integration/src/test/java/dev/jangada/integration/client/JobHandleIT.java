@@ -192,7 +192,7 @@ class JobHandleIT {
         await().until(() -> masters.watchers() == 1);
         masters.change(job.id(), JobPhase.SUCCEEDED, 1);
         assertThat(end.join().state()).isEqualTo(JobState.SUCCEEDED);
-        assertThat(notices).last().asString().startsWith("a leader is responding again");
+        assertThat(notices).last().asString().startsWith("a master is responding again");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.jangada.integration.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.jangada.cli.TestTerminal;
 import dev.jangada.cli.terminal.ExitCode;
@@ -106,6 +107,47 @@ class BackupIT {
                         .as("an id after the second restore")
                         .isTrue();
             }
+        }
+    }
+
+    /** All three jobs are running at the backup. Two finish before the loss, and a later job replaces one of their outputs. */
+    @Test
+    void jobsThatWereRunningAtTheBackupGoOnOrSayWhatBecameOfTheirOutput() throws IOException {
+        Path backup = directory.resolve("masters.zip");
+        List<String> names = List.of("finished", "replaced", "unfinished");
+        try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 1, 0)) {
+            group.startWorker("w1");
+            try (Jangada client = Jangada.connect(group.api())) {
+                for (String name : names) {
+                    JobHandle job = client.submit(count("@gate " + name, name)
+                            .arg("gate", directory.resolve(name + ".gate").toString()));
+                    await("it has a plan")
+                            .atMost(Timeouts.MEDIUM)
+                            .until(() -> job.status().attempts().started() > 1);
+                    job.pause();
+                }
+                run(ExitCode.SUCCEEDED, "masters", "backup", backup.toString(), "--masters", group.api());
+                for (String name : names) {
+                    Files.createFile(directory.resolve(name + ".gate"));
+                }
+                run(ExitCode.SUCCEEDED, "jobs", "resume", "job-1", "--masters", group.api());
+                run(ExitCode.SUCCEEDED, "jobs", "resume", "job-2", "--masters", group.api());
+                client.run(count("newer", "replaced"));
+            }
+
+            loseAndRestore(group, backup, "restored");
+
+            assertThat(run(ExitCode.FAILED, "jobs", "resume", "job-1", "--masters", group.api())
+                            .err())
+                    .contains("names this job")
+                    .doesNotContain("not shared", "published nothing");
+            assertThat(run(ExitCode.FAILED, "jobs", "resume", "job-2", "--masters", group.api())
+                            .err())
+                    .contains("was published by job-4, which was submitted after job-2");
+            run(ExitCode.SUCCEEDED, "jobs", "resume", "job-3", "--masters", group.api());
+            assertThat(Outputs.counts(directory.resolve("finished"))).containsKey("finished");
+            assertThat(Outputs.counts(directory.resolve("replaced"))).containsOnlyKeys("newer");
+            assertThat(Outputs.counts(directory.resolve("unfinished"))).containsKey("unfinished");
         }
     }
 
