@@ -98,6 +98,7 @@ nav:
           - guides/databases.md
       - Extending Jangada:
           - guides/add-an-operator.md
+          - guides/add-an-engine.md
           - guides/add-a-format.md
           - guides/add-a-type.md
           - guides/add-a-storage.md

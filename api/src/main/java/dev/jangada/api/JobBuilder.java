@@ -3,6 +3,9 @@ package dev.jangada.api;
 import dev.jangada.api.annotation.Experimental;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.staged.StagedOperator;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 import java.util.Collection;
 import java.util.List;
 
@@ -133,6 +136,23 @@ public interface JobBuilder {
      * @throws JobDefinitionException if {@code tasks} is out of range
      */
     DataSet<Long> generate(int tasks);
+
+    /**
+     * Runs an engine of your own, which plans each of its stages from the results of the ones before.
+     *
+     * <pre>{@code
+     * DataSet<Long> median = job.runStages(new Search(), List.of(job.readText().map(Utf8::of)), Type.LONG);
+     * }</pre>
+     *
+     * @param <R> the record type
+     * @param operator the engine
+     * @param inputs the data sets that its stages read; each record is one block
+     * @param type the type of the records that its last stage emits
+     * @return these records
+     * @throws JobDefinitionException in the body of a loop
+     */
+    @Experimental
+    <R> DataSet<R> runStages(StagedOperator operator, List<DataSet<Utf8>> inputs, Type<R> type);
 
     /**
      * Returns a store that all task attempts of this job share and that survives their failures. Use it to record work

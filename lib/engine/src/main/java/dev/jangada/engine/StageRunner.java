@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.function.Operator;
+import dev.jangada.api.staged.Size;
+import dev.jangada.api.staged.StagePlan;
+import dev.jangada.api.staged.StageTask;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.run.RunFile;
@@ -13,16 +16,15 @@ import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.physical.StageContract;
 import dev.jangada.planner.physical.StagedStep;
-import dev.jangada.planner.staged.Size;
-import dev.jangada.planner.staged.Stage;
-import dev.jangada.planner.staged.StageTask;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the code of a stage as the source of a map task. Owned by the task's thread. */
 final class StageRunner extends StageSources implements StageTask {
-    private final Stage stage;
+    private final StageContract contract;
+    private final StagePlan stage;
     private final MapTask task;
     private final CounterTally tally;
     private @Nullable Operator<Object, Object> next;
@@ -31,6 +33,7 @@ final class StageRunner extends StageSources implements StageTask {
 
     StageRunner(StagedStep step, MapTask task, TaskEnvironment environment, CounterTally tally) {
         super(step.steps(), environment);
+        this.contract = step.contract();
         this.stage = step.stage();
         this.task = task;
         this.tally = tally;
@@ -55,16 +58,13 @@ final class StageRunner extends StageSources implements StageTask {
 
     private void run() throws TaskException {
         try {
-            stage.work().run(this);
+            contract.run(stage, this);
         } catch (Exception e) {
             throw failure(e);
         }
     }
 
     private void moveTo(int later) throws IOException {
-        if (later < partition) {
-            throw new IllegalStateException("partition " + later + " is written after partition " + partition);
-        }
         for (; partition < later; partition++) {
             requireNonNull(blocks).endPartition();
         }

@@ -19,6 +19,7 @@ import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.ErasedType;
 import dev.jangada.api.internal.OutputNames;
+import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.check.Captures;
@@ -37,7 +38,6 @@ import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.SortOrder;
-import dev.jangada.planner.staged.StagedOperator;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Literals;
 import dev.jangada.planner.transform.NamedOutputRecord;
@@ -242,14 +242,15 @@ final class GraphBuilder implements JobBuilder {
         return this;
     }
 
-    <R> DataSet<R> staged(StagedOperator operator, List<DataSet<Utf8>> inputs, Type<R> type) {
+    @Override
+    public <R> DataSet<R> runStages(StagedOperator operator, List<DataSet<Utf8>> inputs, Type<R> type) {
         if (isInLoop()) {
             throw new JobDefinitionException(
                     CallSite.current() + " cannot be in the body of a loop: call it before or after iterate(...)");
         }
         noteInputs(operator.inputNames());
         List<Node> read = inputs.stream()
-                .map(input -> ((RecordDataSet<Utf8>) input).use())
+                .map(input -> ((RecordDataSet<Utf8>) BareBlocks.of(input)).use())
                 .toList();
         nodes.materialized().addAll(read);
         return register(new RecordDataSet<>(this, new Node.Staged(operator, read), LazyType.of(type)));

@@ -135,13 +135,15 @@ final class Interpreter {
                         .toList())
                 .toList();
         ElementTypes types = program.graph().typesOf(staged);
-        List<MaterializedResults.Element> records = new ArrayList<>();
-        new LocalStages(
-                        inputs,
-                        dataSets,
-                        record -> records.add(
-                                new MaterializedResults.Element(MaterializedResults.encode(types, record), null)))
-                .run(staged.operator());
+        LocalStages stages = new LocalStages(
+                program,
+                staged,
+                inputs,
+                variation,
+                counts -> new LocalTask(program, counts ? counters : new TreeMap<>(), materialized));
+        List<MaterializedResults.Element> records = stages.run(dataSets).stream()
+                .map(record -> new MaterializedResults.Element(record, null))
+                .toList();
         decoded(
                 records,
                 types,

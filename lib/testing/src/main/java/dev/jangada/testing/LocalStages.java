@@ -2,181 +2,194 @@ package dev.jangada.testing;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ListedFile;
-import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.staged.Size;
+import dev.jangada.api.staged.StagePlan;
+import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.formats.ByteArrayRange;
-import dev.jangada.planner.physical.PlanCursor;
-import dev.jangada.planner.staged.Size;
-import dev.jangada.planner.staged.Stage;
-import dev.jangada.planner.staged.StagePlanning;
-import dev.jangada.planner.staged.StageTask;
-import dev.jangada.planner.staged.StagedOperator;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.physical.StageContract;
+import dev.jangada.planner.transform.Throwables;
+import dev.jangada.testing.LocalShuffle.EncodedPair;
+import dev.jangada.testing.LocalStageAttempt.Block;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** Runs the stages of a staged operator, with their results in memory and one task for each file. Owned by one thread. */
-final class LocalStages implements StagePlanning, StageTask {
-    private record Block(int partition, Utf8 bytes) {}
+/**
+ * Runs the stages of a staged operator in memory, and checks its contract. In the run that varies the tasks, each attempt gets a new instance of
+ * the operator, as on a cluster. Every plan and every task is then also repeated, and must give the same result. The other run has
+ * one instance, so the outputs differ if a field carries a value between attempts. Owned by one thread.
+ */
+final class LocalStages {
+    /** The masters' limit on the steps of a job. */
+    private static final int MAX_STAGES = 10_000;
 
+    private final ProgramGraph program;
+    private final Node.Staged node;
     private final InputReader inputs;
+    private final Variation variation;
+    private final Function<Boolean, LocalTask> newAttempt;
     private final Map<Integer, List<List<Block>>> results = new HashMap<>();
-    private final Consumer<Object> records;
-    private List<Block> written = new ArrayList<>();
-    private Optional<InputRange> split = Optional.empty();
+    private Map<Integer, Integer> kept = Map.of();
     private Size measured = Size.ZERO;
-    private int index;
+    private int number;
+    private @Nullable StagedOperator operator;
 
-    LocalStages(InputReader inputs, List<List<Utf8>> dataSets, Consumer<Object> records) {
+    /** Creates a runner. {@code newAttempt} defines the job again, and is told whether the attempt's counters count. */
+    LocalStages(
+            ProgramGraph program,
+            Node.Staged node,
+            InputReader inputs,
+            Variation variation,
+            Function<Boolean, LocalTask> newAttempt) {
+        this.program = program;
+        this.node = node;
         this.inputs = inputs;
-        this.records = records;
-        for (List<Utf8> each : dataSets) {
-            results.put(
-                    StagedOperator.resultOfInput(results.size()),
-                    List.of(each.stream().map(bytes -> new Block(0, bytes)).toList()));
-        }
+        this.variation = variation;
+        this.newAttempt = newAttempt;
     }
 
-    void run(StagedOperator operator) {
-        try {
-            Stage stage = operator.stage(operator.plan(new byte[0], this));
-            for (int number = 0; !stage.isLast(); number++) {
-                results.put(number, run(stage));
-                stage = operator.stage(operator.plan(stage.state().toByteArray(), this));
-            }
-            run(stage);
-        } catch (Exception e) {
-            throw new LocalRunException(String.valueOf(e.getMessage()), e);
+    /** Runs all stages on the records of the operator's data sets, and returns what the last one emits. */
+    List<EncodedPair> run(List<List<Utf8>> dataSets) {
+        for (List<Utf8> records : dataSets) {
+            results.put(StagedOperator.resultOfInput(results.size()), divide(records));
         }
+        byte[] state = new byte[0];
+        for (number = 0; number < MAX_STAGES; number++) {
+            byte[] plan = plan(state);
+            StagePlan stage = attempt(false, 0, Optional.empty(), (contract, attempt) -> contract.stage(plan));
+            List<LocalStageAttempt> tasks = runTasks(plan, stage);
+            if (stage.isLast()) {
+                return tasks.stream().flatMap(task -> task.emitted().stream()).toList();
+            }
+            measured = tasks.stream().map(LocalStageAttempt::counted).reduce(Size.ZERO, Size::plus);
+            kept = StageContract.keptAfter(kept, number, stage);
+            results.keySet().removeIf(result -> result >= 0 && !kept.containsKey(result));
+            results.put(number, tasks.stream().map(LocalStageAttempt::written).toList());
+            state = stage.state().toByteArray();
+        }
+        throw new LocalRunException(name() + " has planned " + MAX_STAGES
+                + " stages, which is the limit of a job: end with a stage that does not call writing(...)");
     }
 
-    private List<List<Block>> run(Stage stage) throws Exception {
-        List<InputRange> splits = new ArrayList<>();
-        for (Stage.Scan scan : stage.scan().stream().toList()) {
-            List<ListedFile> all = files(scan.input());
-            IdentityHashMap<ListedFile, Integer> indexes = new IdentityHashMap<>();
-            all.forEach(file -> indexes.put(file, indexes.size()));
-            for (ListedFile file : scan.format().select(all)) {
-                open(scan.input(), requireNonNull(indexes.get(file)), scan.format(), splits::add);
+    /** Divides a data set into parts. Only an engine that can be repeated exactly is given several. */
+    private List<List<Block>> divide(List<Utf8> records) {
+        List<List<Block>> parts = new ArrayList<>(List.of(new ArrayList<>()));
+        for (int i = 0; i < records.size(); i++) {
+            if (i > 0 && node.operator().writesSameBytes() && variation.beginsTask(i, records.size())) {
+                parts.add(new ArrayList<>());
             }
-        }
-        measured = Size.ZERO;
-        List<List<Block>> parts = new ArrayList<>();
-        for (index = 0; index < (stage.scan().isEmpty() ? stage.tasks() : Math.max(1, splits.size())); index++) {
-            split = splits.stream().skip(index).findFirst();
-            written = new ArrayList<>();
-            stage.work().run(this);
-            parts.add(written);
+            parts.get(parts.size() - 1).add(new Block(0, records.get(i)));
         }
         return parts;
     }
 
-    private List<InputFile> given(String input) {
-        return inputs.files().stream()
-                .filter(file -> inputs.names().parse(file.given()).name().equals(input))
+    private boolean repeats() {
+        return variation.tasks()
+                && node.operator().writesSameBytes()
+                && program.graph().deterministic();
+    }
+
+    private byte[] plan(byte[] state) {
+        Body<byte[]> planner = (contract, attempt) -> contract.plan(state.clone(), attempt);
+        byte[] plan = attempt(true, 0, Optional.empty(), planner);
+        if (repeats() && !Arrays.equals(plan, attempt(false, 0, Optional.empty(), planner))) {
+            throw notRepeatable("the plan");
+        }
+        return plan;
+    }
+
+    private List<LocalStageAttempt> runTasks(byte[] plan, StagePlan stage) {
+        List<Optional<InputRange>> splits = stage.scan()
+                .map(scan -> attempt(false, 0, Optional.empty(), (contract, attempt) -> splits(scan, attempt)))
+                .orElseGet(() -> Collections.nCopies(stage.tasks(), Optional.empty()));
+        Body<LocalStageAttempt> work = (contract, attempt) -> {
+            contract.run(contract.stage(plan), attempt);
+            return attempt;
+        };
+        return IntStream.range(0, splits.size())
+                .mapToObj(index -> {
+                    LocalStageAttempt first = attempt(true, index, splits.get(index), work);
+                    if (repeats() && !isSame(first, attempt(false, index, splits.get(index), work))) {
+                        throw notRepeatable("the output of task " + index);
+                    }
+                    return first;
+                })
                 .toList();
     }
 
-    @Override
-    public List<ListedFile> files(String input) {
-        return given(input).stream()
-                .map(file -> new ListedFile(
-                        inputs.names().parse(file.given()).path(),
-                        file.content().length()))
-                .toList();
+    private static boolean isSame(LocalStageAttempt first, LocalStageAttempt second) {
+        return first.written().equals(second.written())
+                && first.emitted().equals(second.emitted())
+                && first.counted().equals(second.counted());
     }
 
-    @Override
-    public void open(String input, int file, ReadFormat<?> format, Visitor<InputRange> visitor) throws IOException {
-        byte[] content = given(input).get(file).content().toByteArray();
-        visitor.visit(new ByteArrayRange(files(input).get(file).name(), content, 0, content.length, false));
-    }
-
-    @Override
-    public OptionalLong bytes(int result) {
-        return OptionalLong.of(requireNonNull(results.get(result)).get(0).stream()
-                .mapToLong(block -> block.bytes().length())
-                .sum());
-    }
-
-    @Override
-    public Optional<Size> measured() {
-        return Optional.of(measured);
-    }
-
-    @Override
-    public int parallelism() {
-        return PlanCursor.START.parallelism();
-    }
-
-    @Override
-    public int fixedPartitions() {
-        return 0;
-    }
-
-    @Override
-    public Path scratchDirectory() {
-        return Path.of(System.getProperty("java.io.tmpdir"));
-    }
-
-    @Override
-    public boolean progress(double fraction) {
-        return true;
-    }
-
-    @Override
-    public int parts(int result) {
-        return requireNonNull(results.get(result)).size();
-    }
-
-    @Override
-    public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks)
+    /** Returns a split for each file, and one without a file if there is none. */
+    private static List<Optional<InputRange>> splits(StagePlan.Scan scan, LocalStageAttempt planning)
             throws IOException {
-        for (Block block : requireNonNull(results.get(result)).get(part)) {
-            if (block.partition() >= firstPartition && block.partition() < firstPartition + partitions) {
-                blocks.visit(block.bytes());
-            }
+        List<Optional<InputRange>> splits = new ArrayList<>();
+        List<ListedFile> all = planning.files(scan.input());
+        IdentityHashMap<ListedFile, Integer> indexes = new IdentityHashMap<>();
+        all.forEach(file -> indexes.put(file, indexes.size()));
+        for (ListedFile file : scan.format().select(all)) {
+            planning.open(
+                    scan.input(),
+                    requireNonNull(indexes.get(file)),
+                    scan.format(),
+                    range -> splits.add(Optional.of(range)));
+        }
+        return splits.isEmpty() ? List.of(Optional.empty()) : splits;
+    }
+
+    @FunctionalInterface
+    private interface Body<T> {
+        T run(StageContract contract, LocalStageAttempt attempt) throws Exception;
+    }
+
+    /** Runs one attempt. */
+    private <T> T attempt(boolean counts, int index, Optional<InputRange> split, Body<T> body) {
+        LocalTask task = newAttempt.apply(counts);
+        ElementTypes types = program.graph().typesOf(node);
+        var sources = new LocalStageAttempt.Sources(
+                inputs, results, measured, record -> MaterializedResults.encode(types, record));
+        if (operator == null || variation.tasks()) {
+            operator = task.own(node).operator();
+        }
+        var contract = new StageContract(operator, number, node.inputs().size(), kept);
+        List<T> result = new ArrayList<>();
+        try (LocalStageAttempt attempt = new LocalStageAttempt(sources, index, split)) {
+            task.count(unused -> result.add(body.run(contract, attempt)), attempt);
+            return result.get(0);
+        } catch (JobDefinitionException | FormatException e) {
+            throw new LocalRunException(String.valueOf(e.getMessage()), e);
+        } catch (Exception e) {
+            throw new LocalRunException("stage " + number + " of " + name() + " failed: " + Throwables.describe(e), e);
+        } finally {
+            task.end();
         }
     }
 
-    @Override
-    public int index() {
-        return index;
+    private String name() {
+        return node.operator().getClass().getName();
     }
 
-    @Override
-    public void scan(Visitor<InputRange> visitor) throws IOException {
-        if (split.isPresent()) {
-            visitor.visit(split.get());
-        }
-    }
-
-    @Override
-    public void write(int partition, Utf8 block) {
-        written.add(new Block(partition, block.copy()));
-    }
-
-    @Override
-    public void emit(Object record) {
-        records.accept(record);
-    }
-
-    @Override
-    public void count(Size input, Size output) {
-        measured = measured.plus(output);
-    }
-
-    @Override
-    public long fixedSplitBytes() {
-        return 1; // No table may be assumed to fit into one task.
+    private LocalRunException notRepeatable(String what) {
+        return new LocalRunException(what + " of stage " + number + " of " + name()
+                + " differs when it is computed again, as it is after a failure: do not use the time, unseeded random"
+                + " numbers, static fields or the order of a hash table with identity keys");
     }
 }

@@ -174,7 +174,8 @@ final class LocalTask implements TaskContext {
         }
     }
 
-    private void count(Operator<Object, Object> functions, Object element) throws Exception {
+    /** Calls user code, whose counters then add to those of this task. */
+    void count(Operator<Object, Object> functions, Object element) throws Exception {
         CountingScope scope = CountingScope.open(graph.broadcastValues(), this::add);
         try {
             functions.accept(element);

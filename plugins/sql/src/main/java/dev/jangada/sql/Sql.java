@@ -12,7 +12,7 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.StagedDataSets;
+import dev.jangada.planner.DataSetTypes;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.sql.job.Blocks;
 import dev.jangada.sql.job.Query;
@@ -76,7 +76,7 @@ public final class Sql {
      * @throws JobDefinitionException if the name is in use, or Parquet cannot store the records
      */
     public Sql table(String name, DataSet<? extends Record> records) {
-        Type<Object> type = StagedDataSets.typeOf(records);
+        Type<Object> type = DataSetTypes.of(records);
 
         ByteArrayOutputStream empty = new ByteArrayOutputStream();
         try {
@@ -134,7 +134,7 @@ public final class Sql {
         return CallSite.as(
                 "query",
                 CallSite.lineOfCaller(),
-                () -> StagedDataSets.of(job, operator, List.copyOf(dataSets.values()), format.type()));
+                () -> job.runStages(operator, List.copyOf(dataSets.values()), format.type()));
     }
 
     private static JobDefinitionException refusal(String table, Exception cause) {

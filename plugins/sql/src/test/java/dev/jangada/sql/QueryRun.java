@@ -1,6 +1,7 @@
 package dev.jangada.sql;
 
 import dev.jangada.api.Arguments;
+import dev.jangada.api.staged.StagePlan;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.SequentialJob;
 import dev.jangada.engine.source.InputPattern;
@@ -11,8 +12,6 @@ import dev.jangada.engine.task.ProgressSink;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
-import dev.jangada.planner.StagedDataSets;
-import dev.jangada.planner.staged.Stage;
 import dev.jangada.sql.job.Query;
 import dev.jangada.sql.job.QueryOperator;
 import dev.jangada.storage.JobIdentity;
@@ -38,7 +37,7 @@ record QueryRun(int buckets, long splitBytes, Map<String, String> options) {
     private static final JobIdentity JOB = new JobIdentity("test", "test", "test");
 
     /** The rows as text, and the steps that computed them. */
-    record Result(List<List<String>> rows, List<Stage> stages, Counters counters) {
+    record Result(List<List<String>> rows, List<StagePlan> stages, Counters counters) {
         List<String> names() {
             return stages.stream().map(stage -> stage.outline().name()).toList();
         }
@@ -91,15 +90,13 @@ record QueryRun(int buckets, long splitBytes, Map<String, String> options) {
                 storage.output(work + ".out", JOB),
                 ProgressSink.NONE,
                 CancellationCheck.NEVER);
-        List<Stage> stages = new ArrayList<>();
+        List<StagePlan> stages = new ArrayList<>();
         SequentialJob job = new SequentialJob(
                         environment, new SplitRequest(patterns, buckets, splitBytes, 2), segments -> segments)
                 .observe(step -> stages.add(step.staged().orElseThrow().stage()));
         try {
             job.run(() -> JobGraph.of(
-                    builder -> StagedDataSets.of(builder, operator, List.of(), Type.TEXT)
-                            .discard(),
-                    Arguments.none()));
+                    builder -> builder.runStages(operator, List.of(), Type.TEXT).discard(), Arguments.none()));
         } catch (TaskException e) {
             Files.move(work, data.directory().resolve("failed-" + UUID.randomUUID()));
             throw e;

@@ -112,6 +112,32 @@ class ApplicationsIT {
     }
 
     @Test
+    void ownEngineGivesTheSameOutputWhenTheLeaderAndAWorkerAreKilled() throws Exception {
+        Path project = copy("engine");
+        Files.copy(Artifact.PROJECT.resolve("examples/Median.java"), project.resolve("src/main/java/Median.java"));
+        maven(project);
+
+        String printed = run(project, "bash", "-euc", """
+                jangada=$1
+                seq -300000 7 1000000 > numbers
+                export JANGADA_MASTERS=$("$jangada" cluster start --dir cluster --master-count 3 --worker-count 2)
+                trap '"$jangada" cluster stop --dir cluster >&2' EXIT
+                "$jangada" run --jar target/application.jar --class Median numbers --split-size 128k --output calm >&2
+                job=$("$jangada" run --jar target/application.jar --class GatedMedian numbers --split-size 128k --arg gate="$PWD" \\
+                    --output disturbed --detach)
+                until [ -e waiting ]; do sleep 0.2; done
+                "$jangada" cluster kill --dir cluster w1 $("$jangada" masters list | awk '/LEADER/ {print $1}') >&2
+                touch go
+                "$jangada" jobs watch "$job" >&2
+                cmp calm/part-* disturbed/part-*
+                cat disturbed/part-*
+                "$jangada" jobs explain "$job"
+                """, "bash", LAUNCHER);
+
+        assertThat(printed).startsWith("349999\n").contains("failover", "w1");
+    }
+
+    @Test
     void kotlinWithGradle() throws Exception {
         Path project = copy("kotlin");
         gradle(project, "installDist");

@@ -39,12 +39,9 @@ record MapAttempt(JobRuntime job, Assignment assignment, AttemptCommands command
             RunFile run = result.run().get();
             job.keep(run.path(), attempt, plan.graph().traits().inMemory());
             mapped.setOutputBytes(run.bytes());
-            if (plan.sink()
-                    instanceof
-                    StepSink.Blocks) { // The bytes may differ between attempts, so they have no checksum to compare.
-                usage.kept(result.counters().get(Counter.MAP_OUTPUT_RECORDS));
-            } else {
-                usage.kept(run.records());
+            boolean hasBlocks = plan.sink() instanceof StepSink.Blocks;
+            usage.kept(hasBlocks ? result.counters().get(Counter.MAP_OUTPUT_RECORDS) : run.records());
+            if (!hasBlocks || plan.staged().orElseThrow().operator().writesSameBytes()) {
                 mapped.setChecksum(run.checksum());
             }
         }

@@ -4,15 +4,16 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.staged.Size;
+import dev.jangada.api.staged.StagePlanning;
+import dev.jangada.api.staged.StagedOperator;
+import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.StagedStep;
-import dev.jangada.planner.staged.Size;
-import dev.jangada.planner.staged.StagePlanning;
-import dev.jangada.planner.staged.StagedOperator;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;
 import java.io.IOException;
@@ -30,6 +31,9 @@ import java.util.stream.Collectors;
 /** Lets a staged operator plan its next stage. Owned by the thread of the planning attempt. */
 public final class StagePlanner extends StageSources implements StagePlanning {
     private static final Pattern WILDCARD_WITH_EXTENSION = Pattern.compile("(?<![^/\\\\])\\*[^/]*\\.\\w+$");
+
+    /** An operator that waits for its results to converge would never end a preview. */
+    private static final int MAX_PREVIEWED_STAGES = 200;
 
     private final PlanCursor cursor;
     private final Optional<Size> measured;
@@ -66,15 +70,31 @@ public final class StagePlanner extends StageSources implements StagePlanning {
                     operator.check(checker);
                 }
             }
-            if (step.isEmpty()) {
+            if (step.isEmpty() || (measured.isEmpty() && at.stages().stage() >= MAX_PREVIEWED_STAGES)) {
                 return at;
             }
             StagePlanner planner = new StagePlanner(step.get().steps(), at, measured, request, environment);
             return at.withStages(at.stages()
-                    .planned(step.get().operator().plan(at.stages().bytes().toByteArray(), planner)));
+                    .planned(step.get().contract().plan(at.stages().bytes().toByteArray(), planner)));
+        } catch (NoResultException e) {
+            return at; // The preview shows one stand-in for the remaining stages.
         } catch (Exception e) {
             throw checker.failure(e);
         }
+    }
+
+    @Override
+    public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks)
+            throws IOException, TaskException {
+        if (measured.isEmpty()) {
+            throw new NoResultException();
+        }
+        super.read(result, part, firstPartition, partitions, blocks);
+    }
+
+    /** Ends a planner that needs a result before any stage has run. */
+    private static final class NoResultException extends RuntimeException {
+        private static final long serialVersionUID = 1;
     }
 
     private List<InputFile> list(String input) throws IOException {

@@ -2,9 +2,11 @@ package dev.jangada.engine.source;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.staged.StageContext;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.StorageRange;
@@ -17,7 +19,6 @@ import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
-import dev.jangada.planner.staged.StageContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,7 +41,8 @@ public abstract class StageSources implements StageContext {
         environment.cancellation().check();
         if (thrown instanceof TaskException task) {
             return task;
-        } else if (thrown instanceof FormatException) {
+        } else if (thrown instanceof FormatException
+                || (thrown instanceof JobDefinitionException && thrown.getCause() == null)) {
             return new InputException(String.valueOf(thrown.getMessage()));
         }
         return thrown instanceof IOException io
@@ -88,7 +90,7 @@ public abstract class StageSources implements StageContext {
     }
 
     @Override
-    public final void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks)
+    public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks)
             throws IOException, TaskException {
         var wanted = new StepResultParts.Part(step(result), part, firstPartition, partitions);
         try (ResultSegments segments = ResultSegments.open(List.of(wanted), environment.with(ProgressSink.NONE))) {

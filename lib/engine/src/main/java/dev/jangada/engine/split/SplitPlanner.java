@@ -1,5 +1,6 @@
 package dev.jangada.engine.split;
 
+import dev.jangada.api.staged.Size;
 import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.source.BroadcastReader;
@@ -22,7 +23,6 @@ import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.ShuffleSpec;
-import dev.jangada.planner.staged.Size;
 import dev.jangada.planner.transform.Transform;
 import java.io.IOException;
 import java.util.ArrayList;

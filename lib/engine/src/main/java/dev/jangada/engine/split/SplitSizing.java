@@ -1,11 +1,11 @@
 package dev.jangada.engine.split;
 
+import dev.jangada.api.staged.StagePlan;
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Shuffle;
-import dev.jangada.planner.staged.Stage;
 import java.util.Optional;
 
 /**
@@ -51,7 +51,8 @@ public final class SplitSizing {
      * functions are expensive.
      */
     static long choose(PhysicalStep plan, SplitRequest request, long bytes) {
-        Optional<Stage.Scan> scan = plan.staged().flatMap(step -> step.stage().scan());
+        Optional<StagePlan.Scan> scan =
+                plan.staged().flatMap(step -> step.stage().scan());
         if (scan.isPresent()) {
             return scan.get().splitBytes();
         } else if (request.splitBytes() > 0) {

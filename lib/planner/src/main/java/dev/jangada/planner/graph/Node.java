@@ -2,9 +2,9 @@ package dev.jangada.planner.graph;
 
 import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.PairFlatMapFunction;
+import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
-import dev.jangada.planner.staged.StagedOperator;
 import dev.jangada.planner.transform.Transform;
 import java.util.List;
 

@@ -2,25 +2,30 @@ package dev.jangada.planner.physical;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.jangada.api.Resources;
+import dev.jangada.api.staged.StagePlan;
+import dev.jangada.api.staged.StagedOperator;
+import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
 import dev.jangada.planner.graph.SourceKind;
-import dev.jangada.planner.staged.Stage;
-import dev.jangada.planner.staged.StagedOperator;
 import dev.jangada.planner.transform.Transform;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * The stage of a staged operator at which a cursor stands. Owned by one attempt.
  *
+ * @param contract makes the calls to the operator
  * @param stage the planned stage, or a stand-in for all remaining ones
  * @param steps the id of the step that has written each result, by the operator's number for that result
  */
-public record StagedStep(StagedOperator operator, Stage stage, SortedMap<Integer, String> steps) {
+public record StagedStep(
+        StagedOperator operator, StageContract contract, StagePlan stage, SortedMap<Integer, String> steps) {
 
     /** Returns the stage at a cursor, or empty if its entry is of another kind. */
     public static Optional<StagedStep> at(NodeTable nodes, PhysicalPlan plan, PlanCursor cursor) {
@@ -40,10 +45,27 @@ public record StagedStep(StagedOperator operator, Stage stage, SortedMap<Integer
                 .forEach((key, step) -> steps.put(key - StageCursor.resultKey(0), step));
         String name =
                 (at.stage() == 0 ? "" : "the rest of ") + nodes.callSite(node).method();
-        Stage stage = at.isPlanned()
-                ? node.operator().stage(at.bytes().toByteArray())
-                : Stage.unplanned(name, List.copyOf(steps.keySet()));
-        return Optional.of(new StagedStep(node.operator(), stage, steps));
+        StageContract contract =
+                new StageContract(node.operator(), at.stage(), node.inputs().size(), at.kept());
+        StagePlan stage = at.isPlanned()
+                ? contract.stage(at.bytes().toByteArray())
+                : unplanned(name, List.copyOf(steps.keySet()));
+        return Optional.of(new StagedStep(node.operator(), contract, stage, steps));
+    }
+
+    /** Returns a stand-in for all stages that have not been planned, for checks and previews. */
+    public static StagePlan unplanned(String name, List<Integer> reads) {
+        return new StagePlan(
+                new StagePlan.Outline(name, List.of(), reads, List.of(), 0),
+                Optional.empty(),
+                1,
+                0,
+                Set.of(),
+                Resources.NONE,
+                Utf8.of(""),
+                task -> {
+                    throw new IllegalStateException("a stage of " + name + " runs without a plan");
+                });
     }
 
     /** Returns the ids of the steps that have written some results. */
@@ -58,7 +80,7 @@ public record StagedStep(StagedOperator operator, Stage stage, SortedMap<Integer
                 stage.scan()
                         .<SourceKind>map(scan -> new SourceKind.Files(scan.format()))
                         .orElseGet(() -> new SourceKind.Generated(stage.tasks())),
-                stage.scan().map(Stage.Scan::input).stream().toList(),
+                stage.scan().map(StagePlan.Scan::input).stream().toList(),
                 transforms,
                 Optional.empty());
     }

@@ -5,7 +5,7 @@ import static dev.jangada.sql.duck.SqlText.literal;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.api.internal.text.ByteSizes;
-import dev.jangada.planner.staged.StageContext;
+import dev.jangada.api.staged.StageContext;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

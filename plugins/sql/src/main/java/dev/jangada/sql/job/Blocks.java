@@ -3,9 +3,9 @@ package dev.jangada.sql.job;
 import static dev.jangada.sql.duck.SqlText.list;
 import static dev.jangada.sql.duck.SqlText.literal;
 
+import dev.jangada.api.staged.StageContext;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.planner.staged.StageContext;
 import dev.jangada.sql.duck.Duck;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package dev.jangada.sql.job;
 
 import dev.jangada.api.format.FormatException;
-import dev.jangada.planner.staged.Size;
-import dev.jangada.planner.staged.StageTask;
+import dev.jangada.api.staged.Size;
+import dev.jangada.api.staged.StageTask;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.physical.Channel;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.text.ByteSizes;
+import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.planner.staged.StagePlanning;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.physical.Sizing;
 import dev.jangada.sql.table.SchemaDetector;

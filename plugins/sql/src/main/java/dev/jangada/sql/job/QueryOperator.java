@@ -9,11 +9,12 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.internal.text.ByteSizes;
+import dev.jangada.api.staged.Size;
+import dev.jangada.api.staged.StagePlan;
+import dev.jangada.api.staged.StagePlanning;
+import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.planner.staged.Size;
-import dev.jangada.planner.staged.Stage;
-import dev.jangada.planner.staged.StagePlanning;
-import dev.jangada.planner.staged.StagedOperator;
+import dev.jangada.planner.physical.StagedStep;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.logical.BoundQuery;
@@ -62,9 +63,6 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
     /** Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could alter them. */
     private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 8";
 
-    /** The masters accept 64 KiB between two steps, and the engine needs some of that. */
-    private static final int MAX_STATE_BYTES = 52 << 10;
-
     /** A guess for the size of Parquet data after decoding. */
     private static final int COMPRESSION_RATIO = 4;
 
@@ -101,6 +99,12 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
     @Override
     public List<String> inputNames() {
         return List.copyOf(query.inputs().values());
+    }
+
+    /** DuckDB writes the rows of a block in any order. */
+    @Override
+    public boolean writesSameBytes() {
+        return false;
     }
 
     @Override
@@ -209,10 +213,10 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                         state.sizing(),
                         state.query(),
                         schedule.results().subList(0, stage + 1)));
-        if (carried.length > MAX_STATE_BYTES) {
-            throw new FormatException(
-                    "the query and the schemas of its tables take more than " + ByteSizes.format(MAX_STATE_BYTES)
-                            + " after compression: move long lists of values into a table, or divide the query");
+        if (carried.length > StagePlan.MAX_STATE_BYTES) {
+            throw new FormatException("the query and the schemas of its tables take more than "
+                    + ByteSizes.format(StagePlan.MAX_STATE_BYTES)
+                    + " after compression: move long lists of values into a table, or divide the query");
         }
         BitSet excluded = new BitSet();
         for (TableAccess scan : fragment.branch().scans()) {
@@ -248,9 +252,9 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
     }
 
     @Override
-    public Stage stage(byte[] plan) {
+    public StagePlan stage(byte[] plan) {
         if (plan.length == 0) { // Only a preview can lack the columns of a data set.
-            return Stage.unplanned(
+            return StagedStep.unplanned(
                     "query",
                     IntStream.range(0, query.dataSets().size())
                             .mapToObj(StagedOperator::resultOfInput)
@@ -263,8 +267,8 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
         String name =
                 branch.actions().isEmpty() ? (isLast ? "write" : "exchange") : String.join(", ", branch.actions());
         BitSet excluded = BitSet.valueOf(Base64.getDecoder().decode(planned.excluded()));
-        return new Stage(
-                new Stage.Outline(
+        return new StagePlan(
+                new StagePlan.Outline(
                         name,
                         branch.notes(),
                         fragment.reads(Channel.Share.values()),
@@ -273,7 +277,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                 branch.scans().stream()
                         .findFirst()
                         .map(TableAccess::table)
-                        .map(table -> new Stage.Scan(
+                        .map(table -> new StagePlan.Scan(
                                 query.inputOf(table.name()),
                                 new TableSplitting(Optional.of(table), excluded),
                                 planned.sizing().splitBytes(table))),

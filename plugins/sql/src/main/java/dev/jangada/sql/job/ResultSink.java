@@ -1,6 +1,6 @@
 package dev.jangada.sql.job;
 
-import dev.jangada.planner.staged.StageTask;
+import dev.jangada.api.staged.StageTask;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.logical.Plan;

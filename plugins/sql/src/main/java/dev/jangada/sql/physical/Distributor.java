@@ -3,8 +3,8 @@ package dev.jangada.sql.physical;
 import static dev.jangada.sql.duck.SqlText.list;
 import static java.util.Objects.requireNonNull;
 
-import dev.jangada.planner.staged.Size;
-import dev.jangada.planner.staged.StagedOperator;
+import dev.jangada.api.staged.Size;
+import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.logical.Expression;

@@ -1,6 +1,6 @@
 package dev.jangada.sql.physical;
 
-import dev.jangada.planner.staged.Size;
+import dev.jangada.api.staged.Size;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.logical.JoinKind;
 import dev.jangada.sql.logical.Plan;

@@ -2,7 +2,7 @@ package dev.jangada.sql.physical;
 
 import static dev.jangada.sql.duck.SqlText.list;
 
-import dev.jangada.planner.staged.Size;
+import dev.jangada.api.staged.Size;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.logical.Plan;
 import java.util.List;

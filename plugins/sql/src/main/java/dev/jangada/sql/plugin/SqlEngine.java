@@ -5,7 +5,6 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.plugin.QueryEngine;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.planner.StagedDataSets;
 import dev.jangada.sql.job.Query;
 import dev.jangada.sql.job.QueryOperator;
 import dev.jangada.sql.result.RecordResult;
@@ -32,6 +31,6 @@ public final class SqlEngine implements QueryEngine {
         SortedMap<String, Optional<Utf8>> schemas = new TreeMap<>();
         dataSets.keySet().forEach(name -> schemas.put(name, Optional.empty()));
         QueryOperator operator = new QueryOperator(new Query(text, inputs, schemas, options), new RecordResult(result));
-        return StagedDataSets.of(job, operator, List.copyOf(dataSets.values()), result.type());
+        return job.runStages(operator, List.copyOf(dataSets.values()), result.type());
     }
 }

@@ -6,7 +6,6 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.StagedDataSets;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.sql.job.Query;
 import dev.jangada.sql.job.QueryOperator;
@@ -39,7 +38,7 @@ public final class SqlJob implements JobDefinition {
                 ? new PrintedResult(arguments.intValue("max-rows", 1, 1, 100_000))
                 : FileResult.valueOf(arguments.string("format", "parquet").toUpperCase(Locale.ROOT));
         CallSite.as("query", "", () -> {
-            DataSet<Utf8> result = StagedDataSets.of(job, new QueryOperator(query, sink), List.of(), Type.TEXT);
+            DataSet<Utf8> result = job.runStages(new QueryOperator(query, sink), List.of(), Type.TEXT);
             if (sink instanceof FileResult files) {
                 result.write(files);
             } else {

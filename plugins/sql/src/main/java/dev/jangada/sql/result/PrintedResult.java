@@ -3,8 +3,8 @@ package dev.jangada.sql.result;
 import static dev.jangada.sql.duck.SqlText.list;
 
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.staged.StageTask;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.planner.staged.StageTask;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.job.ResultSink;

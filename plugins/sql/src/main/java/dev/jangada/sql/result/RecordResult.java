@@ -4,7 +4,7 @@ import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
-import dev.jangada.planner.staged.StageTask;
+import dev.jangada.api.staged.StageTask;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.job.ResultSink;

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
-import dev.jangada.planner.staged.Size;
+import dev.jangada.api.staged.Size;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.duck.SqlText;

@@ -1,0 +1,143 @@
+package dev.jangada.api.staged;
+
+import dev.jangada.api.Resources;
+import dev.jangada.api.annotation.Experimental;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.text.Utf8;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One stage of a {@link StagedOperator}. Immutable. Start with {@link #of}:
+ *
+ * <pre>{@code
+ * StagePlan.of("count", 8, task -> task.write(0, counts)).writing(1).passing(state);
+ * }</pre>
+ *
+ * @param outline what users see
+ * @param scan the files that are divided among the tasks, if the stage reads any
+ * @param tasks the number of tasks of a stage without a scan
+ * @param partitions the number of partitions that each task writes, or 0 for the last stage
+ * @param keeps the earlier results that later stages read; workers delete the others
+ * @param needs what each task reserves besides its slot
+ * @param state what the planner of the next stage receives
+ * @param work runs one task
+ */
+@Experimental
+public record StagePlan(
+        Outline outline,
+        Optional<Scan> scan,
+        int tasks,
+        int partitions,
+        Set<Integer> keeps,
+        Resources needs,
+        Utf8 state,
+        Work work) {
+
+    /** The largest number of tasks of a stage, and of partitions. */
+    public static final int MAX_TASKS = 100_000;
+
+    /** The largest state, in bytes. The masters accept 64 KiB between two steps, and the engine needs some of that. */
+    public static final int MAX_STATE_BYTES = 52 << 10;
+
+    /**
+     * Checks the limits, and copies the set.
+     *
+     * @throws JobDefinitionException if a number or the state is out of range
+     */
+    public StagePlan {
+        Objects.requireNonNull(needs, "needs");
+        Objects.requireNonNull(work, "work");
+        keeps = Set.copyOf(keeps);
+        String stage = "the stage '" + outline.name() + "' has ";
+        if (scan.isEmpty() && (tasks < 1 || tasks > MAX_TASKS)) {
+            throw new JobDefinitionException(stage + tasks + " tasks: give it from 1 to " + MAX_TASKS);
+        }
+        if (partitions < 0 || partitions > MAX_TASKS) {
+            throw new JobDefinitionException(stage + partitions + " partitions: give it from 1 to " + MAX_TASKS);
+        }
+        if (state.length() > MAX_STATE_BYTES) {
+            throw new JobDefinitionException(stage + "a state of " + state.length() + " bytes, and the limit is "
+                    + MAX_STATE_BYTES + ": let a task write the data, and keep that result");
+        }
+    }
+
+    /**
+     * The description of a stage, for the console and for {@code jangada plan}. It does not affect the result.
+     *
+     * @param name a few words
+     * @param notes sentences about the planner's choices
+     * @param reads the results that the stage reads
+     * @param broadcasts those of them that each task reads completely
+     * @param stagesLeft the expected number of later stages
+     */
+    public record Outline(
+            String name, List<String> notes, List<Integer> reads, List<Integer> broadcasts, int stagesLeft) {
+        /** Copies the lists. */
+        public Outline {
+            notes = List.copyOf(notes);
+            reads = List.copyOf(reads);
+            broadcasts = List.copyOf(broadcasts);
+        }
+    }
+
+    /**
+     * An input of the job that is divided among the tasks.
+     *
+     * @param input one of the operator's {@linkplain StagedOperator#inputNames inputs}
+     * @param format selects the files and says where they can be split; its reader is never opened
+     * @param splitBytes the size of a split; many small files can still take several tasks
+     */
+    public record Scan(String input, ReadFormat<?> format, long splitBytes) {}
+
+    /** The code of a task. */
+    @FunctionalInterface
+    public interface Work {
+        /** Runs one attempt at a task. */
+        void run(StageTask task) throws Exception;
+    }
+
+    /** Returns a last stage, whose tasks emit records. {@link #writing} turns it into an earlier one. */
+    public static StagePlan of(String name, int tasks, Work work) {
+        Outline outline = new Outline(name, List.of(), List.of(), List.of(), 0);
+        return new StagePlan(outline, Optional.empty(), tasks, 0, Set.of(), Resources.NONE, Utf8.of(""), work);
+    }
+
+    /**
+     * Returns a copy whose tasks write blocks into this many partitions. Another stage follows it.
+     *
+     * @throws JobDefinitionException unless the number is from 1 to {@link #MAX_TASKS}
+     */
+    public StagePlan writing(int count) {
+        if (count == 0) {
+            throw new JobDefinitionException(
+                    "the stage '" + outline.name() + "' writes 0 partitions: give it at least 1");
+        }
+        return new StagePlan(outline, scan, tasks, count, keeps, needs, state, work);
+    }
+
+    /** Returns a copy that passes these bytes to the planner of the next stage. The limit is {@link #MAX_STATE_BYTES}. */
+    public StagePlan passing(byte[] bytes) {
+        return new StagePlan(outline, scan, tasks, partitions, keeps, needs, Utf8.wrap(bytes.clone()), work);
+    }
+
+    /** Returns a copy that keeps earlier results for the next stage. Its own result and the inputs are always kept. */
+    public StagePlan keeping(int... results) {
+        Set<Integer> kept = Set.copyOf(Arrays.stream(results).boxed().toList());
+        return new StagePlan(outline, scan, tasks, partitions, kept, needs, state, work);
+    }
+
+    /** Returns a copy that has a task for each split of an input. */
+    public StagePlan scanning(Scan files) {
+        return new StagePlan(outline, Optional.of(files), tasks, partitions, keeps, needs, state, work);
+    }
+
+    /** Returns whether the stage emits the operator's records. */
+    public boolean isLast() {
+        return partitions == 0;
+    }
+}

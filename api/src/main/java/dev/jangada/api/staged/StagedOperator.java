@@ -1,0 +1,69 @@
+package dev.jangada.api.staged;
+
+import dev.jangada.api.annotation.Experimental;
+import java.util.List;
+
+/**
+ * An operator that runs as a sequence of <i>stages</i>, and plans each one after the one before it has finished. The stages are
+ * numbered from 0. Their tasks exchange blocks of bytes, and those of the last stage emit the operator's records.
+ *
+ * <p>Every planning attempt and every task calls {@code define} again, and so gets its own instance. A field therefore does not
+ * carry a value from {@link #plan} to a task, or from one stage to the next. The bytes of the plan and of the {@linkplain
+ * StagePlan#passing state} do.
+ *
+ * <p>Any attempt can be repeated on another worker, and must then give the same result. {@code LocalRun} checks that.
+ *
+ * <p>An attempt that throws an exception is retried. A {@link dev.jangada.api.error.JobDefinitionException} or a {@link
+ * dev.jangada.api.format.FormatException} fails the job at once.
+ */
+@Experimental
+public interface StagedOperator {
+    /** The largest plan, in bytes. The masters replicate it, and send it to every worker. */
+    int MAX_PLAN_BYTES = 3 << 20;
+
+    /**
+     * Plans the next stage.
+     *
+     * @param state the {@linkplain StagePlan#passing state} of the previous stage; empty for the first
+     * @param planning gives the inputs and the results of earlier stages
+     * @return the argument for {@link #stage}, at most {@link #MAX_PLAN_BYTES}
+     */
+    byte[] plan(byte[] state, StagePlanning planning) throws Exception;
+
+    /**
+     * Decodes a result of {@link #plan}. It is called many times, so it must be fast and do no I/O.
+     *
+     * @param plan the bytes that {@link #plan} has returned
+     * @return the stage
+     */
+    StagePlan stage(byte[] plan);
+
+    /**
+     * Returns a text that differs between instances that compute different results. A resume compares it. An operator needs none
+     * if its code and the job's arguments determine its result.
+     */
+    default String id() {
+        return "";
+    }
+
+    /** Returns the names of the job's inputs whose files the operator reads itself. The default is none. */
+    default List<String> inputNames() {
+        return List.of();
+    }
+
+    /** Reports mistakes before the job's first step, if that is not one of the stages. No result can be read yet. */
+    default void check(StagePlanning planning) throws Exception {}
+
+    /**
+     * Returns whether a repeated task writes the same blocks, byte for byte, which the cluster then verifies. An engine that returns
+     * false must still write the same information to each partition. Nothing can check that.
+     */
+    default boolean writesSameBytes() {
+        return true;
+    }
+
+    /** Returns the number under which stages read the data set with this index in {@code runStages}. It is its own inverse. */
+    static int resultOfInput(int index) {
+        return -1 - index;
+    }
+}

@@ -1,0 +1,276 @@
+package dev.jangada.planner.physical;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ListedFile;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.staged.Size;
+import dev.jangada.api.staged.StageContext;
+import dev.jangada.api.staged.StagePlan;
+import dev.jangada.api.staged.StagePlanning;
+import dev.jangada.api.staged.StageTask;
+import dev.jangada.api.staged.StagedOperator;
+import dev.jangada.api.text.Utf8;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the calls to a staged operator for one stage, and checks that it keeps its contract. The engine and {@code LocalRun} share
+ * it. Without the checks, a read of a partition that does not exist would look like a damaged output of a healthy worker.
+ *
+ * <p>A breach throws {@link JobDefinitionException}. It fails the attempt even if the operator catches it. Owned by one attempt.
+ */
+public final class StageContract {
+    private final StagedOperator operator;
+    private final int number;
+    private final SortedMap<Integer, Integer> partitions;
+    private @Nullable JobDefinitionException breach;
+
+    /**
+     * Creates the contract of a stage.
+     *
+     * @param number the number of the stage
+     * @param inputs the number of the operator's input data sets
+     * @param kept the number of partitions of each earlier stage whose result still exists
+     */
+    public StageContract(StagedOperator operator, int number, int inputs, Map<Integer, Integer> kept) {
+        this.operator = operator;
+        this.number = number;
+        this.partitions = new TreeMap<>(kept);
+        for (int i = 0; i < inputs; i++) {
+            partitions.put(StagedOperator.resultOfInput(i), 1);
+        }
+    }
+
+    /** Returns the results that exist after a stage that is not the last, each with its number of partitions. */
+    public static SortedMap<Integer, Integer> keptAfter(Map<Integer, Integer> kept, int number, StagePlan stage) {
+        SortedMap<Integer, Integer> after = new TreeMap<>(kept);
+        after.keySet().retainAll(stage.keeps());
+        after.put(number, stage.partitions());
+        return after;
+    }
+
+    /** Lets the operator plan the stage, and returns the plan. */
+    public byte[] plan(byte[] state, StagePlanning planning) throws Exception {
+        byte[] plan = operator.plan(state, new CheckedPlanning(planning));
+        requireNoBreach();
+        if (plan == null) {
+            throw broken("has the plan null: return an empty array instead");
+        } else if (plan.length > StagedOperator.MAX_PLAN_BYTES) {
+            throw broken("has a plan of " + plan.length + " bytes, and the limit is " + StagedOperator.MAX_PLAN_BYTES
+                    + ": let a task write the data, and read that result");
+        }
+        stage(plan);
+        return plan;
+    }
+
+    /** Lets the operator decode a plan. */
+    public StagePlan stage(byte[] plan) {
+        StagePlan stage;
+        try {
+            stage = operator.stage(plan.clone());
+        } catch (JobDefinitionException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new JobDefinitionException(subject() + " cannot be made from its plan: stage(...) threw " + e, e);
+        }
+        if (stage == null) {
+            throw broken("is null: return StagePlan.of(...) from stage(...)");
+        }
+        stage.scan().ifPresent(scan -> requireInput(scan.input()));
+        stage.outline().reads().forEach(this::partitionsOf);
+        stage.outline().broadcasts().forEach(this::partitionsOf);
+        stage.keeps().stream().filter(result -> result < number).forEach(this::partitionsOf);
+        return stage;
+    }
+
+    /** Runs a task of the stage. */
+    public void run(StagePlan stage, StageTask task) throws Exception {
+        stage.work().run(new CheckedTask(stage, task));
+        requireNoBreach();
+    }
+
+    private String subject() {
+        return "stage " + number + " of " + operator.getClass().getName();
+    }
+
+    private JobDefinitionException broken(String what) {
+        breach = new JobDefinitionException(subject() + " " + what);
+        return breach;
+    }
+
+    private void requireNoBreach() {
+        if (breach != null) {
+            throw breach;
+        }
+    }
+
+    private void requireInput(String input) {
+        if (!operator.inputNames().contains(input)) {
+            throw broken("reads the input '" + input + "': add that name to the result of inputNames()");
+        }
+    }
+
+    private int partitionsOf(int result) {
+        Integer count = partitions.get(result);
+        if (count != null) {
+            return count;
+        } else if (result < 0) {
+            throw broken("reads the data set with the index " + StagedOperator.resultOfInput(result)
+                    + ": add it to the inputs of runStages(...)");
+        }
+        throw broken("uses the result of stage " + result
+                + (result >= number
+                        ? ", which has not run yet: read only the results of earlier stages"
+                        : ", which has been deleted: call keeping(" + result + ") on every stage in between"));
+    }
+
+    private class CheckedContext implements StageContext {
+        private final StageContext context;
+
+        CheckedContext(StageContext context) {
+            this.context = context;
+        }
+
+        @Override
+        public Path scratchDirectory() {
+            return context.scratchDirectory();
+        }
+
+        @Override
+        public boolean progress(double fraction) {
+            return context.progress(fraction >= 0 ? Math.min(fraction, 1) : 0); // NaN counts as 0.
+        }
+
+        @Override
+        public int parts(int result) {
+            partitionsOf(result);
+            return context.parts(result);
+        }
+
+        @Override
+        public void read(int result, int part, int first, int count, Visitor<Utf8> blocks) throws Exception {
+            if (part < 0 || part >= parts(result)) {
+                throw broken("reads part " + part + " of result " + result + ", which has " + parts(result)
+                        + " parts: parts(result) gives their number");
+            } else if (first < 0 || count < 0 || count > partitionsOf(result) - first) {
+                throw broken("reads " + count + " partitions from number " + first + " of result " + result
+                        + ", which has " + partitionsOf(result) + ": pass their number to writing(...)");
+            } else if (count > 0) {
+                context.read(result, part, first, count, blocks);
+            }
+        }
+    }
+
+    private final class CheckedPlanning extends CheckedContext implements StagePlanning {
+        private final StagePlanning planning;
+
+        CheckedPlanning(StagePlanning planning) {
+            super(planning);
+            this.planning = planning;
+        }
+
+        @Override
+        public List<ListedFile> files(String input) throws Exception {
+            requireInput(input);
+            return planning.files(input);
+        }
+
+        @Override
+        public void open(String input, int file, ReadFormat<?> format, Visitor<InputRange> visitor) throws Exception {
+            requireInput(input);
+            planning.open(input, file, format, visitor);
+        }
+
+        @Override
+        public OptionalLong bytes(int result) throws Exception {
+            partitionsOf(result);
+            return planning.bytes(result);
+        }
+
+        @Override
+        public Optional<Size> measured() {
+            return planning.measured();
+        }
+
+        @Override
+        public int parallelism() {
+            return planning.parallelism();
+        }
+
+        @Override
+        public int fixedPartitions() {
+            return planning.fixedPartitions();
+        }
+
+        @Override
+        public long fixedSplitBytes() {
+            return planning.fixedSplitBytes();
+        }
+    }
+
+    private final class CheckedTask extends CheckedContext implements StageTask {
+        private final StagePlan stage;
+        private final StageTask task;
+        private int written;
+
+        CheckedTask(StagePlan stage, StageTask task) {
+            super(task);
+            this.stage = stage;
+            this.task = task;
+        }
+
+        @Override
+        public int index() {
+            return task.index();
+        }
+
+        @Override
+        public void scan(Visitor<InputRange> visitor) throws Exception {
+            if (stage.scan().isEmpty()) {
+                throw broken("calls scan(...), but has no files: call scanning(...) on its StagePlan");
+            }
+            task.scan(visitor);
+        }
+
+        @Override
+        public void write(int partition, Utf8 block) throws IOException {
+            if (stage.isLast()) {
+                throw broken(
+                        "writes a block, but is the last stage: call emit(...), or call writing(...) on its StagePlan");
+            } else if (partition < 0 || partition >= stage.partitions()) {
+                throw broken("writes to partition " + partition + ", but has " + stage.partitions()
+                        + ": number them from 0, and use Math.floorMod for a hash");
+            } else if (partition < written) {
+                throw broken("writes to partition " + partition + " after partition " + written
+                        + ": collect the blocks, and write the partitions in ascending order");
+            }
+            written = partition;
+            task.write(partition, block);
+        }
+
+        @Override
+        public void emit(Object record) throws Exception {
+            if (!stage.isLast()) {
+                throw broken(
+                        "emits a record, but is not the last stage: write it as a block, and emit it from the last");
+            }
+            task.emit(record);
+        }
+
+        @Override
+        public void count(Size input, Size output) {
+            if (input.rows() < 0 || input.bytes() < 0 || output.rows() < 0 || output.bytes() < 0) {
+                throw broken("counts a negative size: count only what the task has read and written");
+            }
+            task.count(input, output);
+        }
+    }
+}
