@@ -11,9 +11,10 @@
 
   <artifactId>jangada-benchmarks</artifactId>
   <name>Jangada Benchmarks</name>
-  <description>Benchmarks of whole jobs and of the masters</description>
+  <description>Benchmarks of whole jobs, of the masters and of the kernels</description>
 
   <properties>
+    <jmh.version>1.37</jmh.version>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -31,23 +32,41 @@
       <artifactId>duckdb_jdbc</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.openjdk.jmh</groupId>
+      <artifactId>jmh-core</artifactId>
+      <version>${jmh.version}</version>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>org.openjdk.jmh</groupId>
+              <artifactId>jmh-generator-annprocess</artifactId>
+              <version>${jmh.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
       <!-- Copies the libraries that are not part of the product. The run script adds them to the class path. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>duckdb</id>
+            <id>libraries</id>
             <phase>process-classes</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <includeArtifactIds>duckdb_jdbc</includeArtifactIds>
+              <includeGroupIds>org.openjdk.jmh,net.sf.jopt-simple,org.apache.commons,org.duckdb</includeGroupIds>
+              <includeArtifactIds>jmh-core,jopt-simple,commons-math3,duckdb_jdbc</includeArtifactIds>
             </configuration>
           </execution>
         </executions>

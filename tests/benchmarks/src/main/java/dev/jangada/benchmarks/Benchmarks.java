@@ -1,5 +1,7 @@
 package dev.jangada.benchmarks;
 
+import dev.jangada.benchmarks.kernels.Kernels;
+import dev.jangada.benchmarks.load.ScaleBenchmark;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
 /** The command line of the benchmarks; see {@code tests/benchmarks/run --help}. */
 @Command(
         name = "tests/benchmarks/run",
-        description = "Benchmark the masters. tests/benchmarks/compare measures whole jobs.",
+        description = "Benchmark the masters and the kernels. tests/benchmarks/compare measures whole jobs.",
         mixinStandardHelpOptions = true)
 public final class Benchmarks {
     @Option(names = "--dir", scope = ScopeType.INHERIT, description = "working directory (default: a temporary one)")
@@ -63,6 +66,43 @@ public final class Benchmarks {
                     int jobs)
             throws Exception {
         new LatencyBenchmark(workDirectory(), out).run(jobs);
+        return 0;
+    }
+
+    @Command(
+            name = "scale",
+            description = "Simulate a sort of sparse files on many workers, with 400 MB of heap for each master.")
+    int scale(
+            @Option(
+                            names = "--terabytes",
+                            defaultValue = "100",
+                            description = "size of the input (default: ${DEFAULT-VALUE})")
+                    int terabytes,
+            @Option(
+                            names = "--workers",
+                            defaultValue = "2000",
+                            description = "simulated workers (default: ${DEFAULT-VALUE})")
+                    int workers,
+            @Option(names = "--masters", defaultValue = "3", description = "masters (default: ${DEFAULT-VALUE})")
+                    int masters,
+            @Option(names = "--no-certificates", description = "run without TLS") boolean isPlain)
+            throws Exception {
+        new ScaleBenchmark(workDirectory(), out).run(terabytes, workers, masters, !isPlain);
+        return 0;
+    }
+
+    @Command(
+            name = "kernels",
+            description = "Run JMH microbenchmarks for sorting, merging, word splitting and counting.")
+    int kernels(
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "PATTERN",
+                            description = "a regular expression that selects benchmarks")
+                    @Nullable
+                    String pattern)
+            throws Exception {
+        Kernels.run(pattern == null ? "" : pattern);
         return 0;
     }
 

@@ -39,6 +39,11 @@ public record BenchmarkCluster(Path directory, String masters) implements AutoCl
         run(List.of("cluster", "restart", name, "--dir", directory.toString()), Map.of());
     }
 
+    /** Writes a backup of the masters. */
+    public void backUp(Path file) throws IOException, InterruptedException {
+        run(List.of("masters", "backup", file.toString(), "--masters", masters), Map.of());
+    }
+
     @Override
     public void close() throws IOException, InterruptedException {
         run(List.of("cluster", "stop", "--dir", directory.toString()), Map.of());
