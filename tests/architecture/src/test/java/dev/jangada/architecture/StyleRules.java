@@ -23,6 +23,8 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
     static final int METHOD_LINES = 60;
     static final int PARAMETERS = 7;
 
+    private static final Pattern REASON_FOR_LENGTH = Pattern.compile("// Long because \\w");
+
     private static final Pattern VAGUE_NAME = Pattern.compile(".*(Manager|Helper|Util|Utils|Impl|Data)");
 
     // The words are split so that this file does not report itself.
@@ -53,10 +55,14 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
         return rules.violations;
     }
 
+    private static boolean isExcused(String code) {
+        return REASON_FOR_LENGTH.matcher(code).find();
+    }
+
     private void checkText() {
         String[] text = file.text().split("\n", -1);
         int length = file.text().endsWith("\n") ? text.length - 1 : text.length;
-        if (length > FILE_LINES) {
+        if (length > FILE_LINES && !isExcused(file.text())) {
             report(1, "the file has %d lines, more than %d: split it by role".formatted(length, FILE_LINES));
         }
         for (int i = 0; i < text.length; i++) {
@@ -93,7 +99,7 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
             report(method, "%d parameters, more than %d: make some of them a record".formatted(parameters, PARAMETERS));
         }
         long length = line(end(method)) - line(start(method)) + 1;
-        if (length > METHOD_LINES) {
+        if (length > METHOD_LINES && !isExcused(file.text().substring(start(method), end(method)))) {
             report(
                     method,
                     "%s has %d lines, more than %d: extract smaller methods"

@@ -40,6 +40,16 @@ class StyleTest {
         assertThat(violations("T", methodOf(StyleRules.METHOD_LINES))).isEmpty();
     }
 
+    @Test
+    void statedReasonAllowsALongMethod() {
+        String method = methodOf(StyleRules.METHOD_LINES + 1);
+
+        assertThat(violations("T", method.replaceFirst("run\\(\\);", "// Long because it is one table.")))
+                .isEmpty();
+        assertThat(violations("T", method.replaceFirst("run\\(\\);", "// Long because")))
+                .hasSize(1);
+    }
+
     private static String methodOf(int lines) {
         return "class T {\n  void long%d() {\n%s  }\n}\n".formatted(lines, "    run();\n".repeat(lines - 2));
     }
