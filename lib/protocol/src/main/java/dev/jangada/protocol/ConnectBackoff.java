@@ -23,27 +23,37 @@ public final class ConnectBackoff {
     /** The step of each address that has had a timeout, the least recently used first. */
     private final Map<String, Integer> steps = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Returns the factor for the next connection, from 1 to 64. */
-    public synchronized int factor(String address) {
-        int step = steps.getOrDefault(address, 1);
-        while (Integer.bitCount(step + 1) != 1) {
-            step -= Integer.highestOneBit(step) - 1;
+    /** One try at a connection. Connections that begin together share its step. */
+    public record Turn(String address, int step) {
+        /** Returns the factor for its timeouts, from 1 to 64. */
+        public int factor() {
+            int rest = step;
+            while (Integer.bitCount(rest + 1) != 1) {
+                rest -= Integer.highestOneBit(rest) - 1;
+            }
+            return (rest + 1) / 2;
         }
-        return (step + 1) / 2;
     }
 
-    /** Records that a connection was abandoned. */
-    public synchronized void expired(String address) {
-        steps.put(address, steps.getOrDefault(address, 1) % STEPS + 1);
+    /** Returns the turn of the next connection to an address. */
+    public synchronized Turn next(String address) {
+        return new Turn(address, steps.getOrDefault(address, 1));
+    }
+
+    /** Records that a connection was abandoned. Connections that expire together advance the sequence once. */
+    public synchronized void expired(Turn turn) {
+        if (turn.equals(next(turn.address()))) {
+            steps.put(turn.address(), turn.step() % STEPS + 1);
+        }
         if (steps.size() > MAX_ADDRESSES) {
             steps.remove(steps.keySet().iterator().next());
         }
     }
 
-    /** Records that a connection has opened. An address that was slow keeps the factor that has worked. */
-    public synchronized void opened(String address, Duration took) {
+    /** Records that a connection has done its work. An address that was slow keeps the factor that has worked. */
+    public synchronized void succeeded(Turn turn, Duration took) {
         if (took.compareTo(FIRST) < 0) {
-            steps.remove(address);
+            steps.remove(turn.address());
         }
     }
 }

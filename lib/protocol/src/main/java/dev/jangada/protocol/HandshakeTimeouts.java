@@ -1,5 +1,6 @@
 package dev.jangada.protocol;
 
+import dev.jangada.api.internal.DaemonThreads;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -9,7 +10,10 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.SslHandler;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * of a new channel. Owned by the channel's event loop.
  */
 public final class HandshakeTimeouts extends ChannelDuplexHandler {
+    /** Runs the slow steps of a client's handshake, which gRPC also keeps off the event loop. There is one at a time for each connection. */
+    public static final Executor CLIENT_TASKS = Executors.newCachedThreadPool(DaemonThreads.named("tls-handshake"));
+
     /** Outlives the channels, because a worker opens a new one for each session. */
     private static final ConnectBackoff BACKOFF = new ConnectBackoff();
 
@@ -26,16 +33,14 @@ public final class HandshakeTimeouts extends ChannelDuplexHandler {
             SocketAddress remote,
             @Nullable SocketAddress local,
             ChannelPromise promise) {
-        String address = remote.toString();
+        ConnectBackoff.Turn turn = BACKOFF.next(remote.toString());
         long startNanos = System.nanoTime();
-        context.channel()
-                .config()
-                .setConnectTimeoutMillis((int) ConnectBackoff.FIRST.toMillis() * BACKOFF.factor(address));
+        context.channel().config().setConnectTimeoutMillis((int) ConnectBackoff.FIRST.toMillis() * turn.factor());
         var unused = context.connect(remote, local, promise).addListener(done -> {
             if (done.cause() instanceof ConnectTimeoutException) {
-                BACKOFF.expired(address);
+                BACKOFF.expired(turn);
             } else if (done.isSuccess()) {
-                BACKOFF.opened(address, Duration.ofNanos(System.nanoTime() - startNanos));
+                BACKOFF.succeeded(turn, Duration.ofNanos(System.nanoTime() - startNanos));
             }
         });
     }
@@ -50,7 +55,9 @@ public final class HandshakeTimeouts extends ChannelDuplexHandler {
         ChannelPipeline pipeline = context.pipeline();
         ChannelHandlerContext hasty = pipeline.context(SslHandler.class);
         if (hasty != null) {
-            SslHandler patient = new SslHandler(((SslHandler) hasty.handler()).engine());
+            SSLEngine engine = ((SslHandler) hasty.handler()).engine();
+            SslHandler patient =
+                    engine.getUseClientMode() ? new SslHandler(engine, CLIENT_TASKS) : new SslHandler(engine);
             patient.setHandshakeTimeout(Transport.MAX_SILENCE_SECONDS, TimeUnit.SECONDS);
             EventSink sink = new EventSink();
             pipeline.addAfter(hasty.name(), null, sink).remove(hasty.handler()).replace(sink, null, patient);

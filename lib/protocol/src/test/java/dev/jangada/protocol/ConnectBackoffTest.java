@@ -13,8 +13,8 @@ class ConnectBackoffTest {
     private List<Integer> fail(String address, int times) {
         List<Integer> factors = new ArrayList<>();
         while (factors.size() < times) {
-            factors.add(backoff.factor(address));
-            backoff.expired(address);
+            factors.add(backoff.next(address).factor());
+            backoff.expired(backoff.next(address));
         }
         return factors;
     }
@@ -26,25 +26,34 @@ class ConnectBackoffTest {
         assertThat(factors).startsWith(1, 1, 2, 1, 1, 2, 4, 1, 1, 2, 1, 1, 2, 4, 8, 1);
         assertThat(factors).contains(64).allMatch(factor -> factor <= 64);
         assertThat(factors).filteredOn(factor -> factor == 1).hasSizeGreaterThanOrEqualTo(500);
-        assertThat(backoff.factor("b")).isOne();
+        assertThat(backoff.next("b").factor()).isOne();
     }
 
     @Test
     void addressKeepsItsFactorOnlyWhileItIsSlow() {
         fail("a", 6);
 
-        backoff.opened("a", Duration.ofSeconds(7));
-        assertThat(backoff.factor("a")).isEqualTo(4);
-        backoff.opened("a", Duration.ofMillis(5));
-        assertThat(backoff.factor("a")).isOne();
+        backoff.succeeded(backoff.next("a"), Duration.ofSeconds(7));
+        assertThat(backoff.next("a").factor()).isEqualTo(4);
+        backoff.succeeded(backoff.next("a"), Duration.ofMillis(5));
+        assertThat(backoff.next("a").factor()).isOne();
+    }
+
+    @Test
+    void connectionsThatExpireTogetherTakeOneStep() {
+        ConnectBackoff.Turn turn = backoff.next("a");
+        for (int connections = 0; connections < 30; connections++) {
+            backoff.expired(turn);
+        }
+        assertThat(backoff.next("a").step()).isEqualTo(2);
     }
 
     @Test
     void oldestAddressesAreForgotten() {
         fail("a", 2);
         for (int other = 0; other < 5_000; other++) {
-            backoff.expired("b" + other);
+            backoff.expired(backoff.next("b" + other));
         }
-        assertThat(backoff.factor("a")).isOne();
+        assertThat(backoff.next("a").factor()).isOne();
     }
 }

@@ -148,7 +148,7 @@ final class Scheduler implements WorkerReports.Listener {
                             worker.id(),
                             new Liveness.LastContact(contact.heardMillis(), connected.contains(worker.id()))));
         }
-        // The wait continues after gRPC's keep-alive has closed the silent streams, which takes 15 s.
+        // The wait continues if the silent streams are closed meanwhile.
         if (nowMillis >= cutOffUntil && liveness.isLeaderCutOff(state, seen, nowMillis)) {
             cutOffUntil = nowMillis + liveness.maxCutOffMillis();
         }

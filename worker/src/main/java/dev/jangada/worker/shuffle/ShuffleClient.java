@@ -55,6 +55,7 @@ final class ShuffleClient implements Closeable {
     private @Nullable ShuffleConnection connection;
     private String address;
     private int failures;
+    private ConnectBackoff.Turn turn;
     /** When the connection was begun, on the monotonic clock. */
     private long connectNanos;
     /** When the caller began to wait, on the monotonic clock. */
@@ -86,6 +87,7 @@ final class ShuffleClient implements Closeable {
         this.isLost = isLost;
         this.latestAddress = latestAddress;
         this.address = latestAddress.get();
+        this.turn = BACKOFF.next(address);
     }
 
     private boolean isLost() {
@@ -121,7 +123,8 @@ final class ShuffleClient implements Closeable {
     }
 
     private ShuffleConnection connect() throws IOException {
-        int factor = BACKOFF.factor(address);
+        turn = BACKOFF.next(address);
+        int factor = turn.factor();
         connectNanos = System.nanoTime();
         ShuffleConnection opened = ShuffleConnection.open(
                 address,
@@ -174,7 +177,7 @@ final class ShuffleClient implements Closeable {
         ShuffleConnection open = connection == null ? connect() : connection;
         if (!isAnswered) {
             FetchAnswer answer = open.responses().next();
-            BACKOFF.opened(address, Duration.ofNanos(System.nanoTime() - connectNanos));
+
             if (!answer.getRefusal().isEmpty()) {
                 throw FetchException.gone(answer.getRefusal(), null);
             }
@@ -202,8 +205,8 @@ final class ShuffleClient implements Closeable {
     }
 
     private void failed(IOException cause) {
-        if (cause instanceof SocketTimeoutException) {
-            BACKOFF.expired(address);
+        if (cause instanceof SocketTimeoutException && !isLost() && !hasMoved()) {
+            BACKOFF.expired(turn);
         }
         disconnect();
         failures++;
@@ -244,6 +247,8 @@ final class ShuffleClient implements Closeable {
     private void finish() {
         if (delivered < total) {
             disconnect(); // Discard the unread rest of the segment.
+        } else {
+            BACKOFF.succeeded(turn, Duration.ofNanos(System.nanoTime() - connectNanos));
         }
         asked.remove();
         total = -1;

@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
 /**
@@ -45,12 +48,18 @@ final class ShuffleConnection implements Closeable {
             String address, int timeoutMillis, ShuffleClientTls tls, String holder, FetchTimeout fetchTimeout)
             throws IOException {
         // A channel's socket, because a plain Socket's reads are not interruptible.
-        Socket socket = SocketChannel.open().socket();
+        SocketChannel channel = SocketChannel.open();
+        Socket socket = channel.socket();
         try {
             int colon = address.lastIndexOf(':');
             int port = Integer.parseInt(address.substring(colon + 1));
             String host = address.substring(0, Math.max(0, colon)).replaceAll("^\\[|]$", "");
-            socket.connect(new InetSocketAddress(host, port), timeoutMillis);
+            InetSocketAddress target = new InetSocketAddress(host, port);
+            if (fetchTimeout.factor() == 1 || target.isUnresolved()) {
+                socket.connect(target, timeoutMillis);
+            } else {
+                connectUnlessLost(channel, target, timeoutMillis, fetchTimeout);
+            }
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(FetchTimeout.POLL_MILLIS);
             return new ShuffleConnection(socket, tls.secure(socket, holder, fetchTimeout), fetchTimeout);
@@ -61,6 +70,23 @@ final class ShuffleConnection implements Closeable {
             socket.close();
             throw e;
         }
+    }
+
+    /** Waits long for a slow worker, but not for one whose output has been declared lost. */
+    private static void connectUnlessLost(
+            SocketChannel channel, InetSocketAddress target, int timeoutMillis, FetchTimeout fetchTimeout)
+            throws IOException {
+        try (Selector selector = Selector.open()) {
+            channel.configureBlocking(false).register(selector, SelectionKey.OP_CONNECT);
+            channel.connect(target);
+            for (int waited = 0; !channel.finishConnect(); waited += FetchTimeout.POLL_MILLIS) {
+                if (waited >= timeoutMillis || fetchTimeout.isLost().getAsBoolean()) {
+                    throw new SocketTimeoutException("Connect timed out");
+                }
+                selector.select(FetchTimeout.POLL_MILLIS);
+            }
+        }
+        channel.configureBlocking(true);
     }
 
     /** Buffers a request until {@link #flush} is called. */

@@ -61,7 +61,7 @@ class FetchTimeoutIT {
                 .setKey(files.key())
                 .build();
         AtomicInteger timeouts = new AtomicInteger();
-        FetchTimeout fetchTimeout = new FetchTimeout(() -> timeouts.incrementAndGet() < 0, 1);
+        FetchTimeout fetchTimeout = new FetchTimeout(() -> timeouts.incrementAndGet() < 0, 2);
         try (ServerSocket port = listen()) {
             FutureTask<FetchAnswer> answer = new FutureTask<>(() -> {
                 try (ShuffleConnection connection = ShuffleConnection.open(
