@@ -13,7 +13,12 @@ public record Size(long rows, long bytes) {
     /** No data. */
     public static final Size ZERO = new Size(0, 0);
 
-    /** Returns the sum of both amounts. */
+    /**
+     * Returns the sum of both amounts.
+     *
+     * @param other another amount
+     * @return their sum
+     */
     public Size plus(Size other) {
         return new Size(rows + other.rows, bytes + other.bytes);
     }

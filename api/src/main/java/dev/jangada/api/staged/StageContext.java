@@ -2,12 +2,11 @@ package dev.jangada.api.staged;
 
 import dev.jangada.api.annotation.Experimental;
 import dev.jangada.api.text.Utf8;
-import java.io.IOException;
 import java.nio.file.Path;
 
 /**
  * What a planning attempt or a task provides to a {@link StagedOperator}. Only the thread of the attempt may use it, except where a
- * method says otherwise. The operator must not catch its exceptions, because they tell the cluster what it has to repair.
+ * method says otherwise. Its exceptions tell the cluster what it has to repair, so the attempt fails even if the operator catches one.
  *
  * <p>A <i>result</i> is the output of an earlier stage, and has the number of that stage. It has one <i>part</i> for each task, and each
  * part has the same partitions. An input data set is a result too, with the number {@link StagedOperator#resultOfInput}. It has one
@@ -15,7 +14,11 @@ import java.nio.file.Path;
  */
 @Experimental
 public interface StageContext {
-    /** Returns a directory for temporary files. A worker deletes it after the attempt, also after a crash. */
+    /**
+     * Returns a directory for temporary files. A worker deletes it after the attempt, also after a crash.
+     *
+     * @return an existing directory
+     */
     Path scratchDirectory();
 
     /**
@@ -26,7 +29,12 @@ public interface StageContext {
      */
     boolean progress(double fraction);
 
-    /** Returns the number of parts of a result. It is at least 1. */
+    /**
+     * Returns the number of parts of a result. It is at least 1.
+     *
+     * @param result the number of a stage or an input
+     * @return the number of tasks that wrote it
+     */
     int parts(int result);
 
     /**
@@ -37,10 +45,18 @@ public interface StageContext {
      * @param firstPartition the first partition to read, from 0
      * @param partitions the number of partitions to read
      * @param blocks receives each block
+     * @throws Exception if the data cannot be read, or the visitor throws
      */
     void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks) throws Exception;
 
-    /** Reads one partition of all parts of a result, in the order of the parts. */
+    /**
+     * Reads one partition of all parts of a result, in the order of the parts.
+     *
+     * @param result the previous stage, a stage that it has kept, or an input
+     * @param partition the partition, from 0
+     * @param blocks receives each block
+     * @throws Exception if the data cannot be read, or the visitor throws
+     */
     default void readPartition(int result, int partition, Visitor<Utf8> blocks) throws Exception {
         for (int part = 0; part < parts(result); part++) {
             read(result, part, partition, 1, blocks);
@@ -54,7 +70,12 @@ public interface StageContext {
      */
     @FunctionalInterface
     interface Visitor<T> {
-        /** Receives one value. */
-        void visit(T value) throws IOException;
+        /**
+         * Receives one value.
+         *
+         * @param value the value
+         * @throws Exception to end the call that passes the values
+         */
+        void visit(T value) throws Exception;
     }
 }

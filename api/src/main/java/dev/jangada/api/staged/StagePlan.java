@@ -47,6 +47,14 @@ public record StagePlan(
     /**
      * Checks the limits, and copies the set.
      *
+     * @param outline what users see
+     * @param scan the files that are divided among the tasks
+     * @param tasks the number of tasks of a stage without a scan
+     * @param partitions the number of partitions, or 0
+     * @param keeps the earlier results that later stages read
+     * @param needs what each task reserves
+     * @param state what the next planner receives
+     * @param work runs one task
      * @throws JobDefinitionException if a number or the state is out of range
      */
     public StagePlan {
@@ -77,7 +85,15 @@ public record StagePlan(
      */
     public record Outline(
             String name, List<String> notes, List<Integer> reads, List<Integer> broadcasts, int stagesLeft) {
-        /** Copies the lists. */
+        /**
+         * Copies the lists.
+         *
+         * @param name a few words
+         * @param notes sentences about the choices of the planner
+         * @param reads the results that the stage reads
+         * @param broadcasts those that each task reads completely
+         * @param stagesLeft the expected number of later stages
+         */
         public Outline {
             notes = List.copyOf(notes);
             reads = List.copyOf(reads);
@@ -92,16 +108,43 @@ public record StagePlan(
      * @param format selects the files and says where they can be split; its reader is never opened
      * @param splitBytes the size of a split; many small files can still take several tasks
      */
-    public record Scan(String input, ReadFormat<?> format, long splitBytes) {}
+    public record Scan(String input, ReadFormat<?> format, long splitBytes) {
+        /**
+         * Checks the size.
+         *
+         * @param input the name of the input
+         * @param format selects the files
+         * @param splitBytes the size of a split
+         * @throws JobDefinitionException unless it is positive
+         */
+        public Scan {
+            if (splitBytes < 1) {
+                throw new JobDefinitionException("the scan of '" + input + "' has splits of " + splitBytes
+                        + " bytes: give a positive size, such as 64 MiB");
+            }
+        }
+    }
 
     /** The code of a task. */
     @FunctionalInterface
     public interface Work {
-        /** Runs one attempt at a task. */
+        /**
+         * Runs one attempt at a task.
+         *
+         * @param task the attempt
+         * @throws Exception to fail the attempt
+         */
         void run(StageTask task) throws Exception;
     }
 
-    /** Returns a last stage, whose tasks emit records. {@link #writing} turns it into an earlier one. */
+    /**
+     * Returns a last stage, whose tasks emit records. {@link #writing} turns it into an earlier one.
+     *
+     * @param name a few words, which users see
+     * @param tasks the number of tasks, from 1 to {@link #MAX_TASKS}
+     * @param work runs one task
+     * @return the stage
+     */
     public static StagePlan of(String name, int tasks, Work work) {
         Outline outline = new Outline(name, List.of(), List.of(), List.of(), 0);
         return new StagePlan(outline, Optional.empty(), tasks, 0, Set.of(), Resources.NONE, Utf8.of(""), work);
@@ -110,6 +153,8 @@ public record StagePlan(
     /**
      * Returns a copy whose tasks write blocks into this many partitions. Another stage follows it.
      *
+     * @param count the number of partitions
+     * @return the copy
      * @throws JobDefinitionException unless the number is from 1 to {@link #MAX_TASKS}
      */
     public StagePlan writing(int count) {
@@ -120,23 +165,42 @@ public record StagePlan(
         return new StagePlan(outline, scan, tasks, count, keeps, needs, state, work);
     }
 
-    /** Returns a copy that passes these bytes to the planner of the next stage. The limit is {@link #MAX_STATE_BYTES}. */
+    /**
+     * Returns a copy that passes these bytes to the planner of the next stage. The limit is {@link #MAX_STATE_BYTES}.
+     *
+     * @param bytes the state
+     * @return the copy
+     */
     public StagePlan passing(byte[] bytes) {
         return new StagePlan(outline, scan, tasks, partitions, keeps, needs, Utf8.wrap(bytes.clone()), work);
     }
 
-    /** Returns a copy that keeps earlier results for the next stage. Its own result and the inputs are always kept. */
+    /**
+     * Returns a copy that keeps earlier results for the next stage. Its own result and the inputs are always kept.
+     *
+     * @param results the numbers of earlier stages
+     * @return the copy
+     */
     public StagePlan keeping(int... results) {
         Set<Integer> kept = Set.copyOf(Arrays.stream(results).boxed().toList());
         return new StagePlan(outline, scan, tasks, partitions, kept, needs, state, work);
     }
 
-    /** Returns a copy that has a task for each split of an input. */
+    /**
+     * Returns a copy that has a task for each split of an input.
+     *
+     * @param files the input, and how it is split
+     * @return the copy
+     */
     public StagePlan scanning(Scan files) {
         return new StagePlan(outline, Optional.of(files), tasks, partitions, keeps, needs, state, work);
     }
 
-    /** Returns whether the stage emits the operator's records. */
+    /**
+     * Returns whether the stage emits the operator's records.
+     *
+     * @return true if it writes no partitions
+     */
     public boolean isLast() {
         return partitions == 0;
     }

@@ -27,6 +27,7 @@ public interface StagedOperator {
      * @param state the {@linkplain StagePlan#passing state} of the previous stage; empty for the first
      * @param planning gives the inputs and the results of earlier stages
      * @return the argument for {@link #stage}, at most {@link #MAX_PLAN_BYTES}
+     * @throws Exception to fail the attempt
      */
     byte[] plan(byte[] state, StagePlanning planning) throws Exception;
 
@@ -39,30 +40,49 @@ public interface StagedOperator {
     StagePlan stage(byte[] plan);
 
     /**
-     * Returns a text that differs between instances that compute different results. A resume compares it. An operator needs none
-     * if its code and the job's arguments determine its result.
+     * Returns a text that differs between instances that compute different results. A resume compares it. An operator
+     * needs none if its code and the job's arguments determine its result.
+     *
+     * @return the text; empty by default
      */
     default String id() {
         return "";
     }
 
-    /** Returns the names of the job's inputs whose files the operator reads itself. The default is none. */
+    /**
+     * Returns the names of the job's inputs whose files the operator reads itself. The default is none.
+     *
+     * @return names that the submitter gives as {@code NAME=PATH}
+     */
     default List<String> inputNames() {
         return List.of();
     }
 
-    /** Reports mistakes before the job's first step, if that is not one of the stages. No result can be read yet. */
+    /**
+     * Reports mistakes before the job's first step, if that is not one of the stages. No result can be read yet.
+     *
+     * @param planning gives the files of the inputs
+     * @throws Exception to fail the attempt
+     */
     default void check(StagePlanning planning) throws Exception {}
 
     /**
-     * Returns whether a repeated task writes the same blocks, byte for byte, which the cluster then verifies. An engine that returns
-     * false must still write the same information to each partition. Nothing can check that.
+     * Returns whether a repeated task writes the same blocks, byte for byte, which the cluster then verifies. An
+     * engine that returns false must still write the same information to each partition. Nothing can check that.
+     *
+     * @return true by default
      */
     default boolean writesSameBytes() {
         return true;
     }
 
-    /** Returns the number under which stages read the data set with this index in {@code runStages}. It is its own inverse. */
+    /**
+     * Returns the number under which stages read the data set with this index in {@code runStages}. It is its own
+     * inverse.
+     *
+     * @param index the index of the data set, from 0
+     * @return a negative number
+     */
     static int resultOfInput(int index) {
         return -1 - index;
     }

@@ -19,6 +19,9 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.physical.StageContract;
 import dev.jangada.planner.physical.StagedStep;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the code of a stage as the source of a map task. Owned by the task's thread. */
@@ -70,13 +73,23 @@ final class StageRunner extends StageSources implements StageTask {
         }
     }
 
+    /** The task's own files are in the directory above. */
+    @Override
+    public Path scratchDirectory() {
+        try {
+            return Files.createDirectories(super.scratchDirectory().resolve("scratch"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     @Override
     public int index() {
         return task.index();
     }
 
     @Override
-    public void scan(Visitor<InputRange> visitor) throws IOException, TaskException {
+    public void scan(Visitor<InputRange> visitor) throws Exception {
         for (FileRange range : task.split().ranges()) {
             open(range, stage.scan().orElseThrow().format(), Long.MAX_VALUE, visitor);
         }

@@ -18,7 +18,8 @@ final class BareBlocks implements Operator<Utf8, Utf8> {
     /** Returns a data set whose records have no locations. */
     static DataSet<Utf8> of(DataSet<Utf8> records) {
         boolean isBare = ((RecordDataSet<Utf8>) records).use() instanceof Node.Transformed step
-                && !step.transform().keepsLocation();
+                && !step.transform().keepsLocation()
+                && DataSetTypes.of(records).equals(Type.TEXT);
         return isBare ? records : records.transform(Type.TEXT, BareBlocks::new);
     }
 

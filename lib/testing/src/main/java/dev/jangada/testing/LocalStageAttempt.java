@@ -87,7 +87,7 @@ final class LocalStageAttempt implements StagePlanning, StageTask, AutoCloseable
     }
 
     @Override
-    public void open(String input, int file, ReadFormat<?> format, Visitor<InputRange> visitor) throws IOException {
+    public void open(String input, int file, ReadFormat<?> format, Visitor<InputRange> visitor) throws Exception {
         byte[] content = given(input).get(file).content().toByteArray();
         visitor.visit(new ByteArrayRange(files(input).get(file).name(), content, 0, content.length, false));
     }
@@ -148,8 +148,7 @@ final class LocalStageAttempt implements StagePlanning, StageTask, AutoCloseable
 
     /** Overwrites each block after its call, as a worker reuses its buffer. */
     @Override
-    public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks)
-            throws IOException {
+    public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks) throws Exception {
         for (Block block : result(result).get(part)) {
             if (block.partition() >= firstPartition && block.partition() < firstPartition + partitions) {
                 byte[] buffer = block.bytes().toByteArray();
@@ -165,7 +164,7 @@ final class LocalStageAttempt implements StagePlanning, StageTask, AutoCloseable
     }
 
     @Override
-    public void scan(Visitor<InputRange> visitor) throws IOException {
+    public void scan(Visitor<InputRange> visitor) throws Exception {
         if (split.isPresent()) {
             visitor.visit(split.get());
         }

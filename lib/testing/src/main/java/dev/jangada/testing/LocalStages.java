@@ -16,7 +16,6 @@ import dev.jangada.planner.physical.StageContract;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.testing.LocalShuffle.EncodedPair;
 import dev.jangada.testing.LocalStageAttempt.Block;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -37,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 final class LocalStages {
     /** The masters' limit on the steps of a job. */
     private static final int MAX_STAGES = 10_000;
+
+    /** The index of an attempt that is not a task. */
+    private static final int PLANNER = -1;
 
     private final ProgramGraph program;
     private final Node.Staged node;
@@ -71,7 +73,7 @@ final class LocalStages {
         byte[] state = new byte[0];
         for (number = 0; number < MAX_STAGES; number++) {
             byte[] plan = plan(state);
-            StagePlan stage = attempt(false, 0, Optional.empty(), (contract, attempt) -> contract.stage(plan));
+            StagePlan stage = attempt(false, PLANNER, Optional.empty(), (contract, attempt) -> contract.stage(plan));
             List<LocalStageAttempt> tasks = runTasks(plan, stage);
             if (stage.isLast()) {
                 return tasks.stream().flatMap(task -> task.emitted().stream()).toList();
@@ -106,8 +108,8 @@ final class LocalStages {
 
     private byte[] plan(byte[] state) {
         Body<byte[]> planner = (contract, attempt) -> contract.plan(state.clone(), attempt);
-        byte[] plan = attempt(true, 0, Optional.empty(), planner);
-        if (repeats() && !Arrays.equals(plan, attempt(false, 0, Optional.empty(), planner))) {
+        byte[] plan = attempt(false, PLANNER, Optional.empty(), planner);
+        if (repeats() && !Arrays.equals(plan, attempt(false, PLANNER, Optional.empty(), planner))) {
             throw notRepeatable("the plan");
         }
         return plan;
@@ -115,7 +117,7 @@ final class LocalStages {
 
     private List<LocalStageAttempt> runTasks(byte[] plan, StagePlan stage) {
         List<Optional<InputRange>> splits = stage.scan()
-                .map(scan -> attempt(false, 0, Optional.empty(), (contract, attempt) -> splits(scan, attempt)))
+                .map(scan -> attempt(false, PLANNER, Optional.empty(), (contract, attempt) -> splits(scan, attempt)))
                 .orElseGet(() -> Collections.nCopies(stage.tasks(), Optional.empty()));
         Body<LocalStageAttempt> work = (contract, attempt) -> {
             contract.run(contract.stage(plan), attempt);
@@ -139,8 +141,7 @@ final class LocalStages {
     }
 
     /** Returns a split for each file, and one without a file if there is none. */
-    private static List<Optional<InputRange>> splits(StagePlan.Scan scan, LocalStageAttempt planning)
-            throws IOException {
+    private static List<Optional<InputRange>> splits(StagePlan.Scan scan, LocalStageAttempt planning) throws Exception {
         List<Optional<InputRange>> splits = new ArrayList<>();
         List<ListedFile> all = planning.files(scan.input());
         IdentityHashMap<ListedFile, Integer> indexes = new IdentityHashMap<>();
@@ -172,6 +173,9 @@ final class LocalStages {
         var contract = new StageContract(operator, number, node.inputs().size(), kept);
         List<T> result = new ArrayList<>();
         try (LocalStageAttempt attempt = new LocalStageAttempt(sources, index, split)) {
+            if (index == PLANNER) { // As on a cluster, it cannot add to counters.
+                return body.run(contract, attempt);
+            }
             task.count(unused -> result.add(body.run(contract, attempt)), attempt);
             return result.get(0);
         } catch (JobDefinitionException | FormatException e) {

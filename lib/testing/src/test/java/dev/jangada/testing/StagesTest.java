@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.Counter;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.Text;
 import dev.jangada.api.staged.StagePlan;
 import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.staged.StagedOperator;
@@ -12,6 +13,8 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -81,6 +84,14 @@ class StagesTest {
                         "from number 2 of result 0, which has 2",
                         WRITES,
                         last(task -> task.readPartition(0, 2, block -> {}))),
+                breach("calls emit(...) from another thread", last(task -> {
+                    FutureTask<Boolean> emits = new FutureTask<>(() -> {
+                        task.emit("a");
+                        return true;
+                    });
+                    new Thread(emits).start();
+                    emits.get();
+                })),
                 breach("call scanning(...)", last(task -> task.scan(range -> {}))),
                 breach("stage(...) threw java.lang.IndexOutOfBounds", WRITES),
                 breach("has not run yet", last(task -> {
@@ -112,9 +123,39 @@ class StagesTest {
     }
 
     @Test
+    void failureOfTheEngineEndsTheTaskAlthoughTheOperatorCatchesIt() {
+        StagePlan ignores = last(task -> {
+            try {
+                task.emit(7);
+            } catch (ClassCastException e) {
+                task.emit("the rest");
+            }
+        });
+
+        assertThatThrownBy(() -> run(ignores)).hasCauseInstanceOf(ClassCastException.class);
+    }
+
+    @Test
+    void operatorMayEndAReadWithAnExceptionOfItsOwn() {
+        StagePlan readsOne = last(task -> {
+            try {
+                task.readPartition(0, 1, block -> {
+                    task.emit(block.toString());
+                    throw new CancellationException();
+                });
+            } catch (CancellationException e) {
+                task.emit("enough");
+            }
+        });
+
+        assertThat(run(WRITES, readsOne).output()).containsExactly("block", "enough");
+    }
+
+    @Test
     void numbersBeyondTheLimitsAreRefused() {
         assertThatThrownBy(() -> StagePlan.of("many", 100_001, task -> {})).hasMessageContaining("100001 tasks");
         assertThatThrownBy(() -> StagePlan.of("none", 0, task -> {})).hasMessageContaining("0 tasks");
+        assertThatThrownBy(() -> new StagePlan.Scan("in", Text.lines(), -1)).hasMessageContaining("splits of -1 bytes");
         assertThatThrownBy(() -> WRITES.writing(0)).hasMessageContaining("0 partitions");
         assertThatThrownBy(() -> WRITES.passing(new byte[1 << 16])).hasMessageContaining("a state of 65536 bytes");
     }

@@ -9,6 +9,7 @@ import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.input.FileRange;
+import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
@@ -77,6 +78,10 @@ public final class StagePlanner extends StageSources implements StagePlanning {
             return at.withStages(at.stages()
                     .planned(step.get().contract().plan(at.stages().bytes().toByteArray(), planner)));
         } catch (NoResultException e) {
+            if (measured.isPresent()) {
+                throw new InputException(
+                        "an operator reads a result in check(...), before any step has run: read it in plan(...)");
+            }
             return at; // The preview shows one stand-in for the remaining stages.
         } catch (Exception e) {
             throw checker.failure(e);
@@ -84,8 +89,7 @@ public final class StagePlanner extends StageSources implements StagePlanning {
     }
 
     @Override
-    public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks)
-            throws IOException, TaskException {
+    public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks) throws Exception {
         if (measured.isEmpty()) {
             throw new NoResultException();
         }
@@ -157,8 +161,7 @@ public final class StagePlanner extends StageSources implements StagePlanning {
     }
 
     @Override
-    public void open(String input, int index, ReadFormat<?> format, Visitor<InputRange> visitor)
-            throws IOException, TaskException {
+    public void open(String input, int index, ReadFormat<?> format, Visitor<InputRange> visitor) throws Exception {
         InputFile file = list(input).get(index);
         open(FileRange.of(file, 0, file.length()), format, Probe.MAX_BYTES, visitor);
     }

@@ -20,7 +20,6 @@ import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,7 @@ public abstract class StageSources implements StageContext {
     }
 
     protected final void open(FileRange part, ReadFormat<?> format, long expectedBytes, Visitor<InputRange> visitor)
-            throws IOException, TaskException {
+            throws Exception {
         try (StorageRange range =
                 new StorageRange(part, environment.storage().open(part.path()), environment.cancellation())) {
             range.prepare(format, expectedBytes);
@@ -68,7 +67,7 @@ public abstract class StageSources implements StageContext {
     }
 
     @Override
-    public final Path scratchDirectory() {
+    public Path scratchDirectory() {
         return environment.workDirectory();
     }
 
@@ -90,21 +89,32 @@ public abstract class StageSources implements StageContext {
     }
 
     @Override
-    public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks)
-            throws IOException, TaskException {
+    public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks) throws Exception {
         var wanted = new StepResultParts.Part(step(result), part, firstPartition, partitions);
         try (ResultSegments segments = ResultSegments.open(List.of(wanted), environment.with(ProgressSink.NONE))) {
             segments.visit(block -> {
                 try {
                     blocks.visit(Utf8.wrap(block.bytes(), block.valueOffset(), block.valueLength()));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
+                } catch (Exception e) {
+                    throw new VisitorFailure(e);
                 }
                 return progress(0);
             });
             environment.cancellation().check();
-        } catch (UncheckedIOException e) {
-            throw requireNonNull(e.getCause());
+        } catch (VisitorFailure e) {
+            throw e.thrown;
+        }
+    }
+
+    /** Carries an exception of a visitor through the reader. */
+    private static final class VisitorFailure extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final Exception thrown;
+
+        VisitorFailure(Exception thrown) {
+            super(thrown);
+            this.thrown = thrown;
         }
     }
 }

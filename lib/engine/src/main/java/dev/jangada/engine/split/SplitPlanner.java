@@ -80,7 +80,11 @@ public final class SplitPlanner {
         Size written = new Size(
                 counted.getOrDefault(Counter.MAP_OUTPUT_RECORDS.label(), 0L),
                 counted.getOrDefault(Counter.MAP_OUTPUT_BYTES.label(), 0L));
-        return StagePlanner.plan(graph, at, Optional.of(written), request, environment);
+        if (graph.staged(at).isPresent()) {
+            graph.bind(at, results); // The operator may use a broadcast variable.
+        }
+        return StagePlanner.plan(
+                graph, at, Optional.of(at.stages().stage() == 0 ? Size.ZERO : written), request, environment);
     }
 
     /**

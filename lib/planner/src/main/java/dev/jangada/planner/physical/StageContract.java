@@ -1,6 +1,7 @@
 package dev.jangada.planner.physical;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
@@ -13,25 +14,31 @@ import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the calls to a staged operator for one stage, and checks that it keeps its contract. The engine and {@code LocalRun} share
  * it. Without the checks, a read of a partition that does not exist would look like a damaged output of a healthy worker.
  *
- * <p>A breach throws {@link JobDefinitionException}. It fails the attempt even if the operator catches it. Owned by one attempt.
+ * <p>A breach throws {@link JobDefinitionException}. It fails the attempt even if the operator catches it, and so does a failure
+ * to read or write. Otherwise a task could commit without some of its input. Owned by one attempt.
  */
 public final class StageContract {
     private final StagedOperator operator;
     private final int number;
     private final SortedMap<Integer, Integer> partitions;
-    private @Nullable JobDefinitionException breach;
+    /** The first breach, or failure to read or write. A thread that the operator has started can set it. */
+    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
 
     /**
      * Creates the contract of a stage.
@@ -59,8 +66,7 @@ public final class StageContract {
 
     /** Lets the operator plan the stage, and returns the plan. */
     public byte[] plan(byte[] state, StagePlanning planning) throws Exception {
-        byte[] plan = operator.plan(state, new CheckedPlanning(planning));
-        requireNoBreach();
+        byte[] plan = guarded(() -> operator.plan(state, new CheckedPlanning(planning)));
         if (plan == null) {
             throw broken("has the plan null: return an empty array instead");
         } else if (plan.length > StagedOperator.MAX_PLAN_BYTES) {
@@ -93,8 +99,25 @@ public final class StageContract {
 
     /** Runs a task of the stage. */
     public void run(StagePlan stage, StageTask task) throws Exception {
-        stage.work().run(new CheckedTask(stage, task));
-        requireNoBreach();
+        guarded(() -> {
+            stage.work().run(new CheckedTask(stage, task));
+            return true;
+        });
+    }
+
+    /** Calls the operator, and throws the recorded failure in place of whatever the operator has made of it. */
+    private <T> T guarded(Callable<T> call) throws Exception {
+        T result;
+        try {
+            result = call.call();
+        } catch (Exception e) {
+            throw Objects.requireNonNullElse(failure.get(), e);
+        }
+        Exception caught = failure.get();
+        if (caught != null) {
+            throw caught;
+        }
+        return result;
     }
 
     private String subject() {
@@ -102,13 +125,34 @@ public final class StageContract {
     }
 
     private JobDefinitionException broken(String what) {
-        breach = new JobDefinitionException(subject() + " " + what);
-        return breach;
+        return recorded(new JobDefinitionException(subject() + " " + what));
     }
 
-    private void requireNoBreach() {
-        if (breach != null) {
-            throw breach;
+    private <E extends Exception> E recorded(E thrown) {
+        failure.compareAndSet(null, thrown);
+        return thrown;
+    }
+
+    /** A call to the engine that passes values to a visitor. */
+    @FunctionalInterface
+    private interface Visit<T> {
+        void with(StageContext.Visitor<T> visitor) throws Exception;
+    }
+
+    /** Makes a call, and records its failure. The operator may handle a malformed file, and an exception of its own visitor. */
+    private <T> void visit(StageContext.Visitor<T> visitor, Visit<T> call) throws Exception {
+        List<Exception> own = new ArrayList<>();
+        try {
+            call.with(value -> {
+                try {
+                    visitor.visit(value);
+                } catch (Exception e) {
+                    own.add(e);
+                    throw e;
+                }
+            });
+        } catch (Exception e) {
+            throw own.contains(e) || e instanceof FormatException ? e : recorded(e);
         }
     }
 
@@ -133,10 +177,19 @@ public final class StageContract {
     }
 
     private class CheckedContext implements StageContext {
+        private final Thread owner = Thread.currentThread();
         private final StageContext context;
 
         CheckedContext(StageContext context) {
             this.context = context;
+        }
+
+        void requireOwner(String method) {
+            if (!Thread.currentThread().equals(owner)) {
+                throw broken(
+                        "calls " + method
+                                + "(...) from another thread: collect the results of that thread, and make the call from the thread of the attempt");
+            }
         }
 
         @Override
@@ -157,6 +210,7 @@ public final class StageContract {
 
         @Override
         public void read(int result, int part, int first, int count, Visitor<Utf8> blocks) throws Exception {
+            requireOwner("read");
             if (part < 0 || part >= parts(result)) {
                 throw broken("reads part " + part + " of result " + result + ", which has " + parts(result)
                         + " parts: parts(result) gives their number");
@@ -164,7 +218,7 @@ public final class StageContract {
                 throw broken("reads " + count + " partitions from number " + first + " of result " + result
                         + ", which has " + partitionsOf(result) + ": pass their number to writing(...)");
             } else if (count > 0) {
-                context.read(result, part, first, count, blocks);
+                visit(blocks, each -> context.read(result, part, first, count, each));
             }
         }
     }
@@ -186,7 +240,8 @@ public final class StageContract {
         @Override
         public void open(String input, int file, ReadFormat<?> format, Visitor<InputRange> visitor) throws Exception {
             requireInput(input);
-            planning.open(input, file, format, visitor);
+            requireOwner("open");
+            visit(visitor, each -> planning.open(input, file, format, each));
         }
 
         @Override
@@ -237,11 +292,13 @@ public final class StageContract {
             if (stage.scan().isEmpty()) {
                 throw broken("calls scan(...), but has no files: call scanning(...) on its StagePlan");
             }
-            task.scan(visitor);
+            requireOwner("scan");
+            visit(visitor, task::scan);
         }
 
         @Override
         public void write(int partition, Utf8 block) throws IOException {
+            requireOwner("write");
             if (stage.isLast()) {
                 throw broken(
                         "writes a block, but is the last stage: call emit(...), or call writing(...) on its StagePlan");
@@ -253,7 +310,11 @@ public final class StageContract {
                         + ": collect the blocks, and write the partitions in ascending order");
             }
             written = partition;
-            task.write(partition, block);
+            try {
+                task.write(partition, block);
+            } catch (IOException e) {
+                throw recorded(e);
+            }
         }
 
         @Override
@@ -262,7 +323,12 @@ public final class StageContract {
                 throw broken(
                         "emits a record, but is not the last stage: write it as a block, and emit it from the last");
             }
-            task.emit(record);
+            requireOwner("emit");
+            try {
+                task.emit(record);
+            } catch (Exception e) {
+                throw recorded(e);
+            }
         }
 
         @Override
@@ -270,6 +336,7 @@ public final class StageContract {
             if (input.rows() < 0 || input.bytes() < 0 || output.rows() < 0 || output.bytes() < 0) {
                 throw broken("counts a negative size: count only what the task has read and written");
             }
+            requireOwner("count");
             task.count(input, output);
         }
     }

@@ -20,8 +20,14 @@ public final class Blocks {
 
     private Blocks() {}
 
+    /** Receives blocks that are valid only during the call. */
+    @FunctionalInterface
+    public interface Receiver {
+        void accept(Utf8 block) throws IOException;
+    }
+
     /** Returns a stream for one file. It passes on blocks that are valid only during the call. */
-    public static OutputStream cutting(StageContext.Visitor<Utf8> blocks) {
+    public static OutputStream cutting(Receiver blocks) {
         return new OutputStream() {
             private final ByteSink block = new ByteSink(256);
             private boolean isFirst = true;
@@ -37,7 +43,7 @@ public final class Blocks {
                     block.clear();
                     block.write(new byte[] {(byte) (isFirst ? 1 : 0)}, 0, 1);
                     block.write(bytes, offset + at, Math.min(BYTES, length - at));
-                    blocks.visit(Utf8.wrap(block.bytes(), 0, block.length()));
+                    blocks.accept(Utf8.wrap(block.bytes(), 0, block.length()));
                     isFirst = false;
                 }
             }

@@ -29,12 +29,13 @@ class OwnEngineIT {
 
             public class Broken implements JobDefinition {
                 public void define(JobBuilder job) {
-                    job.runStages(new Engine(job.arguments().string("fault")), List.of(), Type.STRING).writeText();
+                    var words = job.of(List.of("raft")).broadcastList();
+                    job.runStages(new Engine(job.arguments().string("fault"), words), List.of(), Type.STRING).writeText();
                 }
 
-                record Engine(String fault) implements StagedOperator {
+                record Engine(String fault, Broadcast<List<String>> words) implements StagedOperator {
                     public byte[] plan(byte[] state, StagePlanning planning) {
-                        return new byte[fault.equals("plan") ? 5 << 20 : state.length + 1];
+                        return new byte[fault.equals("plan") ? 5 << 20 : state.length + words.get().size()];
                     }
 
                     public StagePlan stage(byte[] plan) {
