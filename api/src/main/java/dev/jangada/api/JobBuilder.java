@@ -141,7 +141,7 @@ public interface JobBuilder {
      * Runs an engine of your own, which plans each of its stages from the results of the ones before.
      *
      * <pre>{@code
-     * DataSet<Long> median = job.runStages(new Search(), List.of(job.readText().map(Utf8::of)), Type.LONG);
+     * DataSet<Long> median = job.runStages(search, List.of(job.readText().map(Utf8::of)), Type.LONG);
      * }</pre>
      *
      * @param <R> the record type

@@ -51,6 +51,7 @@ class JavadocExamplesTest {
                     public Writer<Long> open(java.io.OutputStream part, Type<Long> type) { return null; }
                 }
                 AggregateFunction<String, Set<String>, Long> distinctCount;
+                dev.jangada.api.staged.StagedOperator search;
                 abstract long total(Values<Long> values);
                 abstract byte[] download(String url);
             """;
