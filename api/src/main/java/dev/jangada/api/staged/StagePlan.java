@@ -1,12 +1,12 @@
 package dev.jangada.api.staged;
 
-import dev.jangada.api.Resources;
 import dev.jangada.api.annotation.Experimental;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.text.Utf8;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +23,7 @@ import java.util.Set;
  * @param tasks the number of tasks of a stage without a scan
  * @param partitions the number of partitions that each task writes, or 0 for the last stage
  * @param keeps the earlier results that later stages read; workers delete the others
- * @param needs what each task reserves besides its slot
+ * @param needs what each task reserves besides its slot, such as bytes of {@code memory} or a number of {@code gpu}
  * @param state what the planner of the next stage receives
  * @param work runs one task
  */
@@ -34,7 +34,7 @@ public record StagePlan(
         int tasks,
         int partitions,
         Set<Integer> keeps,
-        Resources needs,
+        Map<String, Long> needs,
         Utf8 state,
         Work work) {
 
@@ -45,7 +45,7 @@ public record StagePlan(
     public static final int MAX_STATE_BYTES = 52 << 10;
 
     /**
-     * Checks the limits, and copies the set.
+     * Checks the limits, and copies the collections.
      *
      * @param outline what users see
      * @param scan the files that are divided among the tasks
@@ -58,7 +58,7 @@ public record StagePlan(
      * @throws JobDefinitionException if a number or the state is out of range
      */
     public StagePlan {
-        Objects.requireNonNull(needs, "needs");
+        needs = Map.copyOf(needs);
         Objects.requireNonNull(work, "work");
         keeps = Set.copyOf(keeps);
         String stage = "the stage '" + outline.name() + "' has ";
@@ -147,7 +147,7 @@ public record StagePlan(
      */
     public static StagePlan of(String name, int tasks, Work work) {
         Outline outline = new Outline(name, List.of(), List.of(), List.of(), 0);
-        return new StagePlan(outline, Optional.empty(), tasks, 0, Set.of(), Resources.NONE, Utf8.of(""), work);
+        return new StagePlan(outline, Optional.empty(), tasks, 0, Set.of(), Map.of(), Utf8.of(""), work);
     }
 
     /**

@@ -514,8 +514,9 @@ public final class JobGraph {
     /** Returns the needs of the map tasks and of the reduce tasks of the step at a resolved cursor. */
     public List<Resources> needs(PlanCursor cursor) {
         StepOperators operators = operators(cursor);
-        Resources ofMaps =
-                staged(cursor).map(step -> step.stage().needs()).orElseGet(() -> needs(operators.branches()));
+        Resources ofMaps = staged(cursor)
+                .map(step -> new Resources(new TreeMap<>(step.stage().needs()), 0))
+                .orElseGet(() -> needs(operators.branches()));
         return List.of(ofMaps, needs(List.of(operators.reduce())));
     }
 

@@ -2,7 +2,6 @@ package dev.jangada.planner.physical;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.jangada.api.Resources;
 import dev.jangada.api.staged.StagePlan;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
@@ -61,7 +60,7 @@ public record StagedStep(
                 1,
                 0,
                 Set.of(),
-                Resources.NONE,
+                Map.of(),
                 Utf8.of(""),
                 task -> {
                     throw new IllegalStateException("a stage of " + name + " runs without a plan");

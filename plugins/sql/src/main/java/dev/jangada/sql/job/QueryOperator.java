@@ -284,7 +284,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                 fragment.tasks(),
                 isLast ? 0 : fragment.exchange().buckets(),
                 planned.keeps(),
-                Resources.NONE.memory(planned.settings().memoryBytes()),
+                Resources.NONE.memory(planned.settings().memoryBytes()).amounts(),
                 Utf8.wrap(Base64.getDecoder().decode(planned.state())),
                 task -> {
                     if (fragment.tasks() == 1 && task.index() > 0) {
