@@ -62,6 +62,7 @@ final class StageRunner extends StageSources implements StageTask {
     private void run() throws TaskException {
         try {
             contract.run(stage, this);
+            boolean unused = scratch().toFile().delete(); // The worker deletes it if the operator has left files.
         } catch (Exception e) {
             throw failure(e);
         }
@@ -73,11 +74,15 @@ final class StageRunner extends StageSources implements StageTask {
         }
     }
 
-    /** The task's own files are in the directory above. */
+    /** The files of the engine are in the directory above. */
+    private Path scratch() {
+        return super.scratchDirectory().resolve("scratch");
+    }
+
     @Override
     public Path scratchDirectory() {
         try {
-            return Files.createDirectories(super.scratchDirectory().resolve("scratch"));
+            return Files.createDirectories(scratch());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
