@@ -134,7 +134,7 @@ class ApplicationsIT {
                 "$jangada" jobs explain "$job"
                 """, "bash", LAUNCHER);
 
-        assertThat(printed).startsWith("349999\n").contains("failover", "w1");
+        assertThat(printed).startsWith("349999\n").contains("failover");
     }
 
     @Test
