@@ -49,17 +49,9 @@ export function hueColor(near, hue) {
   return color;
 }
 
-/** The start of the reason of a failed attempt, as FailureCause.describe writes it. */
-const FAILED_ATTEMPT = /(?:task failed (\d+) times, last as )?(job-\d\S*\/\d+ on [^\s@]+)@\d+(?: failed, and trying again can't help)?: (.*?)(\.?)\.?$/s;
-
-/** Puts the cause of a failure before its attempt, and drops the epochs of workers. */
-const readable = (text) => text
-  .replace(FAILED_ATTEMPT, (all, times, attempt, cause, stop) => `${cause} (${times > 1 ? `failed ${times} times, last as` : 'in'} ${attempt})${stop}`)
-  .replace(/(\b[Ww]orker [^\s@]+|\/\d+ on [^\s@]+)@\d+\b(?![.-]\w)/g, '$1');
-
 /** Renders text with job and attempt ids as links. */
 export const Linked = ({ text }) =>
-  readable(text).split(/((?<![\w/.-])job-\d+(?:(?:-\d+)?\/[a-z]+\/\d+\/\d+)?(?![\w/-]))/).map((part, index) => {
+  text.split(/((?<![\w/.-])job-\d+(?:(?:-\d+)?\/[a-z]+\/\d+\/\d+)?(?![\w/-]))/).map((part, index) => {
     const target = index % 2 && (part.includes('/') ? toLog(part) : to(`jobs/${part}`));
     return target && target !== to(here().path) ? html`<a href=${target}>${part}</a>` : part;
   });
@@ -82,8 +74,7 @@ export function Fix({ of }) {
 }
 
 /** Emphasizes only the first clause of a long sentence. */
-export function Headline({ text: message }) {
-  const text = readable(message);
+export function Headline({ text }) {
   const end = text.length > 110 ? text.search(/[:.] |$/) + 1 : text.length;
   return html`<${Linked} text=${text.slice(0, end)} /><span class="rest"><${Linked} text=${text.slice(end)} /></span>`;
 }

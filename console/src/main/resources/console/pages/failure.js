@@ -2,14 +2,7 @@
 import { html } from '../preact.js';
 import { Fix, Linked } from '../parts.js';
 
-/** The reason of a failed attempt, as FailureCause.describe writes it. */
-const ATTEMPT = /^(?:task failed (\d+) times, last as )?(job-\S+) on ([^\s@]+)@\d+(?: failed, and trying again can't help)?: (.*)$/s;
-
-/** A message of UserCodeException, without the exception that ends it. */
-const JAVA_RECORD = /^(?:.*? function failed (?:at|for)|bad record in) (.*)$/s;
-
-/** The message of the Python package, which ends with the source line and the record. */
-const PYTHON_RECORD = /, at \S+:\d+, on (?:the record )?(.*)$/s;
+const PYTHON_LIBRARY = /[/\\](lib[/\\]python|site-packages)/i;
 const PYTHON_FRAME = /^ {2}File "(.*)", line (\d+), in (.*)\n(?: {4}(.*)\n)?/gm;
 
 /** The exceptions of this package only report that a command or a script failed. Its log says more than their stacks. */
@@ -20,16 +13,14 @@ const frameText = ({ className, method, file, line }) => `${className}.${method}
 const thrownText = ({ className, exceptionMessage }) => className + (exceptionMessage ? `: ${exceptionMessage}` : '');
 
 /** A log marks the frames of the job's jars with "job//". Without that mark, the package decides. */
-function ofJava(chain, log, message) {
+function ofJava(chain, log) {
   const isOwn = (frame) => log.includes(`job//${frame.className}.`) || !LIBRARY.test(frame.className);
-  const end = [chain[0].className, chain[0].exceptionMessage].map((text) => message.indexOf(`: ${text}`)).find((at) => at > 0);
   const frame = chain.toReversed().flatMap((thrown) => thrown.frames).find(isOwn);
   return {
     type: chain[0].className,
     text: chain[0].exceptionMessage,
     cause: chain.length > 1 && thrownText(chain.at(-1)),
     source: frame && { place: `${frame.file}:${frame.line}`, method: `${frame.className.replace(/.*\./, '')}.${frame.method}` },
-    record: end && JAVA_RECORD.exec(message.slice(0, end))?.[1],
     trace: chain.flatMap((thrown, at) => [
       { text: `${at ? 'Caused by: ' : ''}${thrownText(thrown)}` },
       ...thrown.frames.map((each) => ({ text: `    at ${frameText(each)}`, isOwn: isOwn(each) })),
@@ -37,30 +28,49 @@ function ofJava(chain, log, message) {
   };
 }
 
-/** The process of a Python job prints its traceback to the log, and the message names the innermost line of the job's code. */
-function ofPython(log, message) {
+/** The process of a Python job prints its traceback to the log, in Python's own format. */
+function ofPython(log) {
   const [traceback] = /^Traceback \(most recent call last\):\n(?: .*\n)*.*(?:\n\n(?:During handling|The above exception).*\n\nTraceback.*\n(?: .*\n)*.*)*(?![^]*^Traceback )/m.exec(log) ?? [];
-  const [, type, text, file, line] = /(?:^|: )([A-Z]\w*): (.*?), at (\S+):(\d+)(?:, on |$)/s.exec(message) ?? [];
   if (!traceback) return null;
-  const frame = [...traceback.matchAll(PYTHON_FRAME)].findLast((each) => each[2] === line);
+  const lines = traceback.split('\n');
+  const [, type, text] = /^([\w.]+)(?:: (.*))?$/.exec(lines.at(-1)) ?? [];
+  const [, file, line, method, code] = [...traceback.matchAll(PYTHON_FRAME)].findLast((each) => !PYTHON_LIBRARY.test(each[1])) ?? [];
   return {
     type,
     text,
-    source: file && { place: `${file}:${line}`, method: frame?.[3], code: frame?.[4] },
-    record: PYTHON_RECORD.exec(message)?.[1],
-    trace: traceback.split('\n').map((each) => ({ text: each, isOwn: each.startsWith('  File "') && each.includes(`${file}"`) })),
+    source: file && { place: `${file.replace(/.*[/\\]/, '')}:${line}`, method, code },
+    trace: lines.map((each) => ({ text: each, isOwn: each.startsWith(`  File "${file}"`) })),
   };
+}
+
+/** Returns the task whose error failed a job, or null if the job has stopped for another reason. */
+function failedTask({ failure, taskError }) {
+  const task = failure?.taskFailed;
+  if (!['PERMANENT_FAILURE', 'FAILURE_BUDGET_SPENT'].includes(task?.limit) || failure.outcomeUnknown) return null;
+  const { job, stage, index, number } = task.attempt;
+  return {
+    times: task.limit === 'PERMANENT_FAILURE' ? 1 : task.count,
+    attempt: `${job}/${stage.toLowerCase()}/${index}/${number}`,
+    worker: task.worker.worker,
+    message: taskError,
+  };
+}
+
+/** Returns why a job has stopped, with the error of a failed task before the name of its attempt. */
+export function reasonOf(job) {
+  const task = failedTask(job);
+  if (!task) return job.reason;
+  return `${task.message} (${task.times > 1 ? `failed ${task.times} times, last as` : 'in'} ${task.attempt} on ${task.worker})`;
 }
 
 /** Returns the parts of the failure of a job, or null unless one of its attempts failed it. */
 export function failureOf(job) {
-  const [, times, attempt, worker, message] = ATTEMPT.exec(job.reason) ?? [];
-  if (!attempt) return null;
+  const task = failedTask(job);
+  if (!task) return null;
   const log = job.failureLogTail ?? '';
   const chain = job.failureException?.exceptions ?? [];
   const isOfProcess = !chain.length || chain.some((thrown) => thrown.className.startsWith(PIPE_PACKAGE));
-  const parts = isOfProcess ? ofPython(log, message) : ofJava(chain, log, message);
-  return { times, attempt, worker, message, log, ...parts };
+  return { ...task, record: job.failureRecord, log, ...(isOfProcess ? ofPython(log) : ofJava(chain, log)) };
 }
 
 const Scrolled = ({ label, children }) => html`<pre class="trace" tabindex="0" role="region" aria-label=${label}>${children}</pre>`;

@@ -114,6 +114,9 @@ function Views({ job, view }) {
 
 const findingItems = (texts) => texts.map((text) => html`<li><${Linked} text=${text} /></li>`);
 
+const failureTitle = ({ id, name, submitter, state }) =>
+  `${id} (${name}${submitter && `, user ${submitter}`}) failed${state === 'HELD' ? ' and is held' : ''}.`;
+
 /** Omits the findings that only repeat the failure above them. */
 function Findings({ of: { job, findings, minorFindings = NONE } }) {
   const failure = failureOf(job)?.message.slice(0, FAILURE_PREFIX_LENGTH);
@@ -183,7 +186,7 @@ export function Job({ job: id, view, filters }) {
   return html`
     <section class="summary job ${tone(job, summary)}">
       <div class="heading">
-        <h1><${Headline} text=${isExplainedBelow ? summary.message.replace(/( failed(?: and is held)?): .*/s, '$1.') : summary.message} /></h1>
+        <h1><${Headline} text=${isExplainedBelow ? failureTitle(job) : summary.message} /></h1>
         <${Actions} job=${job} />
       </div>
       ${!isExplainedBelow && html`<${Fix} of=${summary} />`}

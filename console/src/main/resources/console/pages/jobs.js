@@ -4,6 +4,7 @@ import { filter, to, withFilters } from '../address.js';
 import { live, now, useGet } from '../api.js';
 import { count, duration, time } from '../format.js';
 import { Card, Choice, Field, Linked, Pending, State, Table, Summary } from '../parts.js';
+import { reasonOf } from './failure.js';
 
 export const Progress = ({ of }) => html`<progress value=${of} aria-label="progress" />${Math.floor(of * 100)} %`;
 export const elapsed = (job) => (job.finishedAtMillis ? job.durationMillis : now() - job.submittedAtMillis);
@@ -27,7 +28,7 @@ export const JobProgress = ({ of: job }) => html`
 export const Labels = ({ of }) => Object.entries(of).map(([key, value]) => html`<a class="slot" href=${to('jobs', { search: `${key}=${value}` })}>${key}=${value}</a>`);
 
 export const JobTable = ({ jobs, none }) => html`
-  <${Table} rows=${jobs} none=${none} note=${(job) => job.reason && html`<${Linked} text=${job.reason} />`} columns=${[
+  <${Table} rows=${jobs} none=${none} note=${(job) => job.reason && html`<${Linked} text=${reasonOf(job)} />`} columns=${[
     ['job', (job) => html`<a href=${to(`jobs/${job.id}`)}>${job.id}</a>`, 'plain'],
     ['name', (job) => html`${job.name} <${Labels} of=${job.labels} />`, 'plain long'],
     ['state', (job) => html`<${State} of=${job.state} />`, 'plain'],

@@ -19,6 +19,8 @@ import java.util.TreeMap;
  * @param state the state of the job
  * @param priority its current priority
  * @param reason why the job failed or was cancelled; otherwise empty
+ * @param failedTask the task whose error failed the job; empty if the job stopped for another reason, or has not
+ * @param isOutcomeUnknown whether the job was stopped while publishing, so that its output may be published
  * @param progress the progress of the whole job from 0 to 1; each expected step has the same share
  * @param remaining the estimated time until the current loop or stage ends; empty if there is no basis for an estimate
  * @param steps the position among the job's steps; empty unless the job is known to have several
@@ -44,6 +46,8 @@ public record JobStatus(
         JobState state,
         Priority priority,
         String reason,
+        Optional<FailedTask> failedTask,
+        boolean isOutcomeUnknown,
         double progress,
         Optional<Remaining> remaining,
         Optional<Steps> steps,
@@ -90,6 +94,16 @@ public record JobStatus(
             RUNTIME
         }
     }
+
+    /**
+     * A task that has failed for good.
+     *
+     * @param attempt the id of its last attempt, such as {@code job-17/map/3/1}
+     * @param worker the id of that attempt's worker
+     * @param failures how often it failed in a way that was retried, or 1 if a retry could not have helped
+     * @param error the error of that attempt
+     */
+    public record FailedTask(String attempt, String worker, int failures, String error) {}
 
     /**
      * The milestones of a job, by the clocks of a majority of the masters.

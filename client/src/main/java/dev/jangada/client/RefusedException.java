@@ -25,6 +25,8 @@ public final class RefusedException extends JangadaException {
         INVALID,
         /** The request exceeds a fixed limit. */
         LIMIT,
+        /** A master's disk has no room for an upload. */
+        NO_SPACE,
         /** The masters have lost changes that they acknowledged to this client. */
         DATA_LOSS,
         /** The master is temporarily at capacity, or no worker is available to answer. */

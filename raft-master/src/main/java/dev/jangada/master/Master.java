@@ -1,7 +1,6 @@
 package dev.jangada.master;
 
-import dev.jangada.core.command.ClusterEvent;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.master.artifact.ArtifactCollector;
 import dev.jangada.master.artifact.ArtifactLimits;
 import dev.jangada.master.artifact.ArtifactStore;
@@ -268,11 +267,7 @@ public final class Master implements AutoCloseable {
      */
     private void handOver() {
         try {
-            ClusterEvent stop = new ClusterEvent(
-                    EventKind.OPERATION,
-                    "master/" + self.id(),
-                    "Master " + self.id() + " is shutting down and transfers leadership.",
-                    false);
+            Observation stop = new Observation.LeaderStopping(self.id());
             String leader = currentLeadership
                     .session()
                     .map(session -> session.record(stop))

@@ -61,7 +61,7 @@ public final class CostLedger {
             boolean isAllowed = switch (damage) {
                 case ANY -> true;
                 case NO_ROLLBACK -> loss.kind() != Loss.Kind.ROLLBACK;
-                case ONLY_IF_LONG -> !isOfFinishedWork || (!wasShort && loss.mayBeGivenUp());
+                case ONLY_IF_LONG -> !isOfFinishedWork || (!wasShort && loss.isGivenUp());
             };
             if (!isAllowed) {
                 return false;

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public final class CostMeter {
     private final MasterClient client;
-    private final List<String> workers;
+
     private final CostLedger ledger;
     private final Supplier<Duration> clock;
     private final Map<String, Position> open = new HashMap<>();
@@ -41,9 +41,9 @@ public final class CostMeter {
      * @param clock the ledger's clock
      * @throws dev.jangada.client.JangadaException if no leader answers
      */
-    public CostMeter(MasterClient client, List<String> workers, CostLedger ledger, Supplier<Duration> clock) {
+    public CostMeter(MasterClient client, CostLedger ledger, Supplier<Duration> clock) {
         this.client = client;
-        this.workers = List.copyOf(workers);
+
         this.ledger = ledger;
         this.clock = clock;
         this.lastReading = clock.get();
@@ -95,7 +95,7 @@ public final class CostMeter {
         long index = before.index();
         for (HistoryEntry entry : explanation.getHistoryList()) {
             if (entry.getIndex() > before.index()) {
-                Loss.of(job, entry, workers).ifPresent(loss -> ledger.charge(loss, before.notBefore()));
+                Loss.of(job, entry).ifPresent(loss -> ledger.charge(loss, before.notBefore()));
                 index = entry.getIndex();
             }
         }

@@ -56,9 +56,7 @@ final class RunOutput {
             terminal.printMessage(entry.toString());
         } else if (SHOWN.contains(entry.kind())) {
             // The number and the variant of a fault are left to the report.
-            String text = entry.kind() == Kind.VIOLATION
-                    ? "FAILED check " + entry.text()
-                    : entry.text().replaceFirst("^#.*?: ", "");
+            String text = entry.kind() == Kind.VIOLATION ? "FAILED check " + entry.text() : entry.description();
             terminal.printMessage("%d:%02d %s".formatted(at.toMinutes(), at.toSecondsPart(), text));
         }
     }

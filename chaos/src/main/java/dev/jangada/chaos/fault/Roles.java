@@ -25,13 +25,12 @@ public record Roles(Optional<String> leader, List<String> followers, List<String
         this(leader, followers, workers, List.of());
     }
 
-    /** Adds the role to the first mention of the leader and of a worker, as in "the leader m2 is killed". */
-    public String explain(String text) {
-        // A name in a list or a path stays as it is.
-        String named = text.replaceFirst("(?<!worker |, |/)\\bw[0-9]+\\b(?!,)", "worker $0");
-        return leader.filter(id -> !text.contains("leader"))
-                .map(id -> named.replaceFirst("(?<!/)\\b" + id + "\\b", "the leader $0"))
-                .orElse(named);
+    /** Returns the description of a fault, with a note if it touches the leader. */
+    public String explain(Injection injection) {
+        return injection.description()
+                + leader.filter(injection.impact().touched()::contains)
+                        .map(id -> " (" + id + " was the leader)")
+                        .orElse("");
     }
 
     /** Picks the leader half of the time, and otherwise a follower. */

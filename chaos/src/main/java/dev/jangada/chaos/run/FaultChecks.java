@@ -85,7 +85,7 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
         this.masters = new MasterClient(addresses, CALL_TIMEOUT);
         this.client = Jangada.connect(target.masterAddresses(), CALL_TIMEOUT);
         this.costs = new CostLedger(findings, limit.load());
-        this.meter = new CostMeter(masters, target.workers(), costs, timeline::elapsed);
+        this.meter = new CostMeter(masters, costs, timeline::elapsed);
     }
 
     /** Returns the cluster's security warnings, such as about missing certificates or a missing sandbox. */
@@ -142,7 +142,7 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
 
     @Override
     public void began(PlannedFault fault, Injection injection) {
-        description = roles.explain(injection.description());
+        description = roles.explain(injection);
         Set<String> touched = target.workers().stream()
                 .filter(injection.impact().touched()::contains)
                 .collect(Collectors.toSet());

@@ -136,7 +136,7 @@ public final class FaultLoop {
             timeline.add(Kind.SKIPPED, fault + ": " + why);
             return true;
         }
-        timeline.add(Kind.FAULT, fault + ": " + roles.explain(begun.get().description()));
+        timeline.add(Kind.FAULT, fault.toString(), roles.explain(begun.get()));
         observer.began(fault, begun.get());
         try {
             timeline.waitsFor("the cluster to react to the fault, and for jobs to make progress where they can");

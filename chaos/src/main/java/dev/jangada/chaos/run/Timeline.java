@@ -47,12 +47,19 @@ public final class Timeline {
      *
      * @param at the time since the start of the run
      * @param kind the kind of event
-     * @param text a short description
+     * @param label the number and the variant of a fault; otherwise empty
+     * @param description a short description
      */
-    public record Entry(Duration at, Kind kind, String text) {
+    public record Entry(Duration at, Kind kind, String label, String description) {
+
+        /** Returns the description after its label. */
+        public String text() {
+            return label.isEmpty() ? description : label + ": " + description;
+        }
+
         @Override
         public String toString() {
-            return "%8.3f s  %-12s %s".formatted(at.toMillis() / 1000.0, kind, text);
+            return "%8.3f s  %-12s %s".formatted(at.toMillis() / 1000.0, kind, text());
         }
     }
 
@@ -73,8 +80,13 @@ public final class Timeline {
     }
 
     /** Adds an entry. */
-    public void add(Kind kind, String text) {
-        Entry entry = new Entry(elapsed(), kind, text);
+    public void add(Kind kind, String description) {
+        add(kind, "", description);
+    }
+
+    /** Adds an entry about the fault {@code label}. */
+    public void add(Kind kind, String label, String description) {
+        Entry entry = new Entry(elapsed(), kind, label, description);
         synchronized (this) {
             if (entries.size() >= MAX_ENTRIES) {
                 return;

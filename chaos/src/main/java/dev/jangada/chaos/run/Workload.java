@@ -123,7 +123,7 @@ final class Workload implements AutoCloseable {
                 return Optional.of(handle);
             } catch (JangadaException e) {
                 // A master whose disk a fault has filled refuses jars until the fault is healed.
-                if (String.valueOf(e.getMessage()).contains("has no room for an upload")) {
+                if (e instanceof RefusedException refusal && refusal.reason() == RefusedException.Reason.NO_SPACE) {
                     boolean unused = isStoppedWithin(Duration.ofSeconds(1));
                 } else if (!e.retryable()) {
                     findings.violated(

@@ -4,16 +4,20 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.chaos.fault.Impact;
-import dev.jangada.console.view.explain.HistoryText;
 import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.WorkerLoss;
+import dev.jangada.core.command.Failure;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
-import dev.jangada.core.event.RetryReason;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.master.text.HistoryText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +29,13 @@ class CostLedgerTest {
     private final CostLedger ledger = new CostLedger(findings, new MachineLoad(() -> 0));
 
     private static Loss fence(String worker) {
-        return new Loss(Loss.Kind.FENCE, 1, Set.of(worker), worker + " was lost");
+        return new Loss(Loss.Kind.FENCE, 1, Set.of(worker), false, worker + " was lost");
     }
 
-    /** Formats the event with the master's own code, so that a reworded text fails this test. */
+    /** Converts the event with the master's own code. The text is replaced, because no cost may depend on it. */
     private static Optional<Loss> read(JobHistoryEvent event) {
         var entry = HistoryText.of(new HistoryEntry(0, 1, 1, event));
-        return Loss.of("job-1", entry, List.of("w1", "w2", "w10"));
+        return Loss.of("job-1", entry.toBuilder().setText("word").build());
     }
 
     private List<Integer> counts(Loss.Kind kind) {
@@ -42,7 +46,7 @@ class CostLedgerTest {
     void faultOfAMasterExplainsNoLoss() {
         ledger.began("#1 pause of m1", Set.of(), Impact.Damage.ANY);
         ledger.charge(fence("w1"), Duration.ZERO);
-        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of(), "a reduce task runs again"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of(), false, "a reduce task runs again"), Duration.ZERO);
         assertThat(findings.violations())
                 .hasSize(2)
                 .allSatisfy(violation -> assertThat(violation.toString())
@@ -62,7 +66,7 @@ class CostLedgerTest {
 
     @Test
     void pauseOfUpToTenSecondsExplainsNoRepeatedTask() {
-        Loss givenUp = new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), "worker w1@1 did not return in time");
+        Loss givenUp = new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), true, "worker w1@1 did not return in time");
         ledger.began("#1 pause of w1", Set.of("w1"), Impact.Damage.ONLY_IF_LONG);
         ledger.lasted(ofSeconds(10));
         ledger.charge(fence("w1"), Duration.ZERO);
@@ -74,7 +78,7 @@ class CostLedgerTest {
         ledger.lasted(ofSeconds(30));
         ledger.charge(givenUp, Duration.ZERO);
         assertThat(findings.violations()).hasSize(1);
-        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), "worker w1@1 was fenced"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), false, "worker w1@1 was fenced"), Duration.ZERO);
         assertThat(findings.violations()).hasSize(2);
     }
 
@@ -82,8 +86,8 @@ class CostLedgerTest {
     void preemptionExplainsNoRollback() {
         ledger.began("#1 preemption of w1", Set.of("w1"), Impact.Damage.NO_ROLLBACK);
         ledger.charge(fence("w1"), Duration.ZERO);
-        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), "an output was not stored yet"), Duration.ZERO);
-        ledger.charge(new Loss(Loss.Kind.ROLLBACK, 1, Set.of("w1"), "rolled back"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), false, "an output was not stored yet"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.ROLLBACK, 1, Set.of("w1"), false, "rolled back"), Duration.ZERO);
         assertThat(findings.violations()).singleElement().asString().contains("rolled back");
     }
 
@@ -110,24 +114,38 @@ class CostLedgerTest {
     @Test
     void historyIsReadForFinishedWorkAndTheWorkersItNames() {
         WorkerRef holder = new WorkerRef(new WorkerId("w10"), 2);
-        Loss maps = read(new JobHistoryEvent.OutputsLost(
-                        StepId.parse("job-1"), holder, 1_200, List.of(1), "reported on w2@1"))
-                .orElseThrow();
-        assertThat(maps.count()).isEqualTo(1_200);
-        assertThat(maps.workers()).containsExactlyInAnyOrder("w10", "w2");
-        assertThat(read(new JobHistoryEvent.StepsUndone("worker w1@1 was fenced", Optional.empty()))
-                        .map(Loss::kind))
-                .hasValue(Loss.Kind.ROLLBACK);
-        String corruption = "a task on w1@3 could not read it from worker w2 (epoch 6): the checksum is wrong";
-        Optional<Loss> corrupt = read(new JobHistoryEvent.StepsUndone(corruption, Optional.empty()));
-        assertThat(corrupt.orElseThrow().workers()).containsExactlyInAnyOrder("w1", "w2");
+        WorkerRef other = new WorkerRef(new WorkerId("w2"), 1);
         TaskId reduce = new TaskId(new JobId("job-1"), TaskKind.REDUCE, 1);
-        assertThat(read(new JobHistoryEvent.TaskRequeued(reduce, RetryReason.OUTPUT_LOST)))
-                .isPresent();
-        assertThat(read(new JobHistoryEvent.TaskRequeued(reduce, RetryReason.ATTEMPT_RELEASED))
-                        .map(Loss::kind))
+        Cause fetch = new Cause.FetchFailed(holder, reduce.attempt(0), other, "the checksum is wrong");
+        Cause givenUp = new Cause.WorkerLost(holder, Cause.Verdict.GIVEN_UP, WorkerLoss.silentFor(5_000));
+        Set<String> both = Set.of("w10", "w2");
+
+        assertThat(read(new JobHistoryEvent.OutputsLost(StepId.parse("job-1"), holder, 1_200, List.of(1), fetch)))
+                .hasValue(new Loss(Loss.Kind.TASKS, 1_200, both, false, "job-1: word"));
+        assertThat(read(new JobHistoryEvent.StepsUndone(fetch, Optional.empty())))
+                .hasValue(new Loss(Loss.Kind.ROLLBACK, 1, both, false, "job-1: word"));
+        assertThat(read(new JobHistoryEvent.ReduceOutputLost(reduce, holder, givenUp)))
+                .hasValue(new Loss(Loss.Kind.TASKS, 1, Set.of("w10"), true, "job-1: word"));
+    }
+
+    @Test
+    void attemptIsLostUnlessItsOwnCodeOrItsJobEndedIt() {
+        Cause released = new Cause.Released(new ReleaseReason.InputBehindSlowLink());
+        Cause failed = new Cause.Failed("its output was lost");
+
+        assertThat(ended(AttemptState.STOPPED, Optional.empty(), released)).hasValue(Loss.Kind.ATTEMPT);
+        assertThat(ended(AttemptState.FAILED, Optional.of(Failure.Kind.FETCH), failed))
                 .hasValue(Loss.Kind.ATTEMPT);
-        assertThat(read(new JobHistoryEvent.TaskRequeued(reduce, RetryReason.ATTEMPT_FAILED)))
+        assertThat(ended(AttemptState.FAILED, Optional.of(Failure.Kind.USER_CODE), failed))
                 .isEmpty();
+        assertThat(ended(AttemptState.STOPPED, Optional.empty(), new Cause.JobStopped()))
+                .isEmpty();
+    }
+
+    private static Optional<Loss.Kind> ended(AttemptState state, Optional<Failure.Kind> failure, Cause cause) {
+        TaskId map = new TaskId(new JobId("job-1"), TaskKind.MAP, 0);
+        WorkerRef worker = new WorkerRef(new WorkerId("w1"), 1);
+        return read(new JobHistoryEvent.AttemptEnded(map.attempt(0), worker, state, failure, cause))
+                .map(Loss::kind);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MachineLoadTest {
-    private static final Loss FENCE = new Loss(Loss.Kind.FENCE, 1, Set.of("w1"), "w1 was lost");
+    private static final Loss FENCE = new Loss(Loss.Kind.FENCE, 1, Set.of("w1"), false, "w1 was lost");
 
     private Duration now = Duration.ZERO;
     private final MachineLoad load = new MachineLoad(() -> now.toNanos());
@@ -55,9 +55,9 @@ class MachineLoadTest {
     void overloadExcusesNoLostFinishedWork() {
         ledger.began("#1 kill of m1", Set.of(), Impact.Damage.ANY);
         pause(10);
-        ledger.charge(new Loss(Loss.Kind.ATTEMPT, 1, Set.of("w1"), "an attempt was lost"), Duration.ZERO);
-        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), "an output was lost"), Duration.ZERO);
-        ledger.charge(new Loss(Loss.Kind.ROLLBACK, 1, Set.of("w1"), "rolled back"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.ATTEMPT, 1, Set.of("w1"), false, "an attempt was lost"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), false, "an output was lost"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.ROLLBACK, 1, Set.of("w1"), false, "rolled back"), Duration.ZERO);
         assertThat(findings.violations())
                 .hasSize(2)
                 .allSatisfy(violation -> assertThat(violation.message()).contains("the machine was overloaded"));

@@ -89,8 +89,10 @@ class FaultScheduleTest {
         assertThat(first(20, 3))
                 .allSatisfy(fault ->
                         assertThat(roles.worker(new Random(fault.seed()))).hasValue("w2"));
-        assertThat(roles.explain("m2 is cut off from w1")).isEqualTo("the leader m2 is cut off from worker w1");
-        assertThat(roles.explain("w1, w2 are killed")).isEqualTo("w1, w2 are killed");
+        assertThat(roles.explain(new Injection("m2 is killed", Impact.on("m2"), Healing.NONE)))
+                .isEqualTo("m2 is killed (m2 was the leader)");
+        assertThat(roles.explain(new Injection("w1 is killed", Impact.on("w1"), Healing.NONE)))
+                .isEqualTo("w1 is killed");
     }
 
     @Test

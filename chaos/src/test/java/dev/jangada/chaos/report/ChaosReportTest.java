@@ -48,7 +48,7 @@ class ChaosReportTest {
             fault("worker w2 is killed", false));
 
     private static Loss loss(Loss.Kind kind, int count) {
-        return new Loss(kind, count, Set.of("w1"), "w1 was lost");
+        return new Loss(kind, count, Set.of("w1"), false, "w1 was lost");
     }
 
     private static InjectedFault fault(String description, boolean hasHit, Loss... losses) {

@@ -87,7 +87,7 @@ final class PageRankTrial implements AutoCloseable {
         assertThat(cluster.health().awaitHealthy(Timeouts.LONG)).isEmpty();
         CheckResults findings = new CheckResults(violation -> {});
         CostLedger ledger = new CostLedger(findings, new MachineLoad(() -> 0));
-        CostMeter meter = new CostMeter(masters, cluster.workers(), ledger, () -> Duration.ZERO);
+        CostMeter meter = new CostMeter(masters, ledger, () -> Duration.ZERO);
         Path output = cluster.data().resolve("ranks-" + ++runs);
         Roles roles = awaitLeader(cluster);
         JobHandle job = client.submit(

@@ -85,13 +85,13 @@ final class NodeChecks {
                 .filter(node -> node.certificate().getExpiresAtMillis() > 0)
                 .toList();
         List<Finding> ending = holders.stream()
-                .map(node -> node.certificate().getWarning())
-                .filter(warning -> !warning.isEmpty())
+                .map(node -> node.certificate())
+                .filter(certificate -> !certificate.getWarning().isEmpty())
                 .map(
-                        warning -> Finding.failure(
+                        certificate -> Finding.failure(
                                 Check.CERTIFICATES,
-                                warning,
-                                "Run 'jangada security " + (warning.startsWith("The CA") ? "rotate add" : "renew")
+                                certificate.getWarning(),
+                                "Run 'jangada security " + (certificate.getAuthorityExpiring() ? "rotate add" : "renew")
                                         + " --ca DIR', and copy the new files to the --security directory. No restart is needed."))
                 .toList();
         return !ending.isEmpty()

@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Formats the state and the final report of a job. */
@@ -31,10 +30,6 @@ public final class JobReport {
 
     /** A frame of Node has a space before its parenthesis, and is shown. */
     private static final Pattern JAVA_FRAME = Pattern.compile("at \\S+\\([^()]*\\).*|\\.\\.\\. .* more");
-
-    /** The reason that the masters give for a failed task: the number of failures, the attempt, and its error. */
-    private static final Pattern FAILED_ATTEMPT = Pattern.compile(
-            "(?s)(?:task failed (\\d+) times, last as )?(\\S+ on \\S+)(?: failed, and trying again can't help)?: (.+)");
 
     private static final String SCRIPT_JOBS = "dev.jangada.scripts.";
 
@@ -188,11 +183,11 @@ public final class JobReport {
                 .append(" (")
                 .append(PrintableText.ofLine(job.name()))
                 .append(") failed: ")
-                .append(causeFirst(job.reason()));
+                .append(causeFirst(job));
         // A removal job has no output, and a job that was stopped while publishing may have one.
         job.output()
                 .filter(output -> job.program().kind() != JobStatus.Program.Kind.REMOVAL)
-                .filter(output -> !job.reason().contains("may have been published"))
+                .filter(output -> !job.isOutcomeUnknown())
                 .ifPresent(output -> text.append(" This job published nothing."));
         explain.ifPresent(command -> text.append(" For details, run: ").append(command));
         terminal.printMessage(text.toString());
@@ -208,16 +203,16 @@ public final class JobReport {
         terminal.err().flush();
     }
 
-    /** Moves the name of the attempt behind its error, which is what the user has to act on. */
-    private static String causeFirst(String reason) {
-        Matcher failed = FAILED_ATTEMPT.matcher(reason);
-        if (!failed.matches()) {
-            return asSentence(reason);
+    /** Names the attempt after its error, which is what the user has to act on. */
+    private static String causeFirst(JobStatus job) {
+        if (job.failedTask().isEmpty() || job.isOutcomeUnknown()) {
+            return asSentence(job.reason());
         }
-        String count = failed.group(1) == null || failed.group(1).equals("1")
+        JobStatus.FailedTask task = job.failedTask().get();
+        String count = task.failures() == 1
                 ? "The failed attempt was "
-                : "The task failed " + failed.group(1) + " times, last as ";
-        return asSentence(failed.group(3)) + " " + count + failed.group(2).replaceFirst("@\\d+$", "") + ".";
+                : "The task failed " + task.failures() + " times, last as ";
+        return asSentence(task.error()) + " " + count + task.attempt() + " on " + task.worker() + ".";
     }
 
     private static String asSentence(String reason) {

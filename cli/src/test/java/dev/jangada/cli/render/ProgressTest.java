@@ -6,12 +6,15 @@ import dev.jangada.cli.TestTerminal;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.FailureFact;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.StageInfo;
 import dev.jangada.protocol.v1.StepsInfo;
 import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.protocol.v1.WorkerToken;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -181,18 +184,29 @@ class ProgressTest {
 
     @Test
     void failureNamesItsCauseBeforeItsAttempt() {
-        String attempt = "job-7/map/3/0 on w2@1";
+        FailureFact.TaskFailed.Builder task = FailureFact.TaskFailed.newBuilder()
+                .setAttempt(AttemptRef.newBuilder()
+                        .setJob("job-7")
+                        .setStage(TaskStage.MAP)
+                        .setIndex(3))
+                .setWorker(WorkerToken.newBuilder().setWorker("w2").setEpoch(1));
         Map.of(
-                        attempt + " failed, and trying again can't help: no input",
+                        task.setLimit(FailureFact.Limit.PERMANENT_FAILURE)
+                                .setCount(2)
+                                .build(),
                         "The failed attempt was ",
-                        "task failed 1 times, last as " + attempt + ": no input",
+                        task.setLimit(FailureFact.Limit.FAILURE_BUDGET_SPENT)
+                                .setCount(1)
+                                .build(),
                         "The failed attempt was ",
-                        "task failed 4 times, last as " + attempt + ": no input",
+                        task.setCount(4).build(),
                         "The task failed 4 times, last as ")
-                .forEach((reason, rest) -> {
+                .forEach((failed, rest) -> {
                     TestTerminal terminal = new TestTerminal();
-                    JobStatus job =
-                            status(running(3, 0.1).setState(JobPhase.FAILED).setReason(reason));
+                    JobStatus job = status(running(3, 0.1)
+                            .setState(JobPhase.FAILED)
+                            .setTaskError("no input")
+                            .setFailure(FailureFact.newBuilder().setTaskFailed(failed)));
                     JobReport.failure(job, Optional.empty(), false, terminal.console());
                     assertThat(terminal.err())
                             .contains("(wordcount) failed: no input. " + rest + "job-7/map/3/0 on w2.");

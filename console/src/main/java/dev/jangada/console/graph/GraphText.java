@@ -1,6 +1,6 @@
 package dev.jangada.console.graph;
 
-import dev.jangada.console.view.Phrases;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.EdgeKind;
 import dev.jangada.protocol.v1.GraphEdge;
 import dev.jangada.protocol.v1.GraphLoop;

@@ -130,15 +130,17 @@ final class OpenApi {
                                     value(field.getMessageType().getFields().get(1)))
                             : field.isRepeated() ? Map.of("type", "array", "items", value(field)) : value(field));
         }
+        // Nested messages may share a name, so it includes that of the enclosing message.
+        String name = type.getFullName().substring(type.getFile().getPackage().length() + 1);
         schemas.put(
-                type.getName(),
+                name,
                 object(
                         properties,
                         type.getFields().stream()
                                 .filter(field -> !field.hasPresence())
                                 .map(FieldDescriptor::getJsonName)
                                 .toList()));
-        return reference(type.getName());
+        return reference(name);
     }
 
     private Map<String, Object> value(FieldDescriptor field) {

@@ -2,12 +2,12 @@ package dev.jangada.console.monitor;
 
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
-import dev.jangada.core.command.ClusterEvent;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.master.text.JournalText;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.RefusedCalls;
@@ -112,19 +112,14 @@ public final class ClusterMonitor implements AutoCloseable {
         problems = core.read(state -> ClusterDiagnosis.problems(
                 state, leader.soft(), masters, leader.soft().nowMillis(state)));
         // Missing masters and workers are expected while a new cluster starts, so no events are recorded.
-        List<ClusterEvent> events = core.read(
+        List<Observation> events = core.read(
                 state -> problemEvents.update(state.workers().isEmpty() ? List.of() : problems, state.journal()));
         addRefusals(events);
         if (!membersBefore.isEmpty() && !membersBefore.equals(members)) {
-            events.add(new ClusterEvent(
-                    EventKind.OPERATION,
-                    "master",
-                    "The masters are now " + String.join(", ", members) + "; they were "
-                            + String.join(", ", membersBefore) + ".",
-                    false));
+            events.add(new Observation.MastersChanged(membersBefore, members));
         }
 
-        events.forEach(event -> LOG.info("event={} {}", event.kind(), event.text()));
+        events.forEach(event -> LOG.info("event={} {}", event.kind(), JournalText.of(event)));
         CompletableFuture.allOf(events.stream().map(leader::record).toArray(CompletableFuture<?>[]::new))
                 .join();
     }
@@ -141,16 +136,14 @@ public final class ClusterMonitor implements AutoCloseable {
         }
     }
 
-    private void addRefusals(List<ClusterEvent> events) {
+    private void addRefusals(List<Observation> events) {
         long now = System.nanoTime();
         reportedAt.values().removeIf(at -> now - at > REFUSALS_NANOS);
         Map.copyOf(unreported).forEach((refuser, calls) -> {
             if (reportedAt.size() < REFUSERS_MAX && reportedAt.putIfAbsent(refuser, now) == null) {
                 unreported.remove(refuser);
-                String text = (calls.getCount() == 1 ? "A call was" : calls.getCount() + " calls were") + " refused by "
-                        + refuser.subject.replace('/', ' ') + " within the last minute (" + refuser.reason + ")"
-                        + (calls.getCount() == 1 ? ": " : "; the last: ") + calls.getExample() + ".";
-                events.add(new ClusterEvent(EventKind.CALL_REFUSED, refuser.subject, text, false));
+                events.add(new Observation.CallsRefused(
+                        refuser.subject, refuser.reason, calls.getCount(), calls.getExample()));
             }
         });
     }

@@ -8,9 +8,9 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.value.DateOffsets;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.TraceIds;
 import java.time.Duration;
 import java.util.Locale;
@@ -70,7 +70,7 @@ public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable
                                     batch.term(),
                                     moved.to(),
                                     moved.failureCause()
-                                            .map(FailureCause::describe)
+                                            .map(CauseText.DETAILED::of)
                                             .orElse(""));
                 } else if (traces != null) {
                     TraceExporter exporter = traces;

@@ -4,7 +4,7 @@ import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.value.DateOffsets;
-import dev.jangada.core.value.FailureCause;
+import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.TraceIds;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
@@ -80,7 +80,7 @@ final class TraceExporter implements AutoCloseable {
                 span,
                 dates.date(job.submittedMillis()),
                 dates.date(job.endedMillis()),
-                job.failureCause().map(FailureCause::describe).orElse(""));
+                job.failureCause().map(CauseText.DETAILED::of).orElse(""));
     }
 
     void export(Job job, Attempt attempt, DateOffsets dates) {
@@ -96,7 +96,7 @@ final class TraceExporter implements AutoCloseable {
                 span,
                 dates.date(Math.max(attempt.assignedMillis(), attempt.slotSinceMillis())),
                 dates.date(attempt.endedMillis()),
-                attempt.state() == AttemptState.STOPPED ? "" : attempt.endReason());
+                attempt.state() == AttemptState.STOPPED ? "" : CauseText.DETAILED.endOf(attempt));
     }
 
     private SpanBuilder span(Job job, String id, String name) {

@@ -2,7 +2,6 @@ package dev.jangada.console.query;
 
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.console.view.LogView;
-import dev.jangada.console.view.Phrases;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
@@ -21,6 +20,7 @@ import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.grpc.service.StateQueries;
 import dev.jangada.master.grpc.service.WorkerQueries;
 import dev.jangada.master.leader.LeaderSession;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.CallTree;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.JobRequests;

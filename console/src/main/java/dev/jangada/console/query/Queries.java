@@ -12,7 +12,7 @@ import dev.jangada.console.view.diagnosis.Skew;
 import dev.jangada.console.view.explain.JobExplanation;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;

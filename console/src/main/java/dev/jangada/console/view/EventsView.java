@@ -1,10 +1,13 @@
 package dev.jangada.console.view;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.command.ClusterEvent;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.ClusterEvent;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Journal;
+import dev.jangada.master.codec.Codecs;
+import dev.jangada.master.text.JournalText;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.EventInfo;
 import dev.jangada.protocol.v1.ListEventsRequest;
 import dev.jangada.protocol.v1.ListEventsResponse;
@@ -70,8 +73,8 @@ public final class EventsView {
 
     private static boolean isFounding(Journal.Entry entry) {
         return entry.sequence() == 1
-                && entry.event().kind() == EventKind.ELECTION
-                && entry.event().text().endsWith("as the first leader.");
+                && entry.event() instanceof ClusterEvent.Elected election
+                && election.previousLeader().isEmpty();
     }
 
     private static boolean matches(Journal.Entry entry, ListEventsRequest request) {
@@ -96,7 +99,8 @@ public final class EventsView {
                 .setResolved(event.isResolved())
                 .setSeverity(
                         event.isResolved() || isFounding(entry) ? Severity.HEALTHY : Problems.severity(event.kind()))
-                .setText(event.text()
+                .setFact(Codecs.CLUSTER_EVENT.encode(event))
+                .setText(JournalText.of(event)
                         + (event.kind() == EventKind.ELECTION && !isFounding(entry) ? cause(entry, journal) : ""))
                 .build();
     }

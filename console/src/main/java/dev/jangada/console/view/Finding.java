@@ -7,9 +7,6 @@ package dev.jangada.console.view;
  * @param text one or two sentences
  */
 public record Finding(long costMillis, String text) {
-    public Finding {
-        text = Phrases.withoutEpochs(text);
-    }
 
     /** Returns a finding that ranks above all delays, because it holds the job up now or affects its result. */
     public static Finding urgent(String text) {

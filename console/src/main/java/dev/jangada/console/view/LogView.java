@@ -4,15 +4,18 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.FailedAttempt;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.text.CauseText;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.AttemptLog;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.GetJobLogsResponse;
@@ -79,9 +82,9 @@ public final class LogView {
                 .filter(failed -> matches(failed.attempt(), prefix))
                 .forEach(failed -> logs.put(IdCodec.encode(failed.attempt()), log(failed, state)));
         job.failureCause()
-                .ifPresent(cause -> cause.attempt()
-                        .filter(attempt -> matches(attempt, prefix) && job.isSummarized())
-                        .ifPresent(attempt -> logs.putIfAbsent(IdCodec.encode(attempt), log(cause, attempt))));
+                .ifPresent(cause -> cause.task()
+                        .filter(task -> matches(task.attempt(), prefix) && job.isSummarized())
+                        .ifPresent(task -> logs.putIfAbsent(IdCodec.encode(task.attempt()), log(cause, task))));
         matchingAttempts(job, prefix)
                 .filter(attempt -> attempt.isLive() || !prefix.isEmpty())
                 .limit(LIVE_SHOWN)
@@ -129,15 +132,15 @@ public final class LogView {
         }
     }
 
-    private static AttemptLog log(FailureCause cause, AttemptId attempt) {
-        AttemptLog.Builder log = AttemptLog.newBuilder()
-                .setAttempt(IdCodec.encode(attempt))
+    private static AttemptLog log(FailureCause cause, StopReason.TaskFailed task) {
+        return AttemptLog.newBuilder()
+                .setAttempt(IdCodec.encode(task.attempt()))
+                .setWorker(IdCodec.encode(task.worker()))
                 .setState("FAILED")
                 .setSource("stored by the masters when the job failed")
                 .setText(cause.logTail())
-                .setMessage(cause.message());
-        cause.worker().map(IdCodec::encode).ifPresent(log::setWorker);
-        return log.build();
+                .setMessage(CauseText.DETAILED.of(task.cause()))
+                .build();
     }
 
     private static AttemptLog log(FailedAttempt failed, ClusterState state) {
@@ -150,7 +153,7 @@ public final class LogView {
                 .setWorker(IdCodec.encode(failed.worker()))
                 .setSource("stored by the masters when the attempt ended")
                 .setText(failed.failure().logTail())
-                .setMessage(failed.failure().message())
+                .setMessage(CauseText.DETAILED.of(failed.failure().cause()))
                 .setFile(file(state, failed.worker(), IdCodec.encode(failed.attempt())))
                 .build();
     }
@@ -166,7 +169,7 @@ public final class LogView {
                                 ? "no log was found; the attempt wrote none, or its worker has dropped it for newer logs"
                                 : "reported by worker " + attempt.worker() + " while the attempt runs")
                 .setText(heard)
-                .setMessage(attempt.endReason())
+                .setMessage(CauseText.DETAILED.endOf(attempt))
                 .setFile(file(state, attempt.worker(), IdCodec.encode(attempt.id())))
                 .build();
     }

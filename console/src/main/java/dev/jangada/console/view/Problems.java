@@ -1,9 +1,13 @@
 package dev.jangada.console.view;
 
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.journal.EventKind;
+import dev.jangada.master.text.Phrases;
+import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.Severity;
+import java.util.List;
 
 /**
  * Creates {@link Problem} messages and defines the severity of each kind. The console, the command line, events and
@@ -52,10 +56,33 @@ public final class Problems {
                 .setSeverity(severity(kind))
                 .setKind(kind.name())
                 .setSubject(subject)
-                .setMessage(message.replaceFirst("(?<!\\.)\\.\\.$", "."))
+                .setMessage(message)
                 .setRemedy(remedy)
                 .setCommand(command)
                 .build();
+    }
+
+    /**
+     * Returns a problem whose command drains a worker.
+     *
+     * @param advice sentences that hold even if the worker cannot be spared
+     * @param lead a clause that introduces the command
+     */
+    public static Problem drain(EventKind kind, WorkerId worker, String message, String advice, String lead) {
+        return of(kind, "worker/" + worker, message, advice + " " + lead, "jangada workers drain " + worker).toBuilder()
+                .setAction(Problem.Action.DRAIN_WORKER)
+                .setAdvice(advice)
+                .build();
+    }
+
+    /** Returns the configured command that restarts a node. It is empty if no master has one. */
+    public static String restartCommand(List<MasterInfo> masters, String node) {
+        return masters.stream()
+                .map(MasterInfo::getRestartCommand)
+                .filter(command -> !command.isEmpty())
+                .findFirst()
+                .orElse("")
+                .replace("{}", node);
     }
 
     public static Problem healthy(String subject, String message) {

@@ -10,6 +10,7 @@ import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummary;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.master.codec.SummaryCodec;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.master.view.StepGraph;
 import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.v1.ListStepsResponse;

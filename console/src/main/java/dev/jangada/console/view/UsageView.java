@@ -4,6 +4,7 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.SlotUsage;
 import dev.jangada.core.state.Worker;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.GetUsageRequest;

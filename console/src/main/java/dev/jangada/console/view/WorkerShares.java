@@ -6,6 +6,7 @@ import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.master.codec.Codecs;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.WorkerShare;
 import java.util.Comparator;
 import java.util.List;

@@ -2,10 +2,11 @@ package dev.jangada.console.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.EventKind;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.master.leader.SampleCluster;
+import dev.jangada.master.text.JournalText;
 import dev.jangada.protocol.v1.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +29,10 @@ class ProblemEventsTest {
     private List<String> look(int times, Problem... problems) {
         List<String> told = new ArrayList<>();
         for (int i = 0; i < times; i++) {
-            for (ClusterEvent event :
+            for (Observation event :
                     conditions.update(List.of(problems), cluster.state().journal())) {
                 cluster.apply(new Command.RecordEvent(event));
-                told.add(event.text());
+                told.add(JournalText.of(event));
             }
         }
         return told;

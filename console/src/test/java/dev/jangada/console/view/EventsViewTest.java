@@ -4,9 +4,9 @@ import static dev.jangada.master.leader.SampleCluster.W1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.master.leader.SampleCluster;
 import dev.jangada.protocol.v1.EventInfo;
 import dev.jangada.protocol.v1.ListEventsRequest;
@@ -44,7 +44,7 @@ class EventsViewTest {
     @Test
     void filtersNarrowTheListAndOnlyTimesTheSummary() {
         cluster.pass(1_000);
-        cluster.apply(new Command.FenceWorker(W1, "silent"));
+        cluster.apply(new Command.FenceWorker(W1, WorkerLoss.silentFor(5_000)));
 
         assertThat(found(all().setSubject("worker"))).containsExactly(4L, 3L, 2L);
         assertThat(found(all().setSubject("worker/w1"))).containsExactly(4L, 2L);
@@ -59,7 +59,7 @@ class EventsViewTest {
 
     @Test
     void handOverExplainsOneElection() {
-        cluster.apply(new Command.RecordEvent(new ClusterEvent(EventKind.OPERATION, "master/m1", "", false)));
+        cluster.apply(new Command.RecordEvent(new Observation.LeaderStopping("m1")));
         cluster.elect("m2");
         cluster.elect("m3");
 
@@ -71,7 +71,7 @@ class EventsViewTest {
     void evictedEventsAreReportedAsMissing() {
         assertThat(page(all()).getGapsList()).isEmpty();
         for (int i = 0; i <= Limits.EVENTS_PER_KIND; i++) {
-            cluster.apply(new Command.RecordEvent(new ClusterEvent(EventKind.CALL_REFUSED, "", "", false)));
+            cluster.apply(new Command.RecordEvent(new Observation.CallsRefused("", "limit", 1, "")));
         }
 
         assertThat(page(all()).getGaps(0)).contains("1,000 'call refused' events");

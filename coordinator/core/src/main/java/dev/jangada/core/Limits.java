@@ -103,6 +103,9 @@ public final class Limits {
     /** The maximum number of journal events of one kind. A flood of one kind therefore cannot evict the others. */
     public static final int EVENTS_PER_KIND = 1_000;
 
+    /** The maximum number of masters that one journal event lists. */
+    public static final int MASTERS_PER_EVENT = 16;
+
     /** The maximum number of slot usage rows. The oldest hour is dropped first. */
     public static final int USAGE_ROWS = 10_000;
 

@@ -158,7 +158,8 @@ class BoundsTest {
         assertThat(job.failureCause().orElseThrow().logTail())
                 .hasSize(Limits.LOG_TAIL_LENGTH)
                 .endsWith("end");
-        assertThat(job.failureCause().orElseThrow().message()).hasSize(Limits.MESSAGE_LENGTH);
+        assertThat(job.failureCause().orElseThrow().task().orElseThrow().cause().error())
+                .hasSize(Limits.MESSAGE_LENGTH);
         assertThat(job.recentFailures()).hasSize(1);
         checkImage();
     }

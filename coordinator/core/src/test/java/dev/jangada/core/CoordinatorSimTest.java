@@ -11,13 +11,18 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
 import dev.jangada.testsupport.Tier;
+import java.lang.reflect.RecordComponent;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
  * Applies random commands to two replicas, one of which is regularly restored from its image. Both must make the same
- * decisions, the invariants must hold, a refusal must change nothing, and every job must eventually end.
+ * decisions, the invariants must hold, a refusal must change nothing, and every job must eventually end. The core must
+ * also write no sentence into the state.
  */
 class CoordinatorSimTest {
     private static final int RUNS = Integer.getInteger("sim.runs", Tier.isLongForm() ? 200 : 15);
@@ -53,6 +58,7 @@ class CoordinatorSimTest {
         private final Coordinator first = new Coordinator(new ClusterState());
         private final RandomCommands commands;
         private Coordinator second = new Coordinator(new ClusterState());
+        private final Set<String> givenTexts = new HashSet<>();
         private long term = 1;
         private long index;
         private long millis = 1;
@@ -78,7 +84,9 @@ class CoordinatorSimTest {
                 }
                 apply(random.nextInt(10) == 0 ? commands.upload().orElseGet(commands::next) : commands.next());
             }
+            assertNoSentences();
             heal();
+            assertNoSentences();
             int ended = 0;
             for (Job job : first.state().jobs()) {
                 assertThat(job.isEnded())
@@ -113,7 +121,34 @@ class CoordinatorSimTest {
             }
         }
 
+        /** A string with a space must have come in a command. Otherwise rewording it would change the state hash. */
+        private void assertNoSentences() {
+            Set<String> texts = new HashSet<>();
+            addTexts(first.state().image(), texts);
+            texts.removeAll(givenTexts);
+            assertThat(texts).as("texts that the core has composed").noneMatch(text -> text.contains(" "));
+        }
+
+        private static void addTexts(Object value, Set<String> texts) {
+            if (value instanceof String text) {
+                texts.add(text);
+            } else if (value instanceof Optional<?> optional) {
+                optional.ifPresent(content -> addTexts(content, texts));
+            } else if (value instanceof List<?> list) {
+                list.forEach(element -> addTexts(element, texts));
+            } else if (value instanceof Record) {
+                for (RecordComponent component : value.getClass().getRecordComponents()) {
+                    try {
+                        addTexts(component.getAccessor().invoke(value), texts);
+                    } catch (ReflectiveOperationException e) {
+                        throw new LinkageError(e.getMessage(), e);
+                    }
+                }
+            }
+        }
+
         private void apply(Command command) {
+            addTexts(command, givenTexts);
             index++;
             millis += random.nextInt(20) - 5;
             int format = LogFormat.FIRST + random.nextInt(2);

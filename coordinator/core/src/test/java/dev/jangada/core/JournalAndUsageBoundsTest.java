@@ -2,10 +2,11 @@ package dev.jangada.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.command.ClusterEvent;
-import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Coordinator;
+import dev.jangada.core.journal.ClusterEvent;
+import dev.jangada.core.journal.EventKind;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.SlotUsage;
@@ -53,7 +54,9 @@ class JournalAndUsageBoundsTest {
         assertThat(refused).hasSize(Limits.EVENTS_PER_KIND);
         assertThat(refused.firstKey()).isEqualTo(3);
         assertThat(refused.lastEntry().getValue().event())
-                .isEqualTo(new ClusterEvent(EventKind.CALL_REFUSED, "s".repeat(300), "t".repeat(500), false));
+                .isEqualTo(new ClusterEvent.Observed(
+                        new Observation.ProblemBegan(EventKind.CALL_REFUSED, "s".repeat(300), "t".repeat(500))));
+        assertThat(refused.lastEntry().getValue().event().toString()).doesNotContain("s".repeat(301), "t".repeat(501));
         assertThat(state.journal().entries(EventKind.WORKER_JOINED)).hasSize(1);
         assertSound();
     }

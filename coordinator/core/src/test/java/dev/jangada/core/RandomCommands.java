@@ -2,11 +2,12 @@ package dev.jangada.core;
 
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
-import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.command.HoldPolicy;
@@ -23,6 +24,8 @@ import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.journal.EventKind;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.policy.NewLeader;
 import dev.jangada.core.policy.Placement;
@@ -70,7 +73,8 @@ final class RandomCommands {
                 .filter(attempt -> random.nextBoolean())
                 .map(Attempt::id)
                 .toList();
-        return new Command.AssignAttempt(assign.task(), assign.worker(), "drawn", false, victims);
+        return new Command.AssignAttempt(
+                assign.task(), assign.worker(), AssignmentReason.MOST_FREE_SLOTS, false, victims);
     }
 
     Command next() {
@@ -104,7 +108,7 @@ final class RandomCommands {
         }
         if (dice < 16) {
             return random.nextBoolean()
-                    ? new Command.CancelJob(anyJob(), "drawn", random.nextInt(4) == 0)
+                    ? new Command.CancelJob(anyJob(), "", "drawn", random.nextInt(4) == 0)
                     : retention();
         }
         if (dice < 17) {
@@ -158,7 +162,8 @@ final class RandomCommands {
     /** Returns a speculative assignment of a running task, usually to another worker. */
     private Optional<Command> speculativeAssignment() {
         return liveAttempt()
-                .map(attempt -> new Command.AssignAttempt(attempt.id().task(), anyWorker(), "drawn", true));
+                .map(attempt -> new Command.AssignAttempt(
+                        attempt.id().task(), anyWorker(), AssignmentReason.MOST_FREE_SLOTS, true));
     }
 
     /** Returns a live attempt, if there is one. */
@@ -215,8 +220,8 @@ final class RandomCommands {
             }
         }
         return random.nextInt(3) == 0
-                ? new Command.FenceWorker(anyWorker(), "drawn")
-                : new Command.SuspectWorker(anyWorker(), "drawn");
+                ? new Command.FenceWorker(anyWorker(), WorkerLoss.silentFor(5_000))
+                : new Command.SuspectWorker(anyWorker(), WorkerLoss.silentFor(5_000));
     }
 
     /** Returns most of the outputs that a worker holds or has given up. */
@@ -280,11 +285,11 @@ final class RandomCommands {
         WorkerRef worker = anyWorker();
         AttemptId other = new TaskId(attempt.task().step(), TaskKind.MAP, random.nextInt(4)).attempt(random.nextInt(3));
         return switch (random.nextInt(8)) {
-            case 0 -> new Command.AssignAttempt(attempt.task(), worker, "drawn");
+            case 0 -> new Command.AssignAttempt(attempt.task(), worker, AssignmentReason.MOST_FREE_SLOTS);
             case 1 -> new Command.StartAttempt(attempt, worker);
             case 2 -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done());
             case 3 -> new Command.FailAttempt(attempt, worker, failure());
-            case 4 -> new Command.ReleaseAttempt(attempt, worker, "drawn");
+            case 4 -> new Command.ReleaseAttempt(attempt, worker, new ReleaseReason.ByWorker("drawn"));
             case 5 -> new Command.ExpireJob(anyJob());
             case 6 -> new Command.ReportOutputLost(attempt, worker, other, errorKind(), "drawn");
             default -> new Command.AddSplits(attempt, worker, random.nextInt(3), List.of(Blob.EMPTY));
@@ -300,7 +305,7 @@ final class RandomCommands {
             return new Command.FailAttempt(attempt.id(), attempt.worker(), failure());
         }
         if (dice == 2) {
-            return new Command.ReleaseAttempt(attempt.id(), attempt.worker(), "drawn");
+            return new Command.ReleaseAttempt(attempt.id(), attempt.worker(), new ReleaseReason.ByWorker("drawn"));
         }
         if (dice == 3) {
             return new Command.TimeOutAttempt(attempt.id(), attempt.worker(), 599_000 + random.nextInt(2_000), "log");
@@ -473,8 +478,13 @@ final class RandomCommands {
         List<EventKind> kinds = List.of(EventKind.values());
         return random.nextBoolean()
                 ? new Command.ResumeWorker(anyWorker().worker())
-                : new Command.RecordEvent(new ClusterEvent(
-                        kinds.get(random.nextInt(kinds.size())), "job/" + anyJob(), "drawn", random.nextBoolean()));
+                : new Command.RecordEvent(problem(kinds.get(random.nextInt(kinds.size())), "job/" + anyJob()));
+    }
+
+    private Observation problem(EventKind kind, String subject) {
+        return random.nextBoolean()
+                ? new Observation.ProblemEnded(kind, subject)
+                : new Observation.ProblemBegan(kind, subject, "drawn");
     }
 
     private JobOrigin origin() {

@@ -157,8 +157,8 @@ class ResultBoundsTest {
         Failure failure = new Failure(Failure.Kind.USER_CODE, "no number in line 3", "printed");
         assertAccepted(apply(new Command.FailAttempt(new TaskId(JOB, TaskKind.PLAN, 0).attempt(0), W1, failure)));
         assertThat(coordinator.state().job(JOB).orElseThrow().recentFailures())
-                .extracting(
-                        failed -> failed.failure().message() + failed.failure().logTail())
+                .extracting(failed ->
+                        failed.failure().cause().error() + failed.failure().logTail())
                 .containsExactly("no number in line 3");
     }
 

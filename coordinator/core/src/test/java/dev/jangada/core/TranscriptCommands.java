@@ -2,11 +2,12 @@ package dev.jangada.core;
 
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
-import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.command.HoldPolicy;
@@ -22,6 +23,8 @@ import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.journal.EventKind;
+import dev.jangada.core.journal.Observation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +37,8 @@ import java.util.stream.Stream;
 
 /** Parses the commands of a transcript. */
 final class TranscriptCommands {
+    private static final WorkerLoss SILENT = WorkerLoss.silentFor(5_000);
+
     private TranscriptCommands() {}
 
     /** Parses one command. The first of {@code words} is its verb. */
@@ -42,7 +47,7 @@ final class TranscriptCommands {
         return switch (words.get(0)) {
             case "submit" -> submit(rest);
             case "cancel" -> new Command.CancelJob(new JobId(rest.get(0)), text(rest, 1));
-            case "force" -> new Command.CancelJob(new JobId(rest.get(0)), text(rest, 1), true);
+            case "force" -> new Command.CancelJob(new JobId(rest.get(0)), "", text(rest, 1), true);
             case "forget-worker" -> new Command.ForgetWorker(worker(rest.get(0)));
             case "pause" -> new Command.PauseJob(new JobId(rest.get(0)));
             case "priority" -> new Command.SetPriority(new JobId(rest.get(0)), Priority.valueOf(rest.get(1)));
@@ -50,7 +55,7 @@ final class TranscriptCommands {
                 new Command.AssignAttempt(
                         task(rest.get(0)),
                         worker(rest.get(1)),
-                        "full",
+                        new AssignmentReason.Preempting(attempt(rest.get(2))),
                         false,
                         rest.stream().skip(2).map(TranscriptCommands::attempt).toList());
             case "resume-job" -> resume(rest);
@@ -64,21 +69,23 @@ final class TranscriptCommands {
             case "drain" -> new Command.DrainWorker(new WorkerId(rest.get(0)));
             case "revoke" -> new Command.Revoke(rest.get(0), Long.parseLong(rest.get(1)));
             case "resume" -> new Command.ResumeWorker(new WorkerId(rest.get(0)));
-            case "record", "record-end" ->
-                new Command.RecordEvent(new ClusterEvent(
-                        EventKind.valueOf(rest.get(0)),
-                        rest.get(1),
-                        text(rest, 2),
-                        words.get(0).equals("record-end")));
-            case "suspect" -> new Command.SuspectWorker(worker(rest.get(0)), text(rest, 1));
+            case "record" ->
+                new Command.RecordEvent(
+                        new Observation.ProblemBegan(EventKind.valueOf(rest.get(0)), rest.get(1), text(rest, 2)));
+            case "record-end" ->
+                new Command.RecordEvent(new Observation.ProblemEnded(EventKind.valueOf(rest.get(0)), rest.get(1)));
+            case "suspect" -> new Command.SuspectWorker(worker(rest.get(0)), SILENT);
             case "give-up" -> new Command.GiveUpOutputs(new JobId(rest.get(0)), worker(rest.get(1)));
             case "suspect-with-log" ->
                 new Command.SuspectWorker(
-                        worker(rest.get(0)), "silent", List.of(new LogTail(attempt(rest.get(1)), text(rest, 2))));
-            case "fence" -> new Command.FenceWorker(worker(rest.get(0)), text(rest, 1));
+                        worker(rest.get(0)), SILENT, List.of(new LogTail(attempt(rest.get(1)), text(rest, 2))));
+            case "fence" -> new Command.FenceWorker(worker(rest.get(0)), SILENT);
             case "retire" -> new Command.RetireWorker(new WorkerId(rest.get(0)));
-            case "assign" -> new Command.AssignAttempt(task(rest.get(0)), worker(rest.get(1)), "free");
-            case "speculate" -> new Command.AssignAttempt(task(rest.get(0)), worker(rest.get(1)), "it is slow", true);
+            case "assign" ->
+                new Command.AssignAttempt(task(rest.get(0)), worker(rest.get(1)), AssignmentReason.MOST_FREE_SLOTS);
+            case "speculate" ->
+                new Command.AssignAttempt(
+                        task(rest.get(0)), worker(rest.get(1)), AssignmentReason.MOST_FREE_SLOTS, true);
             case "lost" -> lost(rest, FetchErrorKind.MISSING);
             case "corrupt" -> lost(rest, FetchErrorKind.CORRUPT);
             case "cut-off" -> lost(rest, FetchErrorKind.CUT_OFF);
@@ -157,8 +164,9 @@ final class TranscriptCommands {
                                 Optional.of(new PoisonRecord(Long.parseLong(rest.get(1)), "record " + rest.get(1)))));
             case "upload" ->
                 new Command.ReportUpload(attempt, worker, UploadResult.valueOf(rest.get(0)), text(rest, 1));
-            case "release" -> new Command.ReleaseAttempt(attempt, worker, text(rest, 0));
-            case "killed" -> new Command.ReleaseAttempt(attempt, worker, text(rest, 0), true);
+            case "release" -> new Command.ReleaseAttempt(attempt, worker, new ReleaseReason.ByWorker(text(rest, 0)));
+            case "killed" ->
+                new Command.ReleaseAttempt(attempt, worker, new ReleaseReason.ByWorker(text(rest, 0)), true);
             default -> throw new IllegalArgumentException("no such command: " + verb);
         };
     }

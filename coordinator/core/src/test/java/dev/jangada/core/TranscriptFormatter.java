@@ -1,9 +1,12 @@
 package dev.jangada.core;
 
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.KeptWork;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
-import dev.jangada.core.command.ClusterEvent;
-import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
@@ -15,6 +18,7 @@ import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.journal.ClusterEvent;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -22,8 +26,8 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.Checkpoint;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.RecordedFailure;
 import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.StepSpec;
@@ -33,10 +37,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /** Formats events, replies and job states for transcripts. */
 final class TranscriptFormatter {
+    private static final Set<String> FACT_PACKAGES =
+            Set.of(Cause.class.getPackageName(), ClusterEvent.class.getPackageName());
+
     private TranscriptFormatter() {}
 
     /** Returns the record's name in kebab case, followed by its values. */
@@ -78,9 +86,7 @@ final class TranscriptFormatter {
                     : "ran " + ran.runMillis() + " ms" + (ran.hotKey().isEmpty() ? "" : ", hot key " + ran.hotKey());
         }
         if (value instanceof ClusterEvent event) {
-            return (event.kind() + " " + event.subject()).strip()
-                    + (event.isResolved() ? " is over: " : ": ")
-                    + event.text();
+            return (event.kind() + " " + event.subject()).strip() + ": " + tell((Record) event);
         }
         if (value instanceof JobSpec spec) {
             return "'" + spec.name() + "' to "
@@ -101,17 +107,39 @@ final class TranscriptFormatter {
             return record.position() + " '" + record.where() + "'";
         }
         if (value instanceof FailureCause failureCause) {
-            return failureCause.kind() + " '" + failureCause.describe() + "'";
+            return value(failureCause.reason()) + (failureCause.isOutcomeUnknown() ? " outcome-unknown" : "");
         }
-        if (value instanceof Failure failure) {
-            return failure.kind() + " '" + failure.message() + "'"
+        if (value instanceof RecordedFailure failure) {
+            return failure.kind() + " " + value(failure.cause())
                     + failure.record().map(record -> " at " + value(record)).orElse("");
+        }
+        if (value instanceof Record fact
+                && FACT_PACKAGES.contains(fact.getClass().getPackageName())) {
+            return valueOfFact(fact);
         }
         if (value instanceof WorkerProfile profile) {
             return "slots=" + profile.slots() + " at " + profile.address()
                     + (profile.isPreemptible() ? " preemptible" : "");
         }
         return valueOfWork(value);
+    }
+
+    /** The most common facts have short forms, which keep the transcripts readable. */
+    private static String valueOfFact(Record fact) {
+        if (fact.equals(AssignmentReason.MOST_FREE_SLOTS)) {
+            return "free";
+        }
+        if (fact instanceof WorkerLoss loss) {
+            return loss.kind().name();
+        }
+        if (fact instanceof Cause.Failed failed) {
+            return "'" + failed.error() + "'";
+        }
+        if (fact instanceof KeptWork kept) {
+            return "(keeps " + kept.steps() + " steps, and of step " + kept.currentStep() + " maps " + kept.keptMaps()
+                    + "/" + kept.maps() + " reduces " + kept.keptReduces() + "/" + kept.reduces() + ")";
+        }
+        return "(" + tell(fact) + ")";
     }
 
     private static String valueOfWork(Object value) {
@@ -176,7 +204,7 @@ final class TranscriptFormatter {
         lines.add(step + " " + (withJob ? job.state() : step.state()) + " outputs at version "
                 + step.mapOutputsVersion() + ", attempts " + counts.started() + " failed " + counts.failed() + " lost "
                 + counts.lost() + " live " + counts.live() + ", failovers " + job.failovers());
-        job.failureCause().ifPresent(failureCause -> lines.add("  because " + failureCause.describe()));
+        job.failureCause().ifPresent(failureCause -> lines.add("  because " + value(failureCause)));
         for (Stage stage : job.allStages()) {
             if (stage.step().equals(step.id())) {
                 lines.add(show(stage));
@@ -223,9 +251,9 @@ final class TranscriptFormatter {
     static List<String> workers(ClusterState state) {
         List<String> lines = new ArrayList<>();
         for (Worker worker : state.workers()) {
-            lines.add(
-                    worker + " " + worker.state() + " attempts " + worker.live().size() + " needed outputs "
-                            + worker.neededOutputs() + (worker.reason().isEmpty() ? "" : ": " + worker.reason()));
+            lines.add(worker + " " + worker.state() + " attempts "
+                    + worker.live().size() + " needed outputs " + worker.neededOutputs()
+                    + worker.loss().map(loss -> ": " + value(loss)).orElse(""));
         }
         return lines;
     }

@@ -7,12 +7,13 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.StepState;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.StepSpec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.simulator.check.Coverage;
@@ -126,7 +127,7 @@ final class CheckpointChecker {
         } else if (event instanceof Event.StepsUndone rollback) {
             SimCheck.BACK_TO_THE_CHECKPOINT.require(
                     checkpointsOf(rollback.job()).writer == null
-                            || !rollback.cause().startsWith("its checkpoint can't be read"),
+                            || !(rollback.cause() instanceof Cause.CheckpointUnreadable),
                     rollback + " did not discard the unreadable checkpoint");
             checkpointsOf(rollback.job()).atRiskSince = millis;
             checkpointsOf(rollback.job()).wentBackAt = millis;

@@ -2,9 +2,9 @@ package dev.jangada.simulator;
 
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
-import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.simulator.event.EventQueue;
 import dev.jangada.simulator.event.SimProcess;
@@ -256,7 +256,9 @@ record FaultInjector(Simulation sim) {
         if (session != null && session.epoch() > 0) {
             WorkerId id = new WorkerId(worker.id());
             pause(worker, length);
-            operate(new Command.FenceWorker(new WorkerRef(id, session.epoch()), "it was away for too long"), id);
+            operate(
+                    new Command.FenceWorker(new WorkerRef(id, session.epoch()), WorkerLoss.of(WorkerLoss.Kind.SILENT)),
+                    id);
         }
     }
 
@@ -267,7 +269,7 @@ record FaultInjector(Simulation sim) {
 
     /** Sends an operator's command to every master that acts as leader, without waiting for a response. */
     private void operate(Command command, WorkerId worker) {
-        ClusterEvent event = new ClusterEvent(EventKind.OPERATION, "worker/" + worker, "An operator asked.", false);
+        Observation event = new Observation.Revoked("operator", "worker/" + worker);
         for (SimMaster master : sim.masters()) {
             if (master.leadingTerm() > 0) {
                 for (Command each : List.of(new Command.RecordEvent(event), command)) {

@@ -4,10 +4,10 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Journal;
@@ -96,7 +96,7 @@ final class JournalAndUsageChecker {
         } else if (event instanceof Event.JobResumed || event instanceof Event.ResumeRefused) {
             expected.add("OPERATION job/" + ((Event.OfSuspension) event).job());
         } else if (event instanceof Event.EventRecorded recorded) {
-            expected.add("OPERATION " + recorded.event().subject());
+            expected.add("OPERATION " + recorded.observation().subject());
             sim.cover(Coverage.EVENT_RECORDED);
         } else if (event instanceof Event.JobStateChanged moved) {
             boolean waitsForEnd = publishers.contains(moved.job());

@@ -7,6 +7,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
@@ -17,7 +19,6 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.StepSpec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -420,9 +421,8 @@ final class ShadowState {
                         of(steps.last(event.job())).state == StepState.FINISHED,
                         event.job() + " publishes before its last step is finished");
             }
-            boolean warns = event.failureCause()
-                    .filter(failureCause -> failureCause.kind() == FailureCause.Kind.OUTCOME_UNKNOWN)
-                    .isPresent();
+            boolean warns =
+                    event.failureCause().filter(FailureCause::isOutcomeUnknown).isPresent();
             job.admitsOutput = event.to() == JobState.FAILED && warns;
             if (event.to().isEnded()) {
                 sim.checker().ended(event.job(), job);
@@ -430,9 +430,18 @@ final class ShadowState {
         }
 
         private void checkFailureCause(ShadowJob job, FailureCause failureCause, Event.JobStateChanged event) {
-            switch (failureCause.kind()) {
+            if (failureCause.isOutcomeUnknown()) {
+                return; // Its reason was checked when the job began to stop.
+            }
+            if (failureCause.reason() instanceof StopReason.DeadlinePassed) {
+                sim.cover(Coverage.DEADLINE_PASSED);
+            }
+            if (!(failureCause.reason() instanceof StopReason.TaskFailed failed)) {
+                return;
+            }
+            switch (failed.limit()) {
                 case FAILURE_BUDGET_SPENT -> {
-                    TaskId task = failureCause.attempt().orElseThrow().task();
+                    TaskId task = failed.attempt().task();
                     int spent = of(task.step()).failures.getOrDefault(task, 0);
                     sim.cover(Coverage.FAILURE_BUDGET_SPENT);
                     SimCheck.LOSS_SPARES_FAILURE_BUDGET.require(
@@ -441,11 +450,8 @@ final class ShadowState {
                 }
                 case LOSS_BUDGET_SPENT -> sim.cover(Coverage.LOSS_BUDGET_SPENT);
                 case RESULTS_LOST -> sim.cover(Coverage.RESULTS_LOST_TOO_OFTEN);
-                case DEADLINE_PASSED -> sim.cover(Coverage.DEADLINE_PASSED);
+
                 case PERMANENT_FAILURE -> sim.cover(Coverage.PERMANENT_FAILURE);
-                case CANCELLED, OUTCOME_UNKNOWN -> {
-                    // No budget is involved.
-                }
             }
         }
 
@@ -552,11 +558,11 @@ final class ShadowState {
 
         private void attemptStopped(Event.AttemptStopped event) {
             of(event.attempt()).live.remove(event.attempt());
-            if (event.cause() == StopCause.RELEASED) {
+            if (event.kind() == StopCause.RELEASED) {
                 sim.cover(Coverage.ATTEMPT_RELEASED);
-            } else if (event.cause() == StopCause.CONSUMED_LOST_OUTPUT) {
+            } else if (event.kind() == StopCause.CONSUMED_LOST_OUTPUT) {
                 sim.cover(Coverage.REDUCE_RESET);
-            } else if (event.cause() == StopCause.LOST_THE_RACE) {
+            } else if (event.kind() == StopCause.LOST_THE_RACE) {
                 sim.cover(Coverage.LOST_THE_RACE);
             }
         }

@@ -58,7 +58,7 @@ final class ShareChecker {
             SimCheck.PREEMPTION_IS_JUSTIFIED.require(
                     isEntitled(assign.task().job(), victim.task().job()), what);
             preempted.add(victim.task());
-        } else if (event instanceof Event.AttemptStopped stopped && stopped.cause() == StopCause.RELEASED) {
+        } else if (event instanceof Event.AttemptStopped stopped && stopped.kind() == StopCause.RELEASED) {
             released.add(stopped.attempt().task());
         }
     }

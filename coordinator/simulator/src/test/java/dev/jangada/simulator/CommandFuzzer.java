@@ -14,6 +14,9 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
@@ -123,16 +126,17 @@ final class CommandFuzzer {
         JobId job = core.state().nextJobId();
         apply(submit(JOBS, false));
         AttemptId plan = new TaskId(job, TaskKind.PLAN, 0).attempt(0);
-        apply(new Command.AssignAttempt(plan.task(), worker, "fuzzed"));
+        apply(new Command.AssignAttempt(plan.task(), worker, AssignmentReason.MOST_FREE_SLOTS));
         PlanSummary nothing = new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, 0);
         apply(new Command.CommitAttempt(
                 plan, worker, new AttemptResult.Planned(nothing, Optional.empty(), CounterSet.EMPTY)));
         if (random.nextInt(4) > 0) {
-            apply(new Command.AssignAttempt(new TaskId(job, TaskKind.PUBLISH, 0), worker, "fuzzed"));
+            apply(new Command.AssignAttempt(
+                    new TaskId(job, TaskKind.PUBLISH, 0), worker, AssignmentReason.MOST_FREE_SLOTS));
         }
         apply(new Command.CancelJob(job, "fuzzed"));
         AttemptId abort = new TaskId(job, TaskKind.ABORT, 0).attempt(0);
-        apply(new Command.AssignAttempt(abort.task(), worker, "fuzzed"));
+        apply(new Command.AssignAttempt(abort.task(), worker, AssignmentReason.MOST_FREE_SLOTS));
         apply(anyOf(
                 new Command.CommitAttempt(abort, worker, new AttemptResult.Cleaned(true)),
                 new Command.CommitAttempt(abort, worker, new AttemptResult.Cleaned(false)),
@@ -143,7 +147,7 @@ final class CommandFuzzer {
     }
 
     private void forceAll() {
-        List.copyOf(core.state().liveJobs()).forEach(job -> apply(new Command.CancelJob(job.id(), "fuzzed", true)));
+        List.copyOf(core.state().liveJobs()).forEach(job -> apply(new Command.CancelJob(job.id(), "", "fuzzed", true)));
         SimCheck.FORCE_ENDS_JOB.require(core.state().liveJobs().isEmpty(), "a job is still live");
     }
 
@@ -152,7 +156,7 @@ final class CommandFuzzer {
         WorkerId id = new WorkerId("w" + random.nextInt(WORKERS));
         WorkerRef old = ref(id);
         apply(new Command.ForgetWorker(old));
-        apply(new Command.FenceWorker(old, "fuzzed"));
+        apply(new Command.FenceWorker(old, WorkerLoss.silentFor(5_000)));
         apply(new Command.ForgetWorker(old));
         restore(core.state().hash());
         apply(new Command.RegisterWorker(
@@ -265,7 +269,9 @@ final class CommandFuzzer {
         switch (random.nextInt(8)) {
             case 0 -> apply(new Command.DrainWorker(id));
             case 1, 2 -> apply(new Command.RetireWorker(id));
-            case 3 -> apply(new Command.FenceWorker(random.nextInt(3) == 0 ? new WorkerRef(id, 1) : ref, "fuzzed"));
+            case 3 ->
+                apply(new Command.FenceWorker(
+                        random.nextInt(3) == 0 ? new WorkerRef(id, 1) : ref, WorkerLoss.silentFor(5_000)));
             default -> apply(register(number, random.nextInt(4)));
         }
     }
@@ -296,7 +302,7 @@ final class CommandFuzzer {
         int at = wantsReady ? stage.nextReady(0) : running(stage);
         boolean isSpeculative = stage.state(at) == TaskState.RUNNING && random.nextInt(5) > 0;
         WorkerRef worker = ref(new WorkerId("w" + random.nextInt(WORKERS)));
-        apply(new Command.AssignAttempt(stage.id(at), worker, "fuzzed", isSpeculative));
+        apply(new Command.AssignAttempt(stage.id(at), worker, AssignmentReason.MOST_FREE_SLOTS, isSpeculative));
     }
 
     /** Returns the index of a running task if there is one, and otherwise a random index. */
@@ -333,7 +339,7 @@ final class CommandFuzzer {
         WorkerRef by = sender(attempt);
         switch (random.nextInt(20)) {
             case 0 -> apply(new Command.StartAttempt(id, by));
-            case 1 -> apply(new Command.ReleaseAttempt(id, by, "fuzzed"));
+            case 1 -> apply(new Command.ReleaseAttempt(id, by, new ReleaseReason.ByWorker("fuzzed")));
             case 2 -> apply(new Command.TimeOutAttempt(id, by, random.nextInt(2_000), ""));
             case 3 -> apply(new Command.FailAttempt(id, by, new Failure(anyOf(Failure.Kind.values()), "m", "l")));
             case 4, 5, 6, 7 -> report(attempt, by);

@@ -8,6 +8,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
@@ -30,7 +32,6 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
 import java.util.Comparator;
@@ -287,17 +288,19 @@ public final class CommandRules {
 
     private static void judge(JobId id, FailureCause failureCause, ClusterState state) {
         Job job = state.job(id).orElseThrow();
-        if (failureCause.kind() == FailureCause.Kind.RESULTS_LOST) {
-            SimCheck.BUDGETS_ARE_KEPT.require(
-                    failureCause.count() >= job.spec().options().lossBudget(),
-                    id + " fails after it was rolled back " + failureCause.count() + " times");
-        }
-        if (failureCause.kind() == FailureCause.Kind.FAILURE_BUDGET_SPENT) {
-            SimCheck.BUDGETS_ARE_KEPT.require(
-                    failureCause.count() >= job.spec().options().failureBudget(),
-                    id + " fails after " + failureCause.count() + " failures");
-        }
-        if (failureCause.kind() != FailureCause.Kind.DEADLINE_PASSED) {
+        failureCause.task().ifPresent(task -> {
+            if (task.limit() == StopReason.Limit.RESULTS_LOST) {
+                SimCheck.BUDGETS_ARE_KEPT.require(
+                        task.count() >= job.spec().options().lossBudget(),
+                        id + " fails after it was rolled back " + task.count() + " times");
+            }
+            if (task.limit() == StopReason.Limit.FAILURE_BUDGET_SPENT) {
+                SimCheck.BUDGETS_ARE_KEPT.require(
+                        task.count() >= job.spec().options().failureBudget(),
+                        id + " fails after " + task.count() + " failures");
+            }
+        });
+        if (!(failureCause.reason() instanceof StopReason.DeadlinePassed)) {
             return;
         }
         long deadline = job.spec().options().deadlineMillis();

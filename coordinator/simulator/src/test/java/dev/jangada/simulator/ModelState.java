@@ -12,6 +12,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.FetchErrorKind;
@@ -155,7 +157,9 @@ final class ModelState {
         commands.forEach(command -> core.apply(new EntryPosition(1, 1, 1, LogFormat.latest()), command));
         AttemptId plan = new TaskId(JOB, TaskKind.PLAN, 0).attempt(0);
         WorkerRef first = new WorkerRef(new WorkerId("w0"), 1);
-        core.apply(new EntryPosition(1, 1, 1, LogFormat.latest()), new Command.AssignAttempt(plan.task(), first, "r"));
+        core.apply(
+                new EntryPosition(1, 1, 1, LogFormat.latest()),
+                new Command.AssignAttempt(plan.task(), first, AssignmentReason.MOST_FREE_SLOTS));
         core.apply(
                 new EntryPosition(1, 1, 1, LogFormat.latest()),
                 new Command.AddSplits(plan, first, 0, List.of(Blob.EMPTY, Blob.EMPTY)));
@@ -206,7 +210,9 @@ final class ModelState {
             for (int i = stage.nextReady(0); i >= 0; i = stage.nextReady(i + 1)) {
                 for (Worker worker : state.workers()) {
                     if (worker.state() == WorkerState.ACTIVE && worker.live().isEmpty()) {
-                        next.add(after(new Command.AssignAttempt(stage.id(i), worker.ref(), "r"), environment));
+                        next.add(after(
+                                new Command.AssignAttempt(stage.id(i), worker.ref(), AssignmentReason.MOST_FREE_SLOTS),
+                                environment));
                     }
                 }
             }
@@ -296,11 +302,11 @@ final class ModelState {
                 if (worker.isTrusted()) {
                     Environment then =
                             environment.with(environment.crashes() - 1, environment.terms(), environment.processes());
-                    next.add(after(new Command.FenceWorker(worker.ref(), "r"), then));
+                    next.add(after(new Command.FenceWorker(worker.ref(), WorkerLoss.silentFor(5_000)), then));
                 }
             }
             if (process < 0 && worker.isTrusted()) {
-                next.add(after(new Command.FenceWorker(worker.ref(), "r"), environment));
+                next.add(after(new Command.FenceWorker(worker.ref(), WorkerLoss.silentFor(5_000)), environment));
             }
             if (process < 0 || !worker.isTrusted()) {
                 int fresh = process < 0 ? worker.incarnation().charAt(3) - '0' + 1 : process;

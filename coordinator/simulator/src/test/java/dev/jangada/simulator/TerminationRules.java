@@ -2,13 +2,13 @@ package dev.jangada.simulator;
 
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
 
@@ -27,9 +27,8 @@ final class TerminationRules {
                 job + " has skipped its cleanup at " + command);
         boolean mayHavePublished =
                 job.task(new TaskId(job.id(), TaskKind.PUBLISH, 0)).isPresent();
-        boolean warns = job.failureCause()
-                .filter(cause -> cause.kind() == FailureCause.Kind.OUTCOME_UNKNOWN)
-                .isPresent();
+        boolean warns =
+                job.failureCause().filter(FailureCause::isOutcomeUnknown).isPresent();
         boolean succeeded = moved.to() == JobState.SUCCEEDED;
         boolean isTrue = command instanceof Command.CommitAttempt commit
                         && commit.result() instanceof AttemptResult.Cleaned found

@@ -57,7 +57,7 @@ public final class Errors {
             case TOKEN_CONFLICT, OUTPUT_IN_USE -> Status.ALREADY_EXISTS;
             case NOT_LEADER, MISSING_ARTIFACT, WRONG_CLUSTER, WRONG_STATE -> Status.FAILED_PRECONDITION;
             case INVALID -> Status.INVALID_ARGUMENT;
-            case LIMIT, OVERLOADED -> Status.RESOURCE_EXHAUSTED;
+            case LIMIT, NO_SPACE, OVERLOADED -> Status.RESOURCE_EXHAUSTED;
             case DATA_LOSS -> Status.DATA_LOSS;
             case SUPERSEDED -> Status.ABORTED;
             case UNAUTHENTICATED -> Status.UNAUTHENTICATED;

@@ -58,6 +58,7 @@ public final class RefusalCounter {
                     WRONG_CLUSTER,
                     INVALID,
                     LIMIT,
+                    NO_SPACE,
                     DATA_LOSS,
                     SUPERSEDED,
                     OVERLOADED,

@@ -123,6 +123,7 @@ public final class Transport {
         return CertificateInfo.newBuilder()
                 .setExpiresAtMillis(own.expiry().toEpochMilli())
                 .setIssuedAtMillis(own.identity().issuedMillis())
+                .setAuthorityExpiring(own.isAuthorityExpiring())
                 .setWarning(warning.substring(0, Math.min(warning.length(), 400)))
                 .build();
     }

@@ -152,11 +152,23 @@ public final class Credentials {
      * last quarter of its validity period and the last 30 days, or the last year for a CA.
      */
     public synchronized Optional<String> warning() {
+        return ownWarning().or(this::authorityWarning);
+    }
+
+    /** Returns whether {@link #warning} is about the CA, so that a new certificate from it would not help. */
+    public synchronized boolean isAuthorityExpiring() {
+        return ownWarning().isEmpty() && authorityWarning().isPresent();
+    }
+
+    private Optional<String> ownWarning() {
         KeyRing now = ring();
         return Optional.of(reloadError)
                 .filter(text -> !text.isEmpty())
-                .or(() -> expiryWarning(now.chain.get(0), WARNING, "The certificate of " + now.identity))
-                .or(() -> expiryWarning(authority(), CA_WARNING, "The CA of " + now.identity));
+                .or(() -> expiryWarning(now.chain.get(0), WARNING, "The certificate of " + now.identity));
+    }
+
+    private Optional<String> authorityWarning() {
+        return expiryWarning(authority(), CA_WARNING, "The CA of " + ring().identity);
     }
 
     /** The threshold is a quarter because cert-manager renews when a third is left. */

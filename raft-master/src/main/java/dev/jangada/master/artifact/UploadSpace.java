@@ -6,6 +6,7 @@ import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.UploadInfo;
 import dev.jangada.protocol.v1.UploadShortage;
@@ -111,12 +112,14 @@ public final class UploadSpace {
         }
         long bytes = Math.max(MIN_BYTES, length);
         Collection<Upload> uploads = survey().values();
-        Optional<String> problem =
+        Optional<ErrorDetail> problem =
                 user.isPresent() ? quotaProblem(uploads, user.get(), bytes, bytes) : Optional.empty();
         if (problem.isPresent()) {
             // Once the earlier copy has arrived, this one needs no space.
             boolean isRepeated = own.stream().anyMatch(other -> other.digest.equals(digest));
-            throw Errors.exception(isRepeated ? ErrorCode.OVERLOADED : ErrorCode.LIMIT, problem.get());
+            throw Errors.exception(
+                    isRepeated ? ErrorCode.OVERLOADED : problem.get().getCode(),
+                    problem.get().getMessage());
         }
         long lacking = bytes - room(uploads);
         if (lacking > 0 && !isCurrent(seenIndex)) {
@@ -125,7 +128,7 @@ public final class UploadSpace {
         // The disk is measured again, because a tiny file, or one that is still open, frees less than it counts.
         for (; lacking > 0; lacking = bytes - room(uploads)) {
             if (uploads.stream().noneMatch(Upload::isUnused)) {
-                throw Errors.exception(ErrorCode.LIMIT, noRoom(uploads, bytes));
+                throw Errors.exception(ErrorCode.NO_SPACE, noRoom(uploads, bytes));
             }
             evict(uploads, lacking);
             uploads = survey().values();
@@ -141,9 +144,9 @@ public final class UploadSpace {
         Set<String> wanted = new HashSet<>(digests);
         long added = sum(uploads, upload -> wanted.contains(upload.digest) && !upload.holders.contains(user));
         long unused = sum(uploads, upload -> wanted.contains(upload.digest) && upload.isUnused());
-        Optional<String> problem = added == 0 ? Optional.empty() : quotaProblem(uploads, user, added, unused);
+        Optional<ErrorDetail> problem = added == 0 ? Optional.empty() : quotaProblem(uploads, user, added, unused);
         if (problem.isPresent()) {
-            throw Errors.exception(ErrorCode.LIMIT, problem.get());
+            throw Errors.exception(problem.get().getCode(), problem.get().getMessage());
         }
         claim(user, digests);
     }
@@ -166,7 +169,7 @@ public final class UploadSpace {
      * Returns why a user may not keep {@code added} more bytes, of which {@code fresh} are not in use by anyone yet. A user
      * always leaves a quarter of what the others leave, so that a small disk is shared too.
      */
-    private Optional<String> quotaProblem(Collection<Upload> uploads, String user, long added, long fresh) {
+    private Optional<ErrorDetail> quotaProblem(Collection<Upload> uploads, String user, long added, long fresh) {
         long own = sum(uploads, upload -> upload.holders.contains(user))
                 + transfers.stream()
                         .filter(other -> other.user.equals(Optional.of(user)))
@@ -174,16 +177,18 @@ public final class UploadSpace {
                         .sum();
         long available = available(uploads);
         if (fresh > Math.max(0, available)) {
-            return Optional.of(noRoom(uploads, fresh));
+            return Optional.of(Errors.detail(ErrorCode.NO_SPACE, noRoom(uploads, fresh)));
         }
         long allowed = fresh == 0 ? limits.userBytes() : Math.min(limits.userBytes(), (available + own) / 4 * 3);
         return own + added <= allowed
                 ? Optional.empty()
-                : Optional.of("the uploads of " + user + " would take " + megabytes(own + added) + " on " + name()
-                        + ", but the quota is " + megabytes(allowed)
-                        + (allowed < limits.userBytes() ? " while space is short" : "")
-                        + ": put large inputs in shared storage, wait for or cancel the jobs that jangada uploads list"
-                        + " shows, or run jangada uploads remove --unused");
+                : Optional.of(Errors.detail(
+                        ErrorCode.LIMIT,
+                        "the uploads of " + user + " would take " + megabytes(own + added) + " on " + name()
+                                + ", but the quota is " + megabytes(allowed)
+                                + (allowed < limits.userBytes() ? " while space is short" : "")
+                                + ": put large inputs in shared storage, wait for or cancel the jobs that jangada uploads list"
+                                + " shows, or run jangada uploads remove --unused"));
     }
 
     private String noRoom(Collection<Upload> uploads, long bytes) {

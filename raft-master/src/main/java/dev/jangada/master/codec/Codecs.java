@@ -9,6 +9,12 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.KeptWork;
+import dev.jangada.core.cause.ResumeAnswer;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
@@ -22,6 +28,8 @@ import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.journal.ClusterEvent;
 import dev.jangada.core.state.ClusterImage;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StageSummary;
@@ -29,17 +37,22 @@ import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.ReduceLayout;
-import dev.jangada.core.value.ResumeState;
 import dev.jangada.master.codec.AttemptCodec.Statistics;
+import dev.jangada.protocol.v1.AssignmentFact;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.CauseFact;
 import dev.jangada.protocol.v1.CheckOutcome;
+import dev.jangada.protocol.v1.FailureFact;
 import dev.jangada.protocol.v1.FollowingStep;
+import dev.jangada.protocol.v1.HistoryFact;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.JournalFact;
+import dev.jangada.protocol.v1.KeptWorkFact;
 import dev.jangada.protocol.v1.LoggedCommand;
 import dev.jangada.protocol.v1.MeasuredSize;
 import dev.jangada.protocol.v1.OutputTarget;
@@ -47,11 +60,12 @@ import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.ReduceSlice;
 import dev.jangada.protocol.v1.ResumeChanges;
-import dev.jangada.protocol.v1.ResumeOutcome;
+import dev.jangada.protocol.v1.ResumeFact;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SharedDirectory;
 import dev.jangada.protocol.v1.StoredResult;
 import dev.jangada.protocol.v1.WorkerDetails;
+import dev.jangada.protocol.v1.WorkerLossFact;
 import dev.jangada.protocol.v1.WorkerToken;
 import java.util.List;
 import java.util.SortedMap;
@@ -71,8 +85,20 @@ public final class Codecs {
             of(JobOrigin.Directory.class, SharedDirectory.getDefaultInstance());
     public static final Codec<ResumeRequest, ResumeChanges> RESUME_REQUEST =
             of(ResumeRequest.class, ResumeChanges.getDefaultInstance());
-    public static final Codec<ResumeState.Outcome, ResumeOutcome> RESUME_OUTCOME =
-            of(ResumeState.Outcome.class, ResumeOutcome.getDefaultInstance());
+    public static final Codec<ResumeAnswer, ResumeFact> RESUME_ANSWER =
+            of(ResumeAnswer.class, ResumeFact.getDefaultInstance());
+    public static final Codec<KeptWork, KeptWorkFact> KEPT_WORK = of(KeptWork.class, KeptWorkFact.getDefaultInstance());
+    public static final Codec<FailureCause, FailureFact> FAILURE_CAUSE =
+            of(FailureCause.class, FailureFact.getDefaultInstance());
+    public static final Codec<Cause, CauseFact> CAUSE = of(Cause.class, CauseFact.getDefaultInstance());
+    public static final Codec<AssignmentReason, AssignmentFact> ASSIGNMENT_REASON =
+            of(AssignmentReason.class, AssignmentFact.getDefaultInstance());
+    public static final Codec<WorkerLoss, WorkerLossFact> WORKER_LOSS =
+            of(WorkerLoss.class, WorkerLossFact.getDefaultInstance());
+    public static final Codec<JobHistoryEvent, HistoryFact> HISTORY_EVENT =
+            of(JobHistoryEvent.class, HistoryFact.getDefaultInstance());
+    public static final Codec<ClusterEvent, JournalFact> CLUSTER_EVENT =
+            of(ClusterEvent.class, JournalFact.getDefaultInstance());
     public static final Codec<WorkerProfile, WorkerDetails> WORKER =
             of(WorkerProfile.class, WorkerDetails.getDefaultInstance());
     public static final Codec<PlanSummary, Plan> PLAN = of(PlanSummary.class, Plan.getDefaultInstance());

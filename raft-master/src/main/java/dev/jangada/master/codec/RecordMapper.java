@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -35,7 +36,7 @@ import java.util.function.Function;
  *   <li>A list needs a repeated field, a sorted map a map field, and an optional a field that can be absent.
  * </ul>
  *
- * <p>{@link Codecs} registers the exceptions to these rules. After that, a mapper is not changed and is thread-safe.
+ * <p>{@link Codecs} registers the exceptions to these rules. After that, a mapper is thread-safe.
  */
 final class RecordMapper {
     /** A component of a record, or a case of a sealed type. */
@@ -45,6 +46,11 @@ final class RecordMapper {
     private final Map<Member, Step<Object, Object>> checks = new HashMap<>();
     private final Map<Class<?>, StandIn> standIns = new HashMap<>();
     private final Map<Class<?>, Enum<?>> unspecified = new HashMap<>();
+
+    /** Many fields store the same type, such as a cause. Its layout is derived once. */
+    private final Map<Placement, Layout> layouts = new ConcurrentHashMap<>();
+
+    private record Placement(Class<?> type, Descriptor message) {}
 
     /** Stores a component or a case in a field of another name. */
     RecordMapper rename(Class<?> owner, String member, String field) {
@@ -88,6 +94,17 @@ final class RecordMapper {
      * @throws IllegalStateException if a component, a case or a constant has no counterpart of the right type
      */
     Layout layout(Class<?> type, Descriptor message) {
+        // This is not computeIfAbsent, because deriving a layout adds those of the components.
+        Placement key = new Placement(type, message);
+        Layout layout = layouts.get(key);
+        if (layout == null) {
+            layout = derive(type, message);
+            layouts.put(key, layout);
+        }
+        return layout;
+    }
+
+    private Layout derive(Class<?> type, Descriptor message) {
         StandIn standIn = standIns.get(type);
         if (standIn != null) {
             return new Layout.Replaced(standIn, layout(standIn.type(), message));

@@ -1,6 +1,6 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.policy.Availability;
+import dev.jangada.core.cause.Unavailability;
 import dev.jangada.protocol.DiskProbe;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import java.time.Duration;
@@ -14,12 +14,12 @@ public final class HangingWorkers {
     private HangingWorkers() {}
 
     /** Returns why the worker cannot work, or empty if it can. */
-    public static Optional<Availability.Reason> reason(WorkerMetrics metrics) {
+    public static Optional<Unavailability> reason(WorkerMetrics metrics) {
         if (metrics.getDiskStallMillis() >= DiskProbe.STALLED.toMillis()) {
-            return Optional.of(Availability.Reason.DISK_HANGS);
+            return Optional.of(Unavailability.DISK_HANGS);
         }
         return metrics.getExecutorSilentMillis() >= EXECUTOR_SILENCE.toMillis()
-                ? Optional.of(Availability.Reason.EXECUTOR_HANGS)
+                ? Optional.of(Unavailability.EXECUTOR_HANGS)
                 : Optional.empty();
     }
 }

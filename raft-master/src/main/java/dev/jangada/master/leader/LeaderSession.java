@@ -1,7 +1,7 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
@@ -104,11 +104,11 @@ public final class LeaderSession {
     }
 
     /**
-     * Records {@code event} in the journal, on a best-effort basis. The future says whether that worked and never
+     * Records an observation in the journal, on a best-effort basis. The future says whether that worked and never
      * fails.
      */
-    public CompletableFuture<Boolean> record(ClusterEvent event) {
-        return submit(new Command.RecordEvent(event)).handle((decided, failure) -> failure == null);
+    public CompletableFuture<Boolean> record(Observation observation) {
+        return submit(new Command.RecordEvent(observation)).handle((decided, failure) -> failure == null);
     }
 
     /** Queues a worker's Hello. */

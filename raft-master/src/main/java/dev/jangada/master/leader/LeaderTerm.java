@@ -3,6 +3,7 @@ package dev.jangada.master.leader;
 import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
@@ -15,6 +16,7 @@ import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.LeaderMessage;
@@ -399,16 +401,20 @@ public final class LeaderTerm {
             LOG.info("term={} all masters support log format {}; it is now in use", term, raised.format());
 
         } else if (fact instanceof Event.UploadFailed failed) {
-            LOG.warn("attempt={} term={} could not store its output: {}", failed.output(), term, failed.cause());
+            LOG.warn("attempt={} term={} could not store its output: {}", failed.output(), term, failed.error());
         } else if (fact instanceof Event.WorkerSuspected suspected) {
             // A restart is routine. It happens whenever an embedded run is resumed.
-            boolean isRestart = suspected.reason().startsWith("its process restarted");
+            boolean isRestart = suspected.reason().kind() == WorkerLoss.Kind.RESTARTED;
             (isRestart ? LOG.atInfo() : LOG.atWarn())
-                    .log("worker={} term={} is suspected: {}", suspected.worker(), term, suspected.reason());
+                    .log(
+                            "worker={} term={} is suspected: {}",
+                            suspected.worker(),
+                            term,
+                            CauseText.of(suspected.reason()));
         } else if (fact instanceof Event.WorkerReturned returned) {
             LOG.info("worker={} term={} has returned with its outputs", returned.worker(), term);
         } else if (fact instanceof Event.WorkerFenced fenced) {
-            LOG.info("worker={} term={} is fenced: {}", fenced.worker(), term, fenced.reason());
+            LOG.info("worker={} term={} is fenced: {}", fenced.worker(), term, CauseText.of(fenced.reason()));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.jangada.master.leader;
 
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.cause.Unavailability;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobOrigin.Directory;
 import dev.jangada.core.policy.Availability;
@@ -15,6 +16,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.ProbeRequest;
@@ -63,7 +65,7 @@ final class WorkerHealth {
     private final Map<WorkerId, Long> freeBytes = new TreeMap<>();
     private final Map<WorkerId, List<StorageOutage>> storageOutages = new TreeMap<>();
 
-    private final Map<WorkerId, Availability.Reason> hanging = new TreeMap<>();
+    private final Map<WorkerId, Unavailability> hanging = new TreeMap<>();
     private final Set<WorkerId> staleAddresses = new TreeSet<>();
 
     /** The last round of each trusted worker. */
@@ -121,11 +123,11 @@ final class WorkerHealth {
 
     /** Records whether a worker that answers can also work. */
     void checkedProgress(WorkerId worker, WorkerMetrics metrics) {
-        Optional<Availability.Reason> reason = HangingWorkers.reason(metrics);
-        Availability.Reason before = reason.isPresent() ? hanging.put(worker, reason.get()) : hanging.remove(worker);
+        Optional<Unavailability> reason = HangingWorkers.reason(metrics);
+        Unavailability before = reason.isPresent() ? hanging.put(worker, reason.get()) : hanging.remove(worker);
         if (!reason.equals(Optional.ofNullable(before))) {
             isStale = true;
-            reason.ifPresent(why -> LOG.warn("worker={} term={} cannot work: {}", worker, term, why.clause()));
+            reason.ifPresent(why -> LOG.warn("worker={} term={} cannot work: {}", worker, term, CauseText.of(why)));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
@@ -224,7 +225,11 @@ final class WorkerReports {
                                 .decode());
             case FAILED -> new Command.FailAttempt(attempt, worker, Codecs.FAILURE.decode(outcome.getFailed()));
             case RELEASED ->
-                new Command.ReleaseAttempt(attempt, worker, outcome.getReleased(), outcome.getExecutorKilled());
+                new Command.ReleaseAttempt(
+                        attempt,
+                        worker,
+                        new ReleaseReason.ByWorker(outcome.getReleased()),
+                        outcome.getExecutorKilled());
             case OUTCOME_NOT_SET -> throw new MalformedMessageException(attempt + " ended without an outcome");
         };
         if (outcome.hasCommitted()) {

@@ -2,7 +2,8 @@ package dev.jangada.master.view;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.core.Blob;
-import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PlanSummary;
@@ -13,7 +14,6 @@ import dev.jangada.core.state.Job;
 import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.StoredOutputs;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.master.codec.BlobCodec;
@@ -21,6 +21,8 @@ import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.text.CauseText;
+import dev.jangada.master.text.ResumeText;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.TraceIds;
 import dev.jangada.protocol.v1.Argument;
@@ -31,6 +33,7 @@ import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
+import dev.jangada.protocol.v1.ResumeOutcome;
 import dev.jangada.protocol.v1.StageInfo;
 import dev.jangada.protocol.v1.SuspensionInfo;
 import java.util.ArrayList;
@@ -133,17 +136,18 @@ public final class JobView {
                 .filter(step -> step.spec().from().size() == 0) // A resume may have listed the inputs again.
                 .flatMap(step -> step.plan().stream())
                 .forEach(plan -> info.setInputFiles(plan.inputFiles()).setInputBytes(plan.inputBytes()));
-        job.resume().outcome().map(Codecs.RESUME_OUTCOME::encode).ifPresent(info::setLastResume);
+        job.resume().outcome().map(JobView::resumeOutcome).ifPresent(info::setLastResume);
         job.resume()
                 .suspension()
                 .ifPresent(suspension -> info.setSuspension(SuspensionInfo.newBuilder()
                         .setSinceMillis(suspension.sinceMillis())
                         .setHeldUntilMillis(job.heldUntilMillis().orElse(0L))
-                        .setFinishedWork(ResumePoint.describeKept(job))
+                        .setFinishedWork(ResumeText.finishedWork(job))
+                        .setKept(Codecs.KEPT_WORK.encode(ResumePoint.finishedWork(job)))
                         .setUnstoredOutputs(StoredOutputs.unstored(job))
                         .addAllArtifacts(job.spec().artifacts())
                         .setWorkerOptions(BlobCodec.encode(job.spec().workerOptions()))));
-        job.failureCause().or(job.resume()::heldFailure).ifPresent(failureCause -> addFailure(info, failureCause));
+        job.failureCause().or(job.resume()::heldFailure).ifPresent(failureCause -> addFailure(info, job, failureCause));
         job.summarized()
                 .ifPresent(output -> info.clearStages()
                         .getSummarizedBuilder()
@@ -280,13 +284,30 @@ public final class JobView {
         return all == 0 ? 0 : done / all;
     }
 
-    /** Returns the display name of a task, such as {@code map 4}. */
-    public static String label(TaskKind kind, int index) {
-        return kind.name().toLowerCase(Locale.ROOT) + " " + index;
+    private static ResumeOutcome resumeOutcome(ResumeState.Outcome outcome) {
+        return ResumeOutcome.newBuilder()
+                .setToken(outcome.token())
+                .setRefused(outcome.answer().isRefused())
+                .setMessage(ResumeText.of(outcome.answer()))
+                .setAnswer(Codecs.RESUME_ANSWER.encode(outcome.answer()))
+                .build();
     }
 
-    private static void addFailure(JobInfo.Builder info, FailureCause cause) {
-        info.setReason(cause.describe()).setFailureLogTail(cause.logTail());
+    private static void addFailure(JobInfo.Builder info, Job job, FailureCause cause) {
+        // The state of a cancelled job already says what happened.
+        String reason = cause.reason() instanceof StopReason.Cancelled cancelled && cause.isCancellation()
+                ? CauseText.comment(cancelled)
+                : CauseText.DETAILED.of(cause);
+        info.setReason(reason)
+                .setFailure(Codecs.FAILURE_CAUSE.encode(cause).toBuilder()
+                        .clearLogTail()
+                        .clearException())
+                .setFailureLogTail(cause.logTail());
+        cause.task().ifPresent(task -> info.setTaskError(CauseText.DETAILED.of(task.cause())));
+        job.recentFailures().stream()
+                .filter(failed -> cause.attempt().equals(Optional.of(failed.attempt())))
+                .flatMap(failed -> failed.failure().record().stream())
+                .forEach(record -> info.setFailureRecord(record.where()));
         try {
             if (cause.exception().size() > 0) {
                 info.setFailureException(

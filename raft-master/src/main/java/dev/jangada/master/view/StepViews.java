@@ -9,6 +9,7 @@ import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepSummarizer;
 import dev.jangada.core.summary.StepSummary;
 import dev.jangada.core.value.StepsTaken;
+import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.v1.StepsInfo;
 import java.util.HashSet;
 import java.util.List;
@@ -56,7 +57,7 @@ public final class StepViews {
         if (taken.undone() > 0) {
             for (HistoryEntry entry : job.history()) {
                 if (entry.event() instanceof JobHistoryEvent.StepsUndone undone) {
-                    info.setRollbackCause(undone.cause());
+                    info.setRollbackCause(CauseText.DETAILED.of(undone.cause()));
                     undone.rollback()
                             .ifPresent(to -> info.setRollbackSteps(to.steps()).setRollbackIteration(to.iteration()));
                 }

@@ -1,18 +1,20 @@
 package dev.jangada.master.view;
 
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.v1.WorkerInfo;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Converts workers to their API messages. */
 public final class WorkerView {
@@ -45,7 +47,12 @@ public final class WorkerView {
                 .setDetails(Codecs.WORKER.encode(worker.profile()))
                 .setLiveAttempts(worker.live().size())
                 .setOutputs(worker.neededOutputs())
-                .setReason(worker.reason().isEmpty() ? String.join("; ", exclusion.reasons(worker)) : worker.reason());
+                .setReason(worker.loss()
+                        .map(CauseText::of)
+                        .orElseGet(() -> exclusion.reasons(worker).stream()
+                                .map(CauseText.DETAILED::of)
+                                .collect(Collectors.joining("; "))));
+        worker.loss().map(Codecs.WORKER_LOSS::encode).ifPresent(info::setLoss);
         soft.contact(worker.id())
                 .ifPresent(contact -> info.setAttached(contact.isAttached())
                         .setLastHeardMillisAgo(Math.max(0, nowMillis - contact.heardMillis())));

@@ -88,7 +88,7 @@ class UploadSpaceTest {
     }
 
     private void end(JobId job) {
-        core.propose(1, List.of(new Command.CancelJob(job, "done", true))).join();
+        core.propose(1, List.of(new Command.CancelJob(job, "", "done", true))).join();
     }
 
     private String unused(String user, int units) throws IOException {

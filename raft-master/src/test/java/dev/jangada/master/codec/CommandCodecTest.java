@@ -42,8 +42,8 @@ class CommandCodecTest {
         LoggedCommand logged = Codecs.COMMAND.encode(command);
         Message body = (Message)
                 logged.getField(logged.getAllFields().keySet().iterator().next());
-        assertThat(body.getAllFields().keySet())
-                .containsExactlyInAnyOrderElementsOf(body.getDescriptorForType().getFields());
+        assertThat(body.getDescriptorForType().getFields())
+                .allMatch(field -> body.getAllFields().containsKey(field) || field.getRealContainingOneof() != null);
     }
 
     @Test

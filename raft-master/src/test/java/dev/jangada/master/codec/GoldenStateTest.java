@@ -16,10 +16,10 @@ class GoldenStateTest {
     private static final String KIND = "state";
     private static final String NEWEST = "v1";
 
-    /** An artificial state in which every component differs from its default. */
+    /** A small artificial state in which every component differs from its default. */
     @BeforeAll
     static void create() throws Exception {
-        ClusterImage image = (ClusterImage) new RecordFiller().fill(ClusterImage.class);
+        ClusterImage image = (ClusterImage) RecordFiller.ofShortLists().fill(ClusterImage.class);
         GoldenFiles.createIfAsked(
                 GoldenFiles.version(KIND, NEWEST).resolve("state.bin"),
                 Codecs.STATE.encode(image).toByteArray());

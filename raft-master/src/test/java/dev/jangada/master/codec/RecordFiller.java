@@ -20,18 +20,23 @@ import java.util.stream.Stream;
  * Creates records whose components all have distinct non-default values, which exposes a codec that omits one. It
  * cycles through enum constants and the subtypes of sealed interfaces.
  */
-final class RecordFiller {
+public final class RecordFiller {
     private final int changed;
     private final int elements;
     private int count;
 
-    RecordFiller() {
+    public RecordFiller() {
         this(-1, 3);
     }
 
     private RecordFiller(int changed, int elements) {
         this.changed = changed;
         this.elements = elements;
+    }
+
+    /** Returns a filler whose lists have one element. */
+    static RecordFiller ofShortLists() {
+        return new RecordFiller(-1, 1);
     }
 
     /** Returns a filler of short lists that gives another value at one position, counted from 1. */
@@ -44,7 +49,7 @@ final class RecordFiller {
         return count;
     }
 
-    Object fill(Type type) {
+    public Object fill(Type type) {
         if (type instanceof ParameterizedType generic) {
             Type element = generic.getActualTypeArguments()[0];
             if (generic.getRawType() == SortedMap.class) {

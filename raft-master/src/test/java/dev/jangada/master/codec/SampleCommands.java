@@ -12,11 +12,12 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
-import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.command.HoldPolicy;
@@ -33,6 +34,8 @@ import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.journal.EventKind;
+import dev.jangada.core.journal.Observation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,13 +115,13 @@ public final class SampleCommands {
                 new Command.DrainWorker(WORKER),
                 new Command.Revoke("user/ana", 1_700_000_000_000L),
                 new Command.ResumeWorker(WORKER),
-                new Command.RecordEvent(new ClusterEvent(EventKind.DISK_FULL, "worker/w1", "It has room.", true)),
-                new Command.SuspectWorker(REF, "silent", List.of(new LogTail(MAP_ATTEMPT, "tail"))),
+                new Command.RecordEvent(new Observation.ProblemEnded(EventKind.DISK_FULL, "worker/w1")),
+                new Command.SuspectWorker(REF, WorkerLoss.silentFor(5_000), List.of(new LogTail(MAP_ATTEMPT, "tail"))),
                 new Command.GiveUpOutputs(MAP_ATTEMPT.task().job(), REF),
-                new Command.FenceWorker(REF, "silent"),
+                new Command.FenceWorker(REF, WorkerLoss.silentFor(5_000)),
                 new Command.RetireWorker(WORKER),
                 new Command.ForgetWorker(REF),
-                new Command.CancelJob(JOB, "it hangs", true),
+                new Command.CancelJob(JOB, "ana", "it hangs", true),
                 new Command.TimeOutAttempt(MAP_ATTEMPT, REF, 600_001, "about to wait"),
                 new Command.ExpireJob(JOB),
                 new Command.SetPriority(JOB, Priority.HIGH),
@@ -134,14 +137,16 @@ public final class SampleCommands {
                                 true,
                                 List.of(new JobSpec.Argument("script", "fixed")),
                                 Blob.copyOf(new byte[] {8, 1}))),
-                new Command.AssignAttempt(MAP_ATTEMPT.task(), REF, "slow", true, List.of(REDUCE_ATTEMPT)),
+                new Command.AssignAttempt(
+                        MAP_ATTEMPT.task(), REF, AssignmentReason.MOST_FREE_SLOTS, true, List.of(REDUCE_ATTEMPT)),
                 new Command.StartAttempt(MAP_ATTEMPT, REF),
                 new Command.RequestCommit(MAP_ATTEMPT, REF),
                 new Command.AddSplits(MAP_ATTEMPT, REF, 4, List.of(Blob.copyOf(new byte[] {9}), Blob.EMPTY)),
-                new Command.ReleaseAttempt(MAP_ATTEMPT, REF, "drained", true),
-                new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.MISSING, "404"),
-                new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.CORRUPT, "crc"),
-                new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.UNREACHABLE, "refused"),
+                new Command.ReleaseAttempt(MAP_ATTEMPT, REF, new ReleaseReason.ByWorker("drained"), true),
+                new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.MISSING, "404", 7),
+                new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.CORRUPT, "crc", 7),
+                new Command.ReportOutputLost(
+                        REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.UNREACHABLE, "refused", 7),
                 new Command.ReportUpload(MAP_ATTEMPT, REF, UploadResult.FAILED, "full"),
                 new Command.BeginTerm("m1", 800),
                 new Command.RaiseFormat(LogFormat.latest()),

@@ -9,6 +9,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
@@ -67,7 +69,7 @@ public final class SampleSteps {
                 W2,
                 new AttemptResult.Intermediate(counters(1), 9, 1, ShuffleSize.NONE));
         story.plan(StepId.parse("job-1-2"), 0, 1, next(3, StepId.first(job)));
-        story.commands.add(new Command.FenceWorker(W2, "silent"));
+        story.commands.add(new Command.FenceWorker(W2, WorkerLoss.silentFor(5_000)));
         story.step(StepId.parse("job-1-3"), next(2));
         story.step(StepId.parse("job-1-4"), next(3, StepId.parse("job-1-3")));
         story.plan(StepId.parse("job-1-5"), 0, 1, Optional.empty());
@@ -104,7 +106,7 @@ public final class SampleSteps {
         AttemptId second = new TaskId(StepId.parse(job + "-2"), TaskKind.REDUCE, 0).attempt(0);
         commands.add(new Command.ReportUpload(second, W1, UploadResult.REFUSED, "no rights"));
         TaskId reader = new TaskId(StepId.parse(job + "-3"), TaskKind.PLAN, 0);
-        commands.add(new Command.AssignAttempt(reader, W1, "free"));
+        commands.add(new Command.AssignAttempt(reader, W1, AssignmentReason.MOST_FREE_SLOTS));
         commands.add(new Command.ReportOutputLost(reader.attempt(0), W1, second, FetchErrorKind.MISSING, "not there"));
     }
 
@@ -134,14 +136,14 @@ public final class SampleSteps {
 
     private void fail(StepId step) {
         TaskId reduce = new TaskId(step, TaskKind.REDUCE, 0);
-        commands.add(new Command.AssignAttempt(reduce, W1, "free"));
+        commands.add(new Command.AssignAttempt(reduce, W1, AssignmentReason.MOST_FREE_SLOTS));
         commands.add(new Command.FailAttempt(
                 reduce.attempt(0), W1, new Failure(Failure.Kind.USER_CODE, "no number", "last words")));
     }
 
     private void plan(StepId step, int maps, int reduces, Optional<NextStep> next) {
         AttemptId plan = new TaskId(step, TaskKind.PLAN, 0).attempt(0);
-        commands.add(new Command.AssignAttempt(plan.task(), W1, "free"));
+        commands.add(new Command.AssignAttempt(plan.task(), W1, AssignmentReason.MOST_FREE_SLOTS));
         commands.add(new Command.AddSplits(plan, W1, 0, Collections.nCopies(maps, Blob.copyOf(new byte[] {1}))));
         PlanSummary summary = new PlanSummary(maps, reduces, true, true, Blob.EMPTY, 1, 1)
                 .withLabel(Optional.of(new StepLabel("count (Visits.java:18)", Optional.of(5), 0, 0)));
@@ -150,7 +152,7 @@ public final class SampleSteps {
 
     private void commit(StepId step, TaskKind kind, int index, WorkerRef by, AttemptResult result) {
         TaskId task = new TaskId(step, kind, index);
-        commands.add(new Command.AssignAttempt(task, by, "free"));
+        commands.add(new Command.AssignAttempt(task, by, AssignmentReason.MOST_FREE_SLOTS));
         commands.add(new Command.CommitAttempt(task.attempt(0), by, result, SampleCommands.STATISTICS));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
+import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.event.RetryReason;
@@ -14,15 +15,14 @@ import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.ClusterImage;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.value.FailureCause;
+import dev.jangada.protocol.v1.FailureFact;
+import dev.jangada.protocol.v1.HistoryFact;
 import dev.jangada.protocol.v1.SavedAttempt;
-import dev.jangada.protocol.v1.SavedFailureCause;
 import dev.jangada.protocol.v1.SavedHistoryEntry;
 import dev.jangada.protocol.v1.SavedJob;
 import dev.jangada.protocol.v1.SavedStage;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SavedStep;
-import dev.jangada.protocol.v1.SavedTaskRequeued;
 import dev.jangada.protocol.v1.SavedWorker;
 import dev.jangada.testsupport.Slow;
 import java.util.List;
@@ -69,7 +69,7 @@ class StateCodecTest {
 
     private record InWorker(WorkerState state) {}
 
-    private record InCause(FailureCause.Kind kind) {}
+    private record InCause(StopReason.Limit limit) {}
 
     private record InRetry(RetryReason reason) {}
 
@@ -84,8 +84,9 @@ class StateCodecTest {
                 SavedStage.getDefaultInstance());
         assertSurvive(AttemptState.values(), InAttempt::new, InAttempt.class, SavedAttempt.getDefaultInstance());
         assertSurvive(WorkerState.values(), InWorker::new, InWorker.class, SavedWorker.getDefaultInstance());
-        assertSurvive(FailureCause.Kind.values(), InCause::new, InCause.class, SavedFailureCause.getDefaultInstance());
-        assertSurvive(RetryReason.values(), InRetry::new, InRetry.class, SavedTaskRequeued.getDefaultInstance());
+        assertSurvive(
+                StopReason.Limit.values(), InCause::new, InCause.class, FailureFact.TaskFailed.getDefaultInstance());
+        assertSurvive(RetryReason.values(), InRetry::new, InRetry.class, HistoryFact.TaskRequeued.getDefaultInstance());
     }
 
     private static <E, V, M extends Message> void assertSurvive(

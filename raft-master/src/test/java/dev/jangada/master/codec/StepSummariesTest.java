@@ -12,6 +12,7 @@ import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
@@ -99,7 +100,7 @@ class StepSummariesTest {
     }
 
     private void run(TaskId task, long millis, AttemptResult result) {
-        apply(new Command.AssignAttempt(task, WORKER, "free"));
+        apply(new Command.AssignAttempt(task, WORKER, AssignmentReason.MOST_FREE_SLOTS));
         nowMillis += millis;
         apply(new Command.CommitAttempt(
                 task.attempt(0),

@@ -14,6 +14,7 @@ import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.NotLeadingException;
+import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -343,8 +344,8 @@ class LeaderSessionTest {
                         .build());
         await().until(() -> stateOf(job) == JobState.FAILING || stateOf(job) == JobState.FAILED);
 
-        String cause = core.read(state ->
-                state.job(job).orElseThrow().failureCause().orElseThrow().describe());
+        String cause = core.read(state -> CauseText.DETAILED.of(
+                state.job(job).orElseThrow().failureCause().orElseThrow()));
         assertThat(cause).contains("splits are added at index 3");
     }
 

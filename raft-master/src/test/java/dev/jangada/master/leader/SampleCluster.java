@@ -12,6 +12,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
@@ -104,7 +105,7 @@ public final class SampleCluster {
                 "count", JobSpec.Program.builtIn("d"), List.of(), List.of(), List.of(), Optional.empty(), options);
         apply(
                 new Command.SubmitJob(id.value(), spec.with(new JobOrigin(submitter, new TreeMap<>(labels)))),
-                new Command.AssignAttempt(plan, W1, "test"),
+                new Command.AssignAttempt(plan, W1, AssignmentReason.MOST_FREE_SLOTS),
                 new Command.CommitAttempt(
                         plan.attempt(0),
                         W1,
@@ -118,7 +119,9 @@ public final class SampleCluster {
     public AttemptId start(Job job, int reduce, WorkerRef worker) {
         TaskId task = new TaskId(job.id(), TaskKind.REDUCE, reduce);
         AttemptId attempt = task.attempt(job.task(task).map(Task::started).orElse(0));
-        apply(new Command.AssignAttempt(task, worker, "test"), new Command.StartAttempt(attempt, worker));
+        apply(
+                new Command.AssignAttempt(task, worker, AssignmentReason.MOST_FREE_SLOTS),
+                new Command.StartAttempt(attempt, worker));
         return attempt;
     }
 

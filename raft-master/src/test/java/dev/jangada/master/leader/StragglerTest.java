@@ -12,6 +12,7 @@ import dev.jangada.core.state.Task;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
+import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptProgress;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -137,13 +138,16 @@ class StragglerTest {
         assertThat(speculative.getSplit()).isEqualTo(slow.getSplit());
         pass(12_000, Optional.empty());
         assertThat(attempts()).as("one speculative attempt at a time").hasSize(2);
-        assertThat(attempts().get(1).reason()).contains("job-1/map/0/0 on w1@1 has given no sign of life");
+        assertThat(CauseText.DETAILED.of(attempts().get(1).reason()))
+                .contains("job-1/map/0/0 on w1@1 has given no sign of life");
 
         succeed(w2, speculative);
         assertThat(w1.stopped()).containsExactly(slow.getAttempt());
         assertThat(w2.settled()).contains(second);
         succeed(w1, slow); // This result arrives too late.
-        assertThat(attempts()).extracting(Attempt::endReason).containsExactly("job-1/map/0/1 committed first", "");
+        assertThat(attempts())
+                .extracting(CauseText.DETAILED::endOf)
+                .containsExactly("job-1/map/0/1 committed first", "");
         Assignment reduce = w1.waitingAssignments() > 0 ? w1.next() : w2.next();
         assertThat(reduce.getAttempt().getStage()).isEqualTo(TaskStage.REDUCE);
     }
@@ -173,7 +177,8 @@ class StragglerTest {
         assertThat(w1.stopped()).containsExactly(map.getAttempt());
         assertThat(w2.next().getAttempt())
                 .isEqualTo(map.getAttempt().toBuilder().setNumber(1).build());
-        assertThat(attempts().get(0).endReason()).contains("no progress for 3", "attempt timeout is 3000 ms");
+        assertThat(CauseText.DETAILED.endOf(attempts().get(0)))
+                .contains("no progress for 3", "attempt timeout is 3000 ms");
         List<FailedAttempt> failures =
                 core.read(state -> List.copyOf(state.jobs().iterator().next().recentFailures()));
         assertThat(failures).extracting(failed -> failed.failure().logTail()).containsExactly("about to wait");

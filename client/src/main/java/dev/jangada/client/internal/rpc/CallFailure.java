@@ -167,6 +167,7 @@ record CallFailure(
             case INVALID -> Reason.INVALID;
             case UNAUTHENTICATED, FORBIDDEN -> Reason.NOT_ALLOWED;
             case LIMIT -> Reason.LIMIT;
+            case NO_SPACE -> Reason.NO_SPACE;
             case DATA_LOSS -> Reason.DATA_LOSS;
             case OVERLOADED -> Reason.OVERLOADED;
             case NOT_LEADER, NOT_READY, INTERNAL, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED -> Reason.INTERNAL;

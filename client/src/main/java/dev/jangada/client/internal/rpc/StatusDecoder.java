@@ -13,8 +13,10 @@ import dev.jangada.client.WorkerStatus;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.AttemptInfo;
+import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.FailoverInfo;
+import dev.jangada.protocol.v1.FailureFact;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
@@ -31,6 +33,7 @@ import dev.jangada.protocol.v1.WorkerInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -40,20 +43,7 @@ import java.util.stream.Stream;
 /** Converts protobuf responses to the records of the public client API. */
 public final class StatusDecoder {
 
-    private static final String CANCELLED = "cancelled";
-
     private StatusDecoder() {}
-
-    /** Returns the reason without its "cancelled" prefix, which would repeat the state. */
-    private static String reason(JobInfo info) {
-        String reason = info.getReason();
-        boolean isCancelled = info.getState() == JobPhase.CANCELLING || info.getState() == JobPhase.CANCELLED;
-        if (!isCancelled || !reason.startsWith(CANCELLED)) {
-            return reason;
-        }
-        String rest = reason.substring(CANCELLED.length());
-        return rest.startsWith(": ") ? rest.substring(2) : rest.isEmpty() ? rest : reason;
-    }
 
     /** Converts a job. */
     public static JobStatus job(JobInfo info) {
@@ -67,7 +57,9 @@ public final class StatusDecoder {
                 program(info.getProgram()),
                 state(info.getState()),
                 JobRequests.decode(info.getPriority()),
-                reason(info),
+                info.getReason(),
+                failedTask(info),
+                info.getFailure().getOutcomeUnknown(),
                 info.getProgress(),
                 info.hasRemainingMillis()
                         ? Optional.of(new JobStatus.Remaining(
@@ -99,6 +91,19 @@ public final class StatusDecoder {
                         .filter(output -> info.hasSummarized())
                         .map(output ->
                                 new JobStatus.OutputTotals(output.getParts(), output.getRecords(), output.getBytes())));
+    }
+
+    private static Optional<JobStatus.FailedTask> failedTask(JobInfo info) {
+        FailureFact.TaskFailed task = info.getFailure().getTaskFailed();
+        boolean isPermanent = task.getLimit() == FailureFact.Limit.PERMANENT_FAILURE;
+        if (!isPermanent && task.getLimit() != FailureFact.Limit.FAILURE_BUDGET_SPENT) {
+            return Optional.empty();
+        }
+        AttemptRef last = task.getAttempt();
+        String attempt = last.getJob() + "/" + last.getStage().name().toLowerCase(Locale.ROOT) + "/" + last.getIndex()
+                + "/" + last.getNumber();
+        return Optional.of(new JobStatus.FailedTask(
+                attempt, task.getWorker().getWorker(), isPermanent ? 1 : task.getCount(), info.getTaskError()));
     }
 
     private static JobStatus.Suspension suspension(SuspensionInfo info) {

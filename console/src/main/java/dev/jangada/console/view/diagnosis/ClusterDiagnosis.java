@@ -1,9 +1,8 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
-import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
@@ -12,6 +11,7 @@ import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.replication.NodeClocks;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.ResponseHeader;
@@ -111,7 +111,7 @@ public final class ClusterDiagnosis {
     /** Returns the current problems, most severe first. Only a few job problems of each kind are included. */
     public static List<Problem> problems(ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {
         List<Problem> problems = new MasterProblems(masters).all();
-        problems.addAll(WorkerProblems.all(state, soft, nowMillis));
+        problems.addAll(WorkerProblems.all(state, soft, masters, nowMillis));
         problems.addAll(ConnectivityProblems.all(state, soft, masters));
         problems.addAll(SecurityProblems.problems(state, soft, masters));
         problems.addAll(clockProblems(soft.clockErrors(masters)));
@@ -134,11 +134,6 @@ public final class ClusterDiagnosis {
                 .flatMap(job -> Skew.problem(job, state, soft).stream())
                 .limit(JOBS_NAMED)
                 .forEach(problems::add);
-        masters.stream()
-                .map(MasterInfo::getRestartCommand)
-                .filter(command -> !command.isEmpty())
-                .findFirst()
-                .ifPresent(command -> problems.replaceAll(problem -> withRestart(problem, command)));
         problems.sort(Comparator.comparingInt(Problem::getSeverityValue).reversed());
         return problems;
     }
@@ -162,24 +157,6 @@ public final class ClusterDiagnosis {
             }
         }
         return unrepaired;
-    }
-
-    /**
-     * Suggests the configured restart command for a process that may have stopped. The master cannot work that command
-     * out by itself.
-     */
-    private static Problem withRestart(Problem problem, String command) {
-        boolean mayHaveStopped = problem.getKind().equals(EventKind.MASTER_DOWN.name())
-                ? problem.getCommand().isEmpty()
-                : problem.getKind().equals(EventKind.WORKER_LOST.name())
-                        && problem.getCommand().startsWith("jangada worker ");
-        if (!mayHaveStopped) {
-            return problem;
-        }
-        return problem.toBuilder()
-                .setRemedy(problem.getRemedy().replaceFirst(" again[^.]*[.:]$", " again:"))
-                .setCommand(command.replace("{}", Problems.id(problem.getSubject())))
-                .build();
     }
 
     /**

@@ -1,11 +1,11 @@
 package dev.jangada.console.view.diagnosis;
 
 import dev.jangada.api.internal.text.PrintableText;
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.cause.Unavailability;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.DirectoryTable;
 import dev.jangada.core.policy.StallDetector;
@@ -15,6 +15,8 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.text.CauseText;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.WorkerMetrics;
@@ -65,10 +67,10 @@ public final class ConnectivityProblems {
         storage(soft.availability().storageOutages().stream().filter(outage -> outage.affects(job.spec())))
                 .forEach(problem -> findings.add(problem.getMessage()));
         soft.availability().unavailable().entrySet().stream()
-                .filter(worker -> worker.getValue() != Availability.Reason.CUT_OFF)
+                .filter(worker -> worker.getValue() != Unavailability.CUT_OFF)
                 .limit(MAX_SUBJECTS)
-                .forEach(worker -> findings.add("Worker " + worker.getKey() + " gets no tasks: "
-                        + worker.getValue().clause() + "."));
+                .forEach(worker -> findings.add(
+                        "Worker " + worker.getKey() + " gets no tasks: " + CauseText.of(worker.getValue()) + "."));
         return findings;
     }
 
@@ -121,17 +123,17 @@ public final class ConnectivityProblems {
     private static List<Problem> slowLinks(Availability availability) {
         return availability.slowLinks().entrySet().stream()
                 .limit(MAX_SUBJECTS)
-                .map(link -> Problems.of(
+                .map(link -> Problems.drain(
                         EventKind.WORKER_EXCLUDED,
-                        "worker/" + link.getKey(),
+                        link.getKey(),
                         String.format(
                                 Locale.ROOT,
                                 "The network link of worker %s is slow: about %.1f Mbit/s. Tasks that read from it wait.",
                                 link.getKey(),
                                 link.getValue() / 1_000.0),
                         "Check the interface, the cable and any traffic limits of its host. Until the link recovers, jobs"
-                                + " run on the other workers. To take the worker out of service:",
-                        "jangada workers drain " + link.getKey()))
+                                + " run on the other workers.",
+                        "To take the worker out of service:"))
                 .toList();
     }
 
@@ -143,9 +145,9 @@ public final class ConnectivityProblems {
                 .values()
                 .stream()
                 .limit(MAX_SUBJECTS)
-                .map(all -> Problems.of(
+                .map(all -> Problems.drain(
                         EventKind.WORKER_EXCLUDED,
-                        "worker/" + all.get(0).worker(),
+                        all.get(0).worker(),
                         "Worker " + all.get(0).worker() + " cannot use "
                                 + all.stream()
                                         .map(outage -> outage.directory().path() + " (" + outage.error() + ")")
@@ -154,8 +156,8 @@ public final class ConnectivityProblems {
                                         .collect(Collectors.joining(", "))
                                 + ", which other workers can.",
                         "Mount the shared file system there as on the other hosts. Until then, jobs with these paths run"
-                                + " on the other workers. To take the worker out of service:",
-                        "jangada workers drain " + all.get(0).worker()))
+                                + " on the other workers.",
+                        "To take the worker out of service:"))
                 .toList();
     }
 
@@ -211,7 +213,7 @@ public final class ConnectivityProblems {
                         + cut.to().id() + " at " + cut.to().address() + " (" + cut.error() + ")")
                 .collect(Collectors.joining("; "));
         int more = cuts.size() - MAX_LINKS_NAMED;
-        boolean isCutOff = availability.unavailable().get(worker) == Availability.Reason.CUT_OFF;
+        boolean isCutOff = availability.unavailable().get(worker) == Unavailability.CUT_OFF;
         boolean isOfMasters = cuts.stream().allMatch(cut -> cut.to().worker().isEmpty());
         return Problems.of(
                 EventKind.LINK_DOWN,
@@ -253,6 +255,7 @@ public final class ConnectivityProblems {
     /** Returns a sentence that quotes {@code failed}, with a leading space. */
     static String lastFailure(FailedAttempt failed) {
         return " The last failure, on " + failed.worker().worker() + ": "
-                + Limits.truncate(failed.failure().message(), Limits.LOCATION_LENGTH) + ".";
+                + Phrases.sentence(
+                        Limits.truncate(CauseText.PLAIN.of(failed.failure().cause()), Limits.LOCATION_LENGTH));
     }
 }

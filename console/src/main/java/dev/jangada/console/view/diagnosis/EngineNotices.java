@@ -1,11 +1,11 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.console.view.Phrases;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Stage;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

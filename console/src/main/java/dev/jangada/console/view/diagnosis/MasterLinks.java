@@ -1,6 +1,6 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.console.view.Phrases;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerLink;
 import dev.jangada.protocol.v1.Reachability;

@@ -1,9 +1,9 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.master.ratis.ReplicaHealth;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.DiskProbe;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.MasterInfo;
@@ -183,6 +183,8 @@ final class MasterProblems {
     private Problem missing(MasterInfo master) {
         String name = "Master " + master.getId();
         String subject = "master/" + master.getId();
+        String restart = Problems.restartCommand(masters, master.getId());
+        String startAgain = restart.isEmpty() ? "start it again." : "start it again:";
         if (links.hasStopped(master)) {
             String meaning = spare() == 0
                     ? ": losing one more master stops the cluster"
@@ -192,8 +194,8 @@ final class MasterProblems {
                     subject,
                     name + " is down" + (spare() < 0 ? "" : meaning) + ".",
                     "Only if its disk is lost, replace it with 'jangada masters replace " + master.getId()
-                            + " NEW=RAFT/API/HTTP'. Otherwise start it again.",
-                    "");
+                            + " NEW=RAFT/API/HTTP'. Otherwise " + startAgain,
+                    restart);
         }
         String risk = spare() == 0 ? " Losing one more master may stop the cluster." : "";
         List<String> witnesses = links.witnesses(master);
@@ -203,8 +205,8 @@ final class MasterProblems {
                         subject,
                         name + " cannot be reached: " + links.failures(master) + "." + risk,
                         "It may have stopped, or it may be cut off. Check its host and the network ('jangada doctor')."
-                                + " If it has stopped, start it again.",
-                        "")
+                                + " If it has stopped, " + startAgain,
+                        restart)
                 : Problems.of(
                         EventKind.MASTER_DOWN,
                         subject,

@@ -1,10 +1,10 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.CertificateInfo;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
@@ -30,16 +30,22 @@ final class SecurityProblems {
                         .ifPresent(told -> all.put("worker/" + worker.id(), told.getCertificate())));
         return all.entrySet().stream()
                 .filter(each -> !each.getValue().getWarning().isEmpty())
-                .map(each -> Problems.of(
-                        EventKind.CERTIFICATE_EXPIRING,
-                        each.getKey(),
-                        each.getValue().getWarning(),
-                        "Put new files in its --security directory; no restart is "
-                                + "needed. On the host that has the CA, run:",
-                        "jangada security "
-                                + (each.getValue().getWarning().startsWith("The CA") ? "rotate add" : "renew")
-                                + " --ca DIR"))
+                .map(each -> expiring(each.getKey(), each.getValue()))
                 .toList();
+    }
+
+    private static Problem expiring(String subject, CertificateInfo certificate) {
+        boolean isOfAuthority = certificate.getAuthorityExpiring();
+        return Problems.of(
+                        EventKind.CERTIFICATE_EXPIRING,
+                        subject,
+                        certificate.getWarning(),
+                        "Put new files in its --security directory; no restart is needed. On the host that has the CA, run:",
+                        "jangada security " + (isOfAuthority ? "rotate add" : "renew") + " --ca DIR")
+                .toBuilder()
+                .setAction(isOfAuthority ? Problem.Action.ROTATE_AUTHORITY : Problem.Action.ACTION_UNSPECIFIED)
+                .setExpiresAtMillis(certificate.getExpiresAtMillis())
+                .build();
     }
 
     static List<String> warnings(ClusterState state, SoftState soft, List<MasterInfo> masters) {

@@ -1,11 +1,11 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.function.Function;
  * safe to follow. Events and metrics use the unmerged list, which has one problem per subject.
  */
 final class SharedCauses {
-    private static final String DRAIN = "jangada workers drain ";
+
     private static final int MAX_OTHER_SUBJECTS = 1_000;
 
     private SharedCauses() {}
@@ -92,18 +92,9 @@ final class SharedCauses {
     }
 
     private static boolean haveOneAuthority(Problem first, Problem other) {
-        return isAuthorityEnding(first)
-                && isAuthorityEnding(other)
-                && end(first).equals(end(other));
-    }
-
-    private static boolean isAuthorityEnding(Problem problem) {
-        return is(problem, EventKind.CERTIFICATE_EXPIRING)
-                && problem.getMessage().startsWith("The CA");
-    }
-
-    private static String end(Problem problem) {
-        return problem.getMessage().substring(problem.getMessage().lastIndexOf(' '));
+        return first.getAction() == Problem.Action.ROTATE_AUTHORITY
+                && other.getAction() == Problem.Action.ROTATE_AUTHORITY
+                && first.getExpiresAtMillis() == other.getExpiresAtMillis();
     }
 
     private static Problem.Builder authority(List<Problem> group) {
@@ -121,24 +112,26 @@ final class SharedCauses {
                 .filter(worker -> worker.state() == WorkerState.ACTIVE)
                 .count();
         long drains = problems.stream()
-                .map(Problem::getCommand)
-                .filter(command -> command.startsWith(DRAIN))
+                .filter(SharedCauses::drains)
+                .map(Problem::getSubject)
                 .distinct()
                 .count();
         return 2 * drains <= active
                 ? problems
                 : problems.stream()
-                        .map(problem -> problem.getCommand().startsWith(DRAIN) ? withoutDrain(problem) : problem)
+                        .map(problem -> drains(problem) ? withoutDrain(problem) : problem)
                         .toList();
     }
 
-    /** Replaces the drain command and the last clause of the suggested fix, which introduces that command. */
+    private static boolean drains(Problem problem) {
+        return problem.getAction() == Problem.Action.DRAIN_WORKER;
+    }
+
     private static Problem withoutDrain(Problem problem) {
-        String remedy = problem.getRemedy();
-        int end = Math.max(remedy.lastIndexOf(". "), remedy.lastIndexOf("; "));
         return problem.toBuilder()
-                .setRemedy((end < 0 ? "" : remedy.substring(0, end) + ". ")
-                        + "Do not drain it: too few workers would be left. Check the cluster:")
+                .setRemedy(problem.getAdvice() + " Do not drain it: too few workers would be left. Check the cluster:")
+                .clearAction()
+                .clearAdvice()
                 .setCommand(Problems.DOCTOR)
                 .build();
     }

@@ -1,7 +1,6 @@
 package dev.jangada.console.view.diagnosis;
 
 import dev.jangada.console.view.Finding;
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
@@ -9,7 +8,7 @@ import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptStatistics;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
@@ -20,6 +19,7 @@ import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.StageDistribution;
 import java.util.Comparator;

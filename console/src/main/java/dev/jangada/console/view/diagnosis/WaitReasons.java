@@ -3,10 +3,9 @@ package dev.jangada.console.view.diagnosis;
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
 import dev.jangada.console.view.AttemptsView;
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
-import dev.jangada.core.command.EventKind;
 import dev.jangada.core.decide.FairShares;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.DiskSpace;
@@ -19,6 +18,8 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.text.CauseText;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.v1.Problem;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ public final class WaitReasons {
         if (awaited.isPresent()) {
             return List.of("The job is waiting for worker " + awaited.get().id()
                     + ", which has finished outputs that it needs ("
-                    + awaited.get().reason()
+                    + CauseText.of(awaited.get().loss().orElseThrow())
                     + "). If the worker does not return soon, another worker computes them again.");
         }
         long ready = ready(job);

@@ -1,10 +1,11 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.ClusterEvent;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Journal;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.Severity;
 import java.util.HashMap;
@@ -50,8 +51,8 @@ public final class WorkerLosses {
         var election = journal.entries(EventKind.ELECTION).lowerEntry(loss.sequence());
         return election != null
                 && loss.timeMillis() - election.getValue().timeMillis() <= AFTER_ELECTION_MILLIS
-                && !loss.event().text().contains("a new process registered")
-                && !loss.event().text().contains("its process restarted")
+                && loss.event() instanceof ClusterEvent.WorkerLost lost
+                && !lost.loss().isNewProcess()
                 && journal.entries(EventKind.WORKER_JOINED).subMap(election.getKey(), loss.sequence()).values().stream()
                         .noneMatch(joined ->
                                 joined.event().subject().equals(loss.event().subject()));

@@ -1,12 +1,11 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.cause.Unavailability;
 import dev.jangada.core.command.Failure;
+import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.WorkerState;
-import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -14,8 +13,11 @@ import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.master.leader.HangingWorkers;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.text.CauseText;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.Severity;
 import dev.jangada.protocol.v1.WorkerMetrics;
@@ -33,7 +35,7 @@ final class WorkerProblems {
 
     private WorkerProblems() {}
 
-    static List<Problem> all(ClusterState state, SoftState soft, long nowMillis) {
+    static List<Problem> all(ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {
         List<Problem> problems = new ArrayList<>();
         if (state.workers().stream().noneMatch(worker -> worker.state() == WorkerState.ACTIVE)) {
             problems.add(none(state, soft));
@@ -51,12 +53,12 @@ final class WorkerProblems {
         Map<WorkerId, String> excludedFromJobs = excludedFromJobs(state, exclusion);
         for (Worker worker : state.workers()) {
             String subject = "worker/" + worker.id();
-            String drain = "jangada workers drain " + worker.id();
+
             int lost = losses.alone(subject);
             if (lost >= WorkerLosses.REPEATED && !worker.isDrained()) {
                 problems.add(flapping(worker, lost));
             } else {
-                lost(worker, nowMillis)
+                lost(worker, masters, nowMillis)
                         .map(problem -> orRevoked(problem, worker, state))
                         .ifPresent(problems::add);
             }
@@ -64,30 +66,30 @@ final class WorkerProblems {
                 soft.metrics(worker.id())
                         .map(WorkerMetrics::getResources)
                         .filter(ResourceUse::isDiskFull)
-                        .ifPresent(disk -> problems.add(Problems.of(
+                        .ifPresent(disk -> problems.add(Problems.drain(
                                 EventKind.DISK_FULL,
-                                subject,
+                                worker.id(),
                                 "The disk of worker " + worker.id() + " is full: " + Problems.freeSpace(disk) + ".",
                                 (soft.availability().getsTasks(worker)
                                                 ? "Tasks that write there may fail."
                                                 : "It gets no tasks while the disk is full.")
                                         + " Free space on the disk of "
-                                        + worker.profile().directory() + ". To keep it out of service:",
-                                drain)));
+                                        + worker.profile().directory() + ".",
+                                "To keep it out of service:")));
                 soft.metrics(worker.id())
                         .flatMap(HangingWorkers::reason)
                         .ifPresent(reason -> problems.add(
                                 hanging(worker, reason, soft.availability().getsTasks(worker))));
                 exclusion
                         .fromAll(worker.id())
-                        .map(why -> why + ".")
+                        .map(why -> CauseText.PLAIN.of(why) + ".")
                         .or(() -> Optional.ofNullable(excludedFromJobs.get(worker.id())))
-                        .ifPresent(why -> problems.add(Problems.of(
+                        .ifPresent(why -> problems.add(Problems.drain(
                                 EventKind.WORKER_EXCLUDED,
-                                subject,
+                                worker.id(),
                                 "Worker " + worker.id() + " is " + why,
-                                "The exclusion expires automatically. If the machine is broken, drain the worker:",
-                                drain)));
+                                "The exclusion expires automatically.",
+                                "If the machine is broken, drain the worker:")));
             }
         }
         return problems;
@@ -105,39 +107,40 @@ final class WorkerProblems {
                 if (failed.failure().kind() == Failure.Kind.ENVIRONMENT) {
                     exclusion
                             .forFailures(job.id(), worker)
-                            .ifPresent(
-                                    why -> excluded.put(worker, why + "." + ConnectivityProblems.lastFailure(failed)));
+                            .ifPresent(why -> excluded.put(
+                                    worker, CauseText.PLAIN.of(why) + "." + ConnectivityProblems.lastFailure(failed)));
                 }
             }
         }
         return excluded;
     }
 
-    private static Problem hanging(Worker worker, Availability.Reason reason, boolean getsTasks) {
-        boolean isDisk = reason == Availability.Reason.DISK_HANGS;
-        return Problems.of(
+    private static Problem hanging(Worker worker, Unavailability reason, boolean getsTasks) {
+        boolean isDisk = reason == Unavailability.DISK_HANGS;
+        return Problems.drain(
                 isDisk ? EventKind.DISK_SLOW : EventKind.WORKER_EXCLUDED,
-                "worker/" + worker.id(),
-                "Worker " + worker.id() + " answers, but " + reason.clause() + ".",
+                worker.id(),
+                "Worker " + worker.id() + " answers, but " + CauseText.of(reason) + ".",
                 (getsTasks ? "Its tasks wait." : "It gets no tasks meanwhile.")
                         + (isDisk
                                 ? " Check the disk of " + worker.profile().directory() + ", and its other disks."
-                                : " Check whether that process is stopped, or its host is short of memory.")
-                        + " To keep it out of service:",
-                "jangada workers drain " + worker.id());
+                                : " Check whether that process is stopped, or its host is short of memory."),
+                "To keep it out of service:");
     }
 
     /** Describes a flapping worker. Draining is suggested only for an active worker, since no other can be drained. */
     private static Problem flapping(Worker worker, int losses) {
-        boolean isActive = worker.state() == WorkerState.ACTIVE;
-        return Problems.of(
-                EventKind.WORKER_FLAPPING,
-                "worker/" + worker.id(),
-                "Worker " + worker.id() + " is flapping: it was lost " + losses
-                        + " times in 15 minutes while no other worker was.",
-                "Check its log, and the memory and network of its host."
-                        + (isActive ? " Until the cause is fixed, you can keep tasks away from it:" : ""),
-                isActive ? "jangada workers drain " + worker.id() : "");
+        String message = "Worker " + worker.id() + " is flapping: it was lost " + losses
+                + " times in 15 minutes while no other worker was.";
+        String advice = "Check its log, and the memory and network of its host.";
+        return worker.state() == WorkerState.ACTIVE
+                ? Problems.drain(
+                        EventKind.WORKER_FLAPPING,
+                        worker.id(),
+                        message,
+                        advice,
+                        "Until the cause is fixed, you can keep tasks away from it:")
+                : Problems.of(EventKind.WORKER_FLAPPING, "worker/" + worker.id(), message, advice, "");
     }
 
     private static Problem none(ClusterState state, SoftState soft) {
@@ -157,23 +160,29 @@ final class WorkerProblems {
      * Describes a lost worker. After the worker is retired it no longer degrades the cluster, but it is listed for a
      * day.
      */
-    private static Optional<Problem> lost(Worker worker, long nowMillis) {
-        if (worker.isTrusted() || worker.reason().isEmpty() || nowMillis - worker.sinceMillis() > MISSED_MILLIS) {
+    private static Optional<Problem> lost(Worker worker, List<MasterInfo> masters, long nowMillis) {
+        if (worker.isTrusted() || worker.loss().isEmpty() || nowMillis - worker.sinceMillis() > MISSED_MILLIS) {
             return Optional.empty();
         }
+        // The master cannot work out the right command by itself, so a configured one is preferred.
+        String restart = Problems.restartCommand(masters, worker.id().value());
         Problem lost = Problems.of(
                 EventKind.WORKER_LOST,
                 "worker/" + worker.id(),
                 "Worker " + worker.id() + " is lost, with its "
-                        + Phrases.count(worker.profile().slots(), "slot") + ": " + worker.reason() + ".",
+                        + Phrases.count(worker.profile().slots(), "slot") + ": "
+                        + CauseText.of(worker.loss().get()) + ".",
                 "If it is only cut off, it rejoins automatically once it reaches the leader. If it "
-                        + "has stopped, start it again, with its other options as before"
-                        + (worker.neededOutputs() > 0
+                        + "has stopped, start it again"
+                        + (restart.isEmpty() ? ", with its other options as before" : "")
+                        + (worker.neededOutputs() > 0 && restart.isEmpty()
                                 ? ", so that jobs can use its "
                                         + Phrases.count(worker.neededOutputs(), "finished output") + ":"
                                 : ":"),
-                "jangada worker --id " + worker.id() + " --directory "
-                        + worker.profile().directory());
+                restart.isEmpty()
+                        ? "jangada worker --id " + worker.id() + " --directory "
+                                + worker.profile().directory()
+                        : restart);
         return Optional.of(
                 worker.state() != WorkerState.GONE
                         ? lost

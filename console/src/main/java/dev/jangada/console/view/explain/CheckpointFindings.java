@@ -1,7 +1,6 @@
 package dev.jangada.console.view.explain;
 
 import dev.jangada.console.view.Finding;
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.StepsView;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
@@ -10,6 +9,8 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
+import dev.jangada.master.text.HistoryText;
+import dev.jangada.master.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,18 +19,6 @@ import java.util.Optional;
 final class CheckpointFindings {
 
     private CheckpointFindings() {}
-
-    /** Returns the position of a checkpoint in its job, such as "in iteration 3, after step 7". */
-    static String place(int steps, int iteration) {
-        return (iteration == 0 ? "" : "in iteration " + iteration + ", ") + "after step " + steps;
-    }
-
-    /** Describes the checkpoint that a job rolled back to. Returns empty if the job restarted from the beginning. */
-    static Optional<String> target(JobHistoryEvent.StepsUndone undone) {
-        return undone.rollback()
-                .filter(to -> to.steps() > 0)
-                .map(to -> "its checkpoint " + place(to.steps(), to.iteration()));
-    }
 
     /** Describes checkpoints that were slow or abandoned. If a job without checkpoints rolled back, says why it has none. */
     static List<Finding> of(Job job, List<HistoryEntry> history, StepsView steps) {
@@ -41,7 +30,7 @@ final class CheckpointFindings {
                 written++;
                 millis += checkpoint.tookMillis();
             } else if (entry.event() instanceof JobHistoryEvent.CheckpointAbandoned failed) {
-                abandoned.add(failed.reason());
+                abandoned.add(HistoryText.obstacle(failed));
             }
         }
         List<Finding> findings = new ArrayList<>();
@@ -91,7 +80,7 @@ final class CheckpointFindings {
         if (!failed.isEmpty()) {
             JobHistoryEvent.UploadFailed last = failed.get(failed.size() - 1);
             String text = "The upload of " + Phrases.count(failed.size(), "output")
-                    + " failed at least once, last on worker " + last.worker().worker() + ": " + last.cause();
+                    + " failed at least once, last on worker " + last.worker().worker() + ": " + last.error();
             findings.add(job.isEnded() ? new Finding(0, text) : Finding.urgent(text));
         }
         return findings;

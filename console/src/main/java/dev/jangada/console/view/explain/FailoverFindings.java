@@ -1,14 +1,15 @@
 package dev.jangada.console.view.explain;
 
 import dev.jangada.console.view.Finding;
-import dev.jangada.console.view.Phrases;
 import dev.jangada.core.Limits;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
-import dev.jangada.core.event.RetryReason;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.value.TermRecord;
+import dev.jangada.master.text.Phrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -57,7 +58,9 @@ record FailoverFindings(Job job, ClusterState state, LongFunction<String> timeOf
      */
     private String cost(HistoryEntry change) {
         List<HistoryEntry> losses = losses(change);
-        if (losses.stream().anyMatch(loss -> cause(loss).orElse("").contains("new leader"))) {
+        if (losses.stream()
+                .anyMatch(loss -> cause(loss).orElseThrow() instanceof Cause.WorkerLost lost
+                        && lost.loss().kind() == WorkerLoss.Kind.MISSED_NEW_LEADER)) {
             return "workers that did not reach the new leader were lost, and finished work was lost with them";
         } else if (!losses.isEmpty()) {
             return "finished work was lost " + Phrases.seconds(losses.get(0).timeMillis() - change.timeMillis())
@@ -74,15 +77,15 @@ record FailoverFindings(Job job, ClusterState state, LongFunction<String> timeOf
                 .toList();
     }
 
-    /** Returns a cause, which may be an empty string, if the entry says that finished work was lost. */
-    private static Optional<String> cause(HistoryEntry entry) {
+    /** Returns the cause if the entry says that finished work was lost. */
+    private static Optional<Cause> cause(HistoryEntry entry) {
         if (entry.event() instanceof JobHistoryEvent.OutputsLost lost) {
             return Optional.of(lost.cause());
         } else if (entry.event() instanceof JobHistoryEvent.StepsUndone undone) {
             return Optional.of(undone.cause());
         }
-        return entry.event() instanceof JobHistoryEvent.TaskRequeued again && again.reason() == RetryReason.OUTPUT_LOST
-                ? Optional.of("")
+        return entry.event() instanceof JobHistoryEvent.ReduceOutputLost lost
+                ? Optional.of(lost.cause())
                 : Optional.empty();
     }
 }

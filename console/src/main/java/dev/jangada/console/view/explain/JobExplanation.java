@@ -13,8 +13,11 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.text.CauseText;
+import dev.jangada.master.text.HistoryText;
 import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.v1.AttemptInfo;
@@ -97,7 +100,7 @@ public final class JobExplanation {
     }
 
     private static AttemptInfo attempt(Attempt attempt) {
-        return AttemptInfo.newBuilder()
+        AttemptInfo.Builder info = AttemptInfo.newBuilder()
                 .setAttempt(IdCodec.encode(attempt.id()))
                 .setState(attempt.state().name())
                 .setWorker(IdCodec.encode(attempt.worker()))
@@ -105,8 +108,10 @@ public final class JobExplanation {
                 .setAssignedAtMillis(attempt.assignedMillis())
                 .setStartedAtMillis(attempt.startedMillis())
                 .setEndedAtMillis(attempt.endedMillis())
-                .setReason(attempt.reason())
-                .setEndReason(attempt.endReason())
-                .build();
+                .setReason(CauseText.DETAILED.of(attempt.reason()))
+                .setAssignment(Codecs.ASSIGNMENT_REASON.encode(attempt.reason()))
+                .setEndReason(CauseText.DETAILED.endOf(attempt));
+        attempt.endCause().map(Codecs.CAUSE::encode).ifPresent(info::setEndCause);
+        return info.build();
     }
 }

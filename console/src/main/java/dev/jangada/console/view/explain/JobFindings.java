@@ -1,12 +1,12 @@
 package dev.jangada.console.view.explain;
 
 import dev.jangada.console.view.Finding;
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.StepsView;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
-import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.event.RetryReason;
@@ -19,6 +19,9 @@ import dev.jangada.core.state.PublicationStatus;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.summary.StepDetails;
+import dev.jangada.master.text.CauseText;
+import dev.jangada.master.text.HistoryText;
+import dev.jangada.master.text.Phrases;
 import dev.jangada.master.view.StepViews;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -28,6 +31,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -39,13 +43,15 @@ import java.util.stream.Collectors;
 final class JobFindings {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
+    private static final CauseText CAUSES = CauseText.PLAIN;
+
     private final Job job;
     private final ClusterState state;
     private final Availability availability;
     private final ZoneId zone;
     private final StepsView steps;
     private final List<Finding> findings = new ArrayList<>();
-    private final Map<String, Loss> losses = new LinkedHashMap<>();
+    private final Map<CauseKind, Loss> losses = new LinkedHashMap<>();
 
     JobFindings(Job job, ClusterState state, Availability availability, ZoneId zone, StepsView steps) {
         this.availability = availability;
@@ -103,6 +109,7 @@ final class JobFindings {
     /** Describes the latest rollback, which a lost result of an earlier step has caused, and counts the others. */
     private void rollbacks(List<HistoryEntry> history) {
         String latest = "";
+        boolean hasRolledForward = false;
         int position = 1;
         for (HistoryEntry entry : history) {
             if (entry.event() instanceof JobHistoryEvent.StepBegan) {
@@ -112,21 +119,26 @@ final class JobFindings {
                         .map(JobHistoryEvent.Rollback::undoneSteps)
                         .orElse(position - 1);
                 latest = "The job "
-                        + CheckpointFindings.target(undone)
+                        + HistoryText.target(undone)
                                 .map(to -> "rolled back to " + to + ",")
                                 .orElse("restarted from its inputs")
-                        + " at " + at(entry.timeMillis()) + ", because a result was lost (" + undone.cause() + "): "
-                        + Phrases.count(again, "finished step") + " had to run again.";
+                        + " at " + at(entry.timeMillis()) + ", because a result was lost (" + CAUSES.of(undone.cause())
+                        + "): "
+                        + Phrases.count(again, "finished step");
+                hasRolledForward = false;
                 position = 0;
             } else if (entry.event() instanceof JobHistoryEvent.OutputsRestored restored && restored.position() > 0) {
-                latest = latest.replace(" had to run again.", " started to run again.");
+                hasRolledForward = true;
                 position = restored.position();
             }
         }
         int all = job.taken().undone();
         if (!latest.isEmpty()) {
             findings.add(new Finding(
-                    steps.undoneMillis(), latest + (all > 1 ? " It rolled back " + all + " times in total." : "")));
+                    steps.undoneMillis(),
+                    latest
+                            + (hasRolledForward ? " started to run again." : " had to run again.")
+                            + (all > 1 ? " It rolled back " + all + " times in total." : "")));
         }
     }
 
@@ -141,7 +153,8 @@ final class JobFindings {
                     && history.get(i - 1).event() instanceof JobHistoryEvent.AttemptEnded ended) {
                 count++;
                 tasks.add(again.task());
-                last = "At " + at(history.get(i).timeMillis()) + ", " + ended.attempt() + " was " + ended.reason();
+                last = "At " + at(history.get(i).timeMillis()) + ", " + ended.attempt() + " was "
+                        + CAUSES.of(ended.cause());
             }
         }
         if (count > 0) {
@@ -188,8 +201,8 @@ final class JobFindings {
         for (Worker worker : state.workers()) {
             exclusion
                     .forFailures(job.id(), worker.id())
-                    .ifPresent(reason ->
-                            findings.add(Finding.urgent("Worker " + worker.id() + " gets no tasks: " + reason + ".")));
+                    .ifPresent(reason -> findings.add(
+                            Finding.urgent("Worker " + worker.id() + " gets no tasks: " + CAUSES.of(reason) + ".")));
         }
     }
 
@@ -201,18 +214,33 @@ final class JobFindings {
         return steps.delay((task, span) -> span.state() == outcome && tasks.contains(task));
     }
 
+    /**
+     * What tells causes apart in the findings. Workers that were lost in the same way count together, whatever the masters then decided.
+     *
+     * @param ofWorker the way in which a worker was lost; empty for other causes
+     * @param error the pattern of the error that a worker reported
+     */
+    private record CauseKind(Class<? extends Cause> type, Optional<WorkerLoss.Kind> ofWorker, String error) {
+        static CauseKind of(Cause cause) {
+            return new CauseKind(
+                    cause.getClass(),
+                    cause instanceof Cause.WorkerLost lost
+                            ? Optional.of(lost.loss().kind())
+                            : Optional.empty(),
+                    Phrases.pattern(cause.error()));
+        }
+    }
+
     /** The work lost to one kind of cause: either workers that were lost, or fetches that failed. */
     private final class Loss {
-        private final boolean isOfWorker;
         private final long timeMillis;
-        private final String cause;
+        private final Cause cause;
         private final Set<String> workers = new TreeSet<>();
         private int outputs;
         private int attempts;
         private boolean hasReturned;
 
-        private Loss(boolean isOfWorker, long timeMillis, String cause) {
-            this.isOfWorker = isOfWorker;
+        private Loss(long timeMillis, Cause cause) {
             this.timeMillis = timeMillis;
             this.cause = cause;
         }
@@ -222,12 +250,13 @@ final class JobFindings {
             return job.history().stream()
                     .anyMatch(entry -> entry.event() instanceof JobHistoryEvent.StepsUndone undone
                             && entry.timeMillis() >= timeMillis
-                            && undone.cause().endsWith(cause));
+                            && undone.cause() instanceof Cause.WorkerLost lost
+                            && workers.contains(lost.worker().worker().value()));
         }
 
         private Finding finding() {
             List<String> work = new ArrayList<>();
-            if (isOfWorker && hasRolledBack()) {
+            if (cause instanceof Cause.WorkerLost && hasRolledBack()) {
                 work.add("the results of finished steps");
             } else if (outputs > 0) {
                 work.add(Phrases.count(outputs, "finished task"));
@@ -235,12 +264,12 @@ final class JobFindings {
             if (attempts > 0) {
                 work.add(Phrases.count(attempts, "running attempt"));
             }
-            String text = isOfWorker
+            String text = cause instanceof Cause.WorkerLost lost
                     ? Phrases.workersWere(List.copyOf(workers))
-                            + (workers.size() == 1 ? " lost at " : " lost, first at ") + at(timeMillis) + " (" + cause
-                            + "), with " + Phrases.and(work) + "."
+                            + (workers.size() == 1 ? " lost at " : " lost, first at ") + at(timeMillis) + " ("
+                            + CauseText.of(lost.loss()) + "), with " + Phrases.and(work) + "."
                     : "The job lost " + Phrases.and(work) + " on " + Phrases.and(List.copyOf(workers)) + ", first at "
-                            + at(timeMillis) + " (" + cause + ").";
+                            + at(timeMillis) + " (" + CAUSES.of(cause) + ").";
             return new Finding(
                     steps.delay((task, span) -> workers.contains(span.worker())
                             && (span.state() == AttemptState.LOST || span.state() == AttemptState.OUTPUT_LOST)),
@@ -255,43 +284,30 @@ final class JobFindings {
                 lossFor(lost.holder(), millis, lost.cause()).outputs += lost.count();
             } else if (entry.event() instanceof JobHistoryEvent.AttemptEnded ended
                     && ended.state() == AttemptState.LOST) {
-                lossFor(ended.worker(), millis, ended.reason()).attempts++;
+                lossFor(ended.worker(), millis, ended.cause()).attempts++;
             } else if (entry.event() instanceof JobHistoryEvent.OutputsRestored restored) {
                 losses.values()
                         .forEach(loss -> loss.hasReturned |=
                                 loss.workers.contains(restored.holder().worker().value()));
-            } else if (entry.event() instanceof JobHistoryEvent.TaskRequeued again
-                    && again.reason() == RetryReason.OUTPUT_LOST
-                    && again.task().kind() == TaskKind.REDUCE) {
-                addLostPart(again.task(), millis);
+            } else if (entry.event() instanceof JobHistoryEvent.ReduceOutputLost lost) {
+                lossFor(lost.holder(), millis, lost.cause()).outputs++;
             }
         }
         losses.values().forEach(loss -> findings.add(loss.finding()));
     }
 
-    /** Adds the lost output of a reduce task. The history does not name its worker, so the task must still be known. */
-    private void addLostPart(TaskId reduce, long millis) {
-        job.task(reduce).stream()
-                .flatMap(task -> task.attempts().stream())
-                .filter(attempt -> attempt.state() == AttemptState.OUTPUT_LOST && attempt.assignedMillis() <= millis)
-                .reduce((earlier, later) -> later)
-                .ifPresent(attempt -> lossFor(attempt.worker(), millis, attempt.endReason()).outputs++);
-    }
-
     /** Returns the loss with this kind of cause, and adds the worker to it. */
-    private Loss lossFor(WorkerRef worker, long timeMillis, String told) {
-        String cause = told.replaceFirst("^worker \\S+ (was lost|did not return in time|was fenced): ", "");
-        Loss loss = losses.computeIfAbsent(
-                Phrases.pattern(cause), first -> new Loss(!cause.equals(told), timeMillis, cause));
+    private Loss lossFor(WorkerRef worker, long timeMillis, Cause cause) {
+        Loss loss = losses.computeIfAbsent(CauseKind.of(cause), first -> new Loss(timeMillis, cause));
         loss.workers.add(worker.worker().value());
         return loss;
     }
 
     private void failures(List<HistoryEntry> history) {
-        Map<String, List<JobHistoryEvent.AttemptEnded>> byCause = new LinkedHashMap<>();
+        Map<CauseKind, List<JobHistoryEvent.AttemptEnded>> byCause = new LinkedHashMap<>();
         for (HistoryEntry entry : history) {
             if (entry.event() instanceof JobHistoryEvent.AttemptEnded ended && ended.state() == AttemptState.FAILED) {
-                byCause.computeIfAbsent(Phrases.pattern(ended.reason()), cause -> new ArrayList<>())
+                byCause.computeIfAbsent(CauseKind.of(ended.cause()), cause -> new ArrayList<>())
                         .add(ended);
             }
         }
@@ -310,12 +326,14 @@ final class JobFindings {
         String count = (alike.size() == 1 ? "once" : alike.size() + " times") + ", on " + Phrases.and(workers);
         String outcome = job.task(last.attempt().task())
                 .flatMap(Task::committed)
-                .map(winner -> "; attempt " + winner.number() + " succeeded on " + winner.worker())
+                .map(winner -> "; attempt " + winner.number() + " succeeded on "
+                        + winner.worker().worker())
                 .orElse("");
         String subject = tasks.size() == 1
                 ? "Task " + task + " failed " + count
                 : tasks.size() + " tasks failed in the same way, " + count + ". For example, " + task;
         return new Finding(
-                delay(tasks, AttemptState.FAILED), subject + ": " + Phrases.sentence(last.reason() + outcome));
+                delay(tasks, AttemptState.FAILED),
+                subject + ": " + Phrases.sentence(CAUSES.of(last.cause()) + outcome));
     }
 }

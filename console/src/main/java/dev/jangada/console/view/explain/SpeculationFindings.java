@@ -1,15 +1,17 @@
 package dev.jangada.console.view.explain;
 
 import dev.jangada.console.view.Finding;
-import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.StepsView;
 import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.Task;
+import dev.jangada.master.text.CauseText;
+import dev.jangada.master.text.Phrases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,12 +23,24 @@ import java.util.stream.Collectors;
 /** Describes the speculative attempts of a job: why each one started and how it ended. */
 record SpeculationFindings(Job job, StepsView steps) {
 
+    /** Speculative attempts of one kind of task, with one symptom and one outcome. */
+    private record Group(TaskKind kind, Optional<AssignmentReason.Symptom> symptom, Optional<AttemptState> outcome) {}
+
+    private Group groupOf(JobHistoryEvent.SpeculationStarted started) {
+        return new Group(
+                started.attempt().task().kind(),
+                started.reason() instanceof AssignmentReason.Speculating why
+                        ? Optional.of(why.symptom())
+                        : Optional.empty(),
+                job.attempt(started.attempt()).map(Attempt::state));
+    }
+
     /** Returns one finding for each kind of reason and outcome. */
     List<Finding> all(List<HistoryEntry> history) {
-        Map<String, List<JobHistoryEvent.SpeculationStarted>> alike = new LinkedHashMap<>();
+        Map<Group, List<JobHistoryEvent.SpeculationStarted>> alike = new LinkedHashMap<>();
         for (HistoryEntry entry : history) {
             if (entry.event() instanceof JobHistoryEvent.SpeculationStarted started) {
-                alike.computeIfAbsent(Phrases.pattern(started.reason() + outcome(started)), first -> new ArrayList<>())
+                alike.computeIfAbsent(groupOf(started), first -> new ArrayList<>())
                         .add(started);
             }
         }
@@ -39,23 +53,22 @@ record SpeculationFindings(Job job, StepsView steps) {
         return new Finding(
                 steps.delay((task, span) -> span.state() == AttemptState.STOPPED && tasks.contains(task)),
                 (tasks.size() > 1 ? tasks.size() + " tasks were slow in the same way. For example, " : "Task ")
-                        + Phrases.task(first.attempt().task()) + " got a speculative attempt on " + first.worker()
-                        + ", because " + first.reason() + outcome(first) + ".");
+                        + Phrases.task(first.attempt().task()) + " got a speculative attempt on "
+                        + first.worker().worker() + ", because " + CauseText.PLAIN.of(first.reason()) + outcome(first)
+                        + ".");
     }
 
     private String outcome(JobHistoryEvent.SpeculationStarted started) {
-        Optional<Task> task = job.task(started.attempt().task());
-        Optional<Attempt> speculative =
-                task.flatMap(known -> known.attempt(started.attempt().number()));
+        Optional<Attempt> speculative = job.attempt(started.attempt());
         if (speculative.isEmpty()) {
             return "";
         }
         return switch (speculative.get().state()) {
             case ASSIGNED, RUNNING -> "; it is still running";
             case COMMITTED, OUTPUT_LOST, VOIDED -> "; it won";
-            case FAILED -> "; it failed: " + speculative.get().endReason();
+            case FAILED -> "; it failed: " + CauseText.PLAIN.endOf(speculative.get());
             case LOST -> "; it was lost with its worker";
-            case STOPPED -> "; it was stopped: " + speculative.get().endReason();
+            case STOPPED -> "; it was stopped: " + CauseText.PLAIN.endOf(speculative.get());
         };
     }
 }

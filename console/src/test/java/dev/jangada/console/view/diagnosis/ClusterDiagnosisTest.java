@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.master.leader.SampleCluster;
 import dev.jangada.protocol.v1.MasterInfo;
@@ -103,7 +104,7 @@ class ClusterDiagnosisTest {
 
     @Test
     void lostWorkerDegradesTheClusterUntilItIsRetired() {
-        cluster.apply(new Command.FenceWorker(W1, "silent"));
+        cluster.apply(new Command.FenceWorker(W1, WorkerLoss.silentFor(5_000)));
         assertThat(problems()).containsExactly("DEGRADED WORKER_LOST worker/w1");
 
         cluster.apply(new Command.RetireWorker(W1.worker()));
@@ -233,7 +234,7 @@ class ClusterDiagnosisTest {
         assertThat(status().getMargins(0)).doesNotContain("masters that can fail");
     }
 
-    private void loseAndRegain(String reason, WorkerId... workers) {
+    private void loseAndRegain(WorkerLoss reason, WorkerId... workers) {
         for (WorkerId id : workers) {
             WorkerRef ref = cluster.state().worker(id).orElseThrow().ref();
             cluster.apply(new Command.FenceWorker(ref, reason));
@@ -245,7 +246,7 @@ class ClusterDiagnosisTest {
     @Test
     void workersThatAreLostTogetherDoNotFlap() {
         for (int i = 0; i < 3; i++) {
-            loseAndRegain("silent for 5000 ms", W1.worker(), W2.worker());
+            loseAndRegain(WorkerLoss.silentFor(5_000), W1.worker(), W2.worker());
         }
 
         assertThat(problems()).containsExactly("DEGRADED WORKERS_LOST_TOGETHER worker/w1");
@@ -258,7 +259,7 @@ class ClusterDiagnosisTest {
         for (int i = 0; i < 3; i++) {
             cluster.elect("m2");
             cluster.pass(5_000);
-            loseAndRegain("it did not come to the new leader", W1.worker());
+            loseAndRegain(WorkerLoss.of(WorkerLoss.Kind.MISSED_NEW_LEADER), W1.worker());
         }
 
         assertThat(status().getSummary().getMessage()).contains("change of leader");
@@ -268,12 +269,12 @@ class ClusterDiagnosisTest {
     @Test
     void adviceNeverDrainsMostOfTheWorkers() {
         for (int i = 0; i < 3; i++) {
-            loseAndRegain("silent for 5000 ms", W1.worker());
+            loseAndRegain(WorkerLoss.silentFor(5_000), W1.worker());
         }
         assertThat(status().getSummary().getCommand()).isEqualTo("jangada workers drain w1");
 
         for (int i = 0; i < 3; i++) {
-            loseAndRegain("silent for 5000 ms", W2.worker());
+            loseAndRegain(WorkerLoss.silentFor(5_000), W2.worker());
         }
         assertThat(problems()).hasSize(2);
         assertNoRemovalIsAdvised();
@@ -283,7 +284,9 @@ class ClusterDiagnosisTest {
     void workersLostAtOnceAndTheJobsThatWaitAreOneCause() {
         cluster.job("ana", Map.of(), 1);
         cluster.job("bob", Map.of(), 1);
-        cluster.apply(new Command.FenceWorker(W1, "silent"), new Command.FenceWorker(W2, "silent"));
+        cluster.apply(
+                new Command.FenceWorker(W1, WorkerLoss.silentFor(5_000)),
+                new Command.FenceWorker(W2, WorkerLoss.silentFor(5_000)));
         cluster.pass(20_000);
 
         assertThat(problems()).containsExactly("DOWN NO_WORKERS worker", "DEGRADED WORKER_LOST worker/w1");
@@ -294,7 +297,7 @@ class ClusterDiagnosisTest {
     void withoutWorkersADrainedOneIsTheRemedy() {
         m3.setAlive(false);
         cluster.apply(
-                new Command.FenceWorker(W1, "silent"),
+                new Command.FenceWorker(W1, WorkerLoss.silentFor(5_000)),
                 new Command.DrainWorker(W2.worker()),
                 new Command.RetireWorker(W2.worker()));
 

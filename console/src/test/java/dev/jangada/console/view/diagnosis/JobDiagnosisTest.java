@@ -10,6 +10,8 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
@@ -83,7 +85,7 @@ class JobDiagnosisTest {
                 new JobSpec.Options(2, 9, true, 0, 0, 0, 0, new HoldPolicy(0, 1_000)));
         cluster.apply(
                 new Command.SubmitJob("held", spec),
-                new Command.AssignAttempt(plan, W1, "test"),
+                new Command.AssignAttempt(plan, W1, AssignmentReason.MOST_FREE_SLOTS),
                 new Command.CommitAttempt(
                         plan.attempt(0),
                         W1,
@@ -91,14 +93,14 @@ class JobDiagnosisTest {
                                 new PlanSummary(0, 1, true, true, Blob.EMPTY, 1, 1),
                                 Optional.empty(),
                                 CounterSet.EMPTY)),
-                new Command.AssignAttempt(reduce, W1, "test"));
+                new Command.AssignAttempt(reduce, W1, AssignmentReason.MOST_FREE_SLOTS));
         cluster.pass(60_000);
         cluster.apply(
                 new Command.FailAttempt(reduce.attempt(0), W1, new Failure(Failure.Kind.PERMANENT, "no number.", "")));
 
         Problem held =
                 JobDiagnosis.failure(cluster.state().job(id).orElseThrow()).orElseThrow();
-        assertThat(held.getMessage()).contains("failed and is held").endsWith("no number.");
+        assertThat(held.getMessage()).contains("failed and is held").endsWith("no number (in job-2/reduce/0/0 on w1).");
         assertThat(held.getRemedy()).startsWith("It keeps no results.").doesNotContain("--jar");
     }
 
@@ -133,7 +135,7 @@ class JobDiagnosisTest {
     @Test
     void drainedWorkerIsNotSaidToBeMissing() {
         cluster.apply(
-                new Command.FenceWorker(W1, "silent"),
+                new Command.FenceWorker(W1, WorkerLoss.silentFor(5_000)),
                 new Command.DrainWorker(W2.worker()),
                 new Command.RetireWorker(W2.worker()));
         cluster.pass(10_000);

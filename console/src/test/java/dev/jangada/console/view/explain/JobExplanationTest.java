@@ -12,6 +12,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
@@ -63,7 +65,7 @@ class JobExplanationTest {
     }
 
     private static Command assign(TaskId task, WorkerRef worker) {
-        return new Command.AssignAttempt(task, worker, "test");
+        return new Command.AssignAttempt(task, worker, AssignmentReason.MOST_FREE_SLOTS);
     }
 
     private static Command commitMap(int number, int attempt, WorkerRef worker) {
@@ -140,7 +142,7 @@ class JobExplanationTest {
     @Test
     void failoverIsNeitherBlamedNorClearedForALaterLoss() {
         failover();
-        at(10_000, new Command.FenceWorker(FIRST, "silent for 5000 ms"));
+        at(10_000, new Command.FenceWorker(FIRST, WorkerLoss.silentFor(5_000)));
         at(10_100, assign(map(0), SECOND));
         List<String> findings = explain().getFindingsList();
         assertThat(findings.get(0)).endsWith("finished work was lost 5.07 s later.");
@@ -152,7 +154,7 @@ class JobExplanationTest {
     @Test
     void workersThatMissTheNewLeaderAreOneFindingAndTheCostOfTheFailover() {
         failover();
-        String reason = "it did not come to the new leader";
+        WorkerLoss reason = WorkerLoss.of(WorkerLoss.Kind.MISSED_NEW_LEADER);
         at(10_000, new Command.FenceWorker(FIRST, reason), new Command.FenceWorker(SECOND, reason));
 
         assertThat(explain().getFindingsList()).hasSize(2);
@@ -238,7 +240,7 @@ class JobExplanationTest {
                     new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0);
             at(5_000, assign(map, FIRST), new Command.CommitAttempt(map.attempt(0), FIRST, result));
         }
-        at(10_000, new Command.FenceWorker(FIRST, "silent"));
+        at(10_000, new Command.FenceWorker(FIRST, WorkerLoss.silentFor(5_000)));
         for (int i = 0; i < 30; i++) {
             at(10_100, assign(new TaskId(many, TaskKind.MAP, i), SECOND));
         }
@@ -258,13 +260,14 @@ class JobExplanationTest {
 
     @Test
     void speculativeAttemptIsExplainedWithReasonAndWinner() {
-        at(4_000, new Command.AssignAttempt(map(2), SECOND, "it makes no progress", true));
-        assertThat(explain().getFindingsList())
-                .containsExactly(
-                        "Task map 2 got a speculative attempt on w2, because it makes no progress; it is still running.");
+        var silent = new AssignmentReason.Speculating(
+                AssignmentReason.Symptom.SILENT, map(2).attempt(0), FIRST, 10_000, 0, Optional.empty(), 0);
+        String started = "Task map 2 got a speculative attempt on w2, because job-1/map/2/0 on w1 has given no sign"
+                + " of life for 10.0 s";
+        at(4_000, new Command.AssignAttempt(map(2), SECOND, silent, true));
+        assertThat(explain().getFindingsList()).containsExactly(started + "; it is still running.");
         at(5_000, commitMap(2, 1, SECOND));
-        assertThat(explain().getFindingsList())
-                .containsExactly("Task map 2 got a speculative attempt on w2, because it makes no progress; it won.");
+        assertThat(explain().getFindingsList()).containsExactly(started + "; it won.");
         assertThat(explain().getHistoryList())
                 .anyMatch(entry -> entry.getText().contains("job-1/map/2/1 committed first"));
     }
@@ -276,8 +279,8 @@ class JobExplanationTest {
             if (i == 1) {
                 at(
                         now,
-                        new Command.FenceWorker(FIRST, "silent"),
-                        new Command.FenceWorker(SECOND, "silent"),
+                        new Command.FenceWorker(FIRST, WorkerLoss.silentFor(5_000)),
+                        new Command.FenceWorker(SECOND, WorkerLoss.silentFor(5_000)),
                         register("w3"));
             }
             WorkerRef worker = i == 0 ? FIRST : new WorkerRef(new WorkerId("w3"), 1);

@@ -14,6 +14,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
@@ -76,7 +78,7 @@ class StepsViewTest {
     private void run(TaskId task, WorkerRef worker, AttemptResult result) {
         int attempt = task(task);
         after(
-                new Command.AssignAttempt(task, worker, "test"),
+                new Command.AssignAttempt(task, worker, AssignmentReason.MOST_FREE_SLOTS),
                 new Command.CommitAttempt(task.attempt(attempt), worker, result));
     }
 
@@ -86,7 +88,7 @@ class StepsViewTest {
 
     private void plan(StepId step, boolean goesOn) {
         TaskId plan = new TaskId(step, TaskKind.PLAN, 0);
-        after(new Command.AssignAttempt(plan, ONE, "test"));
+        after(new Command.AssignAttempt(plan, ONE, AssignmentReason.MOST_FREE_SLOTS));
         after(
                 new Command.AddSplits(plan.attempt(0), ONE, 0, List.of(Blob.EMPTY)),
                 new Command.CommitAttempt(
@@ -182,9 +184,9 @@ class StepsViewTest {
                 .anyMatch(finding -> finding.startsWith("1 finished output must still be uploaded by spot."));
 
         run(reduce(SECOND), spot, new AttemptResult.Intermediate(words(4), 10, 1, ShuffleSize.NONE));
-        after(new Command.FenceWorker(spot, "preempted"));
+        after(new Command.FenceWorker(spot, WorkerLoss.silentFor(5_000)));
         assertThat(explained().getFindingsList())
-                .anyMatch(finding -> finding.endsWith("(preempted), with 2 finished tasks."));
+                .anyMatch(finding -> finding.endsWith("(silent for 5000 ms), with 2 finished tasks."));
     }
 
     @Test
@@ -204,7 +206,7 @@ class StepsViewTest {
     void failuresOfALaterStepAreToldWhenThatIsGone() {
         plan(SECOND, true);
         after(
-                new Command.AssignAttempt(map(SECOND), ONE, "test"),
+                new Command.AssignAttempt(map(SECOND), ONE, AssignmentReason.MOST_FREE_SLOTS),
                 new Command.FailAttempt(
                         map(SECOND).attempt(0), ONE, new Failure(Failure.Kind.USER_CODE, "no number", "last words")));
         run(map(SECOND), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0));
@@ -233,7 +235,7 @@ class StepsViewTest {
         run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0));
         run(reduce(AGAIN), TWO, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1, ShuffleSize.NONE));
 
-        after(new Command.FenceWorker(TWO, "silent"));
+        after(new Command.FenceWorker(TWO, WorkerLoss.silentFor(5_000)));
 
         assertThat(shown().getSteps())
                 .returns(3, StepsInfo::getNumber)
@@ -255,7 +257,7 @@ class StepsViewTest {
     void failoverThatUndidStepsDoesNotClaimThatNothingRanAgain() {
         plan(SECOND, false);
         failover();
-        after(new Command.FenceWorker(TWO, "it did not come to the new leader"));
+        after(new Command.FenceWorker(TWO, WorkerLoss.of(WorkerLoss.Kind.MISSED_NEW_LEADER)));
 
         assertThat(explained().getFindingsList())
                 .filteredOn(finding -> finding.startsWith("Leader changed"))
@@ -268,7 +270,7 @@ class StepsViewTest {
     @Test
     void lostResultSaysWhatItCost() {
         plan(SECOND, false);
-        after(new Command.FenceWorker(TWO, "silent for 5000 ms"));
+        after(new Command.FenceWorker(TWO, WorkerLoss.silentFor(5_000)));
         assertThat(shown().getSteps())
                 .isEqualTo(StepsInfo.newBuilder()
                         .setNumber(1)
@@ -286,7 +288,9 @@ class StepsViewTest {
     @Test
     void lossOfAWorkerNamesTheFinishedStepsThatWentWithIt() {
         plan(SECOND, false);
-        after(new Command.AssignAttempt(map(SECOND), TWO, "test"), new Command.FenceWorker(TWO, "silent for 5000 ms"));
+        after(
+                new Command.AssignAttempt(map(SECOND), TWO, AssignmentReason.MOST_FREE_SLOTS),
+                new Command.FenceWorker(TWO, WorkerLoss.silentFor(5_000)));
         assertThat(explained().getFindingsList())
                 .anyMatch(finding -> finding.contains("the results of finished steps and 1 running attempt"));
     }

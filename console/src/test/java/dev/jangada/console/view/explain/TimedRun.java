@@ -7,6 +7,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
@@ -165,7 +167,7 @@ final class TimedRun {
                 job.stage(TaskKind.MAP).filter(maps -> !maps.isCommitted()).isPresent();
         if (shapes.size() == 1 && isMapping && lossMillis == 0 && random.nextInt(200) == 0) {
             WorkerRef worker = workers.remove(0);
-            cluster.apply(new Command.FenceWorker(worker, "silent for 5000 ms"));
+            cluster.apply(new Command.FenceWorker(worker, WorkerLoss.silentFor(5_000)));
             lossMillis = cluster.now();
             lostAttempts += running.remove(worker) == null ? 0 : 1;
             lostOutputs += Collections.frequency(holders.values(), worker);
@@ -178,7 +180,7 @@ final class TimedRun {
                 TaskId task = stage.id(stage.nextReady(0));
                 AttemptId attempt =
                         task.attempt(job.task(task).map(Task::started).orElse(0));
-                cluster.apply(new Command.AssignAttempt(task, worker, "free"));
+                cluster.apply(new Command.AssignAttempt(task, worker, AssignmentReason.MOST_FREE_SLOTS));
                 long mean = task.kind() == TaskKind.MAP
                         ? current().mapMillis
                         : task.kind() == TaskKind.REDUCE ? current().reduceMillis : TICK;

@@ -8,6 +8,10 @@ import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.WorkerLoss;
+import dev.jangada.core.journal.Observation;
 import java.util.List;
 
 /**
@@ -22,12 +26,15 @@ public sealed interface Command {
     /**
      * Cancels a job. Sent by a client. It is also accepted if the job is already cancelling or cancelled.
      *
+     * @param user the caller; empty on a cluster without certificates
+     * @param comment the reason that the user gave; may be empty
      * @param isForced whether the job ends immediately, without cleanup
      */
-    record CancelJob(JobId job, String reason, boolean isForced) implements Command {
-        /** Creates a cancellation that waits for the cleanup. */
-        public CancelJob(JobId job, String reason) {
-            this(job, reason, false);
+    record CancelJob(JobId job, String user, String comment, boolean isForced) implements Command {
+
+        /** Creates an anonymous cancellation that waits for the cleanup. */
+        public CancelJob(JobId job, String comment) {
+            this(job, "", comment, false);
         }
     }
 
@@ -58,13 +65,13 @@ public sealed interface Command {
      *
      * <p>The command carries the log tails of those attempts, because the worker may never be reachable again.
      */
-    record SuspectWorker(WorkerRef worker, String reason, List<LogTail> logs) implements Command {
+    record SuspectWorker(WorkerRef worker, WorkerLoss reason, List<LogTail> logs) implements Command {
         public SuspectWorker {
             logs = List.copyOf(logs);
         }
 
         /** Creates the command without log tails. */
-        public SuspectWorker(WorkerRef worker, String reason) {
+        public SuspectWorker(WorkerRef worker, WorkerLoss reason) {
             this(worker, reason, List.of());
         }
     }
@@ -76,7 +83,7 @@ public sealed interface Command {
     record GiveUpOutputs(JobId job, WorkerRef worker) implements Command {}
 
     /** Ends a worker's epoch. Sent by the leader once the worker has been suspected for long. Its outputs are lost. */
-    record FenceWorker(WorkerRef worker, String reason) implements Command {}
+    record FenceWorker(WorkerRef worker, WorkerLoss reason) implements Command {}
 
     /** Makes a draining or drained worker eligible for tasks again. Sent by an operator. */
     record ResumeWorker(WorkerId worker) implements Command {}
@@ -91,7 +98,7 @@ public sealed interface Command {
      * Adds an event to the journal. The leader sends it for observations outside the replicated state, such as a full
      * disk.
      */
-    record RecordEvent(ClusterEvent event) implements Command {}
+    record RecordEvent(Observation observation) implements Command {}
 
     /** Retires a worker that has finished draining or is fenced. Sent by the leader. */
     record RetireWorker(WorkerId worker) implements Command {}
@@ -105,19 +112,20 @@ public sealed interface Command {
      * @param isSpeculative whether the attempt runs in addition to a live attempt of the same task
      * @param preempted the attempts on {@code worker} that are stopped to make room; usually none
      */
-    record AssignAttempt(TaskId task, WorkerRef worker, String reason, boolean isSpeculative, List<AttemptId> preempted)
+    record AssignAttempt(
+            TaskId task, WorkerRef worker, AssignmentReason reason, boolean isSpeculative, List<AttemptId> preempted)
             implements Command {
         public AssignAttempt {
             preempted = List.copyOf(preempted);
         }
 
         /** Creates an assignment to a worker with free capacity. */
-        public AssignAttempt(TaskId task, WorkerRef worker, String reason, boolean isSpeculative) {
+        public AssignAttempt(TaskId task, WorkerRef worker, AssignmentReason reason, boolean isSpeculative) {
             this(task, worker, reason, isSpeculative, List.of());
         }
 
         /** Creates a regular assignment for a ready task. */
-        public AssignAttempt(TaskId task, WorkerRef worker, String reason) {
+        public AssignAttempt(TaskId task, WorkerRef worker, AssignmentReason reason) {
             this(task, worker, reason, false);
         }
     }
@@ -179,26 +187,42 @@ public sealed interface Command {
      *
      * @param isExecutorKilled whether its executor was killed because another attempt there did not stop
      */
-    record ReleaseAttempt(AttemptId attempt, WorkerRef worker, String reason, boolean isExecutorKilled)
+    record ReleaseAttempt(AttemptId attempt, WorkerRef worker, ReleaseReason reason, boolean isExecutorKilled)
             implements Command {
-        public ReleaseAttempt(AttemptId attempt, WorkerRef worker, String reason) {
+        public ReleaseAttempt(AttemptId attempt, WorkerRef worker, ReleaseReason reason) {
             this(attempt, worker, reason, false);
         }
     }
 
     /**
      * Reports that the attempt {@code reader} could not read the output of the committed attempt {@code lost}. Sent by
-     * the reader's worker.
+     * the reader's worker, or by the leader on its behalf.
+     *
+     * @param error the reader's error; empty if the leader has inferred the report
+     * @param fetchMillis the estimated time to fetch the holder's outputs, for a slow link; otherwise 0
      */
-    record ReportOutputLost(AttemptId reader, WorkerRef worker, AttemptId lost, FetchErrorKind errorKind, String cause)
-            implements Command {}
+    record ReportOutputLost(
+            AttemptId reader,
+            WorkerRef worker,
+            AttemptId lost,
+            FetchErrorKind errorKind,
+            String error,
+            long fetchMillis)
+            implements Command {
+
+        /** Creates the report of a failed fetch. */
+        public ReportOutputLost(
+                AttemptId reader, WorkerRef worker, AttemptId lost, FetchErrorKind errorKind, String error) {
+            this(reader, worker, lost, errorKind, error, 0);
+        }
+    }
 
     /**
      * Reports the end of an upload of a committed attempt's output. Sent by the worker that holds it.
      *
-     * @param cause the error; empty if the output is stored
+     * @param error empty if the output is stored
      */
-    record ReportUpload(AttemptId output, WorkerRef worker, UploadResult result, String cause) implements Command {}
+    record ReportUpload(AttemptId output, WorkerRef worker, UploadResult result, String error) implements Command {}
 
     /**
      * Records a new leader. It is the first command that a leader proposes in its term.

@@ -66,11 +66,6 @@ public record JobSpec(
         return origin.fingerprint() != 0 ? origin.fingerprint() : StableHash.of(with(JobOrigin.NONE));
     }
 
-    /** Returns the name and submitter for journal messages, such as {@code wordcount, of ana}. */
-    public String title() {
-        return origin.submitter().isEmpty() ? name : name + ", of " + origin.submitter();
-    }
-
     /** Returns a copy with different options. */
     public JobSpec with(Options other) {
         return new JobSpec(name, program, artifacts, arguments, inputs, output, other, workerOptions, origin);

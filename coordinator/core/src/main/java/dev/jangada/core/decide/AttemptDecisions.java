@@ -1,14 +1,13 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Cause;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
-import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.event.Event;
@@ -27,6 +26,7 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.RecordedFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,9 +72,8 @@ final class AttemptDecisions {
         }
         PreemptionDecisions.preempt(context, job, command);
         int number = stage.get().task(task.index()).map(Task::started).orElse(0);
-        String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
-        context.emit(
-                new Event.AttemptAssigned(task.attempt(number), command.worker(), reason, command.isSpeculative()));
+        context.emit(new Event.AttemptAssigned(
+                task.attempt(number), command.worker(), command.reason(), command.isSpeculative()));
         if (job.state() == JobState.SUBMITTED && task.kind() == TaskKind.PLAN) {
             context.emit(new Event.JobStateChanged(job.id(), JobState.PLANNING, Optional.empty()));
         }
@@ -194,10 +193,11 @@ final class AttemptDecisions {
                 return CommandContext.accepted();
             }
             return ifLive(context, attempt, () -> {
-                Failure failure = truncated(FetchFailureDecisions.reclassify(context, attempt, command.failure()));
+                RecordedFailure failure =
+                        FetchFailureDecisions.reclassify(context, attempt, RecordedFailure.of(command.failure()));
                 if (failure.kind() == Failure.Kind.EXECUTOR_LOST) {
                     context.emit(new Event.AttemptSuspected(command.attempt(), failure));
-                    JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_LOST, failure.message());
+                    JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_LOST, failure.cause());
                 } else {
                     context.emit(new Event.AttemptFailed(command.attempt(), failure));
                     JobTermination.retryOrFail(
@@ -226,30 +226,14 @@ final class AttemptDecisions {
                                 + (timeoutMillis == 0 ? "disabled" : timeoutMillis + " ms"));
             }
             return ifLive(context, attempt, () -> {
-                String cause = kind.runsUserCode()
-                        ? "its code hangs, or needs a longer --attempt-timeout"
-                        : "check that the storage of the output answers on worker "
-                                + command.worker().worker();
-                Failure failure = new Failure(
+                RecordedFailure failure = new RecordedFailure(
                         Failure.Kind.TIMED_OUT,
-                        "no progress for " + command.silentMillis() + " ms (the job's attempt timeout is "
-                                + timeoutMillis + " ms): " + cause,
+                        new Cause.TimedOut(kind, command.worker().worker(), command.silentMillis(), timeoutMillis),
                         Limits.truncateStart(command.logTail(), Limits.LOST_LOG_LENGTH));
                 context.emit(new Event.AttemptFailed(command.attempt(), failure));
                 JobTermination.retryOrFail(context, attempt, failure);
             });
         });
-    }
-
-    private static Failure truncated(Failure failure) {
-        return new Failure(
-                failure.kind(),
-                Limits.truncate(failure.message(), Limits.MESSAGE_LENGTH),
-                Limits.truncateStart(failure.logTail(), Limits.LOG_TAIL_LENGTH),
-                failure.record()
-                        .map(record -> new PoisonRecord(
-                                record.position(), Limits.truncate(record.where(), Limits.LOCATION_LENGTH))),
-                failure.exception().size() <= Limits.EXCEPTION_BYTES ? failure.exception() : Blob.EMPTY);
     }
 
     /**
@@ -267,10 +251,10 @@ final class AttemptDecisions {
                 return CommandContext.accepted();
             }
             return ifLive(context, attempt, () -> {
-                String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
-                StopCause cause = command.isExecutorKilled() ? StopCause.EXECUTOR_KILLED : StopCause.RELEASED;
-                context.emit(new Event.AttemptStopped(command.attempt(), cause, reason));
-                JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_RELEASED, reason);
+                Cause cause = new Cause.Released(command.reason());
+                StopCause kind = command.isExecutorKilled() ? StopCause.EXECUTOR_KILLED : StopCause.RELEASED;
+                context.emit(new Event.AttemptStopped(command.attempt(), kind, cause));
+                JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_RELEASED, cause);
             });
         });
     }
@@ -327,8 +311,8 @@ final class AttemptDecisions {
         if (context.state().trusted(attempt.worker()).isEmpty()) {
             return WorkerDecisions.stale(attempt.worker());
         }
-        String why = attempt.endReason().isEmpty() ? "" : ": " + attempt.endReason();
-        return CommandContext.refused(Refusal.NOT_LIVE, attempt + " is " + attempt.state() + why);
+
+        return CommandContext.refused(Refusal.NOT_LIVE, attempt + " is " + attempt.state());
     }
 
     static Reply unknown(AttemptId attempt) {

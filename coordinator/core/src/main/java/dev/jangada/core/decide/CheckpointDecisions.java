@@ -2,6 +2,7 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
+import dev.jangada.core.cause.Cause;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
@@ -111,10 +112,9 @@ final class CheckpointDecisions {
         if (report.errorKind() == FetchErrorKind.UNREACHABLE && mayReadAgain(reader)) {
             return;
         }
-        String cause = "its checkpoint can't be read, reported by " + report.reader() + " on " + report.worker() + ": "
-                + report.cause();
+        String error = Limits.truncate(report.error(), Limits.REASON_LENGTH);
         context.emit(new Event.CheckpointLost(report.reader().task().job()));
-        StepDecisions.rollBack(context, reader, Limits.truncate(cause, Limits.REASON_LENGTH));
+        StepDecisions.rollBack(context, reader, new Cause.CheckpointUnreadable(reader.id(), reader.worker(), error));
     }
 
     /**

@@ -93,7 +93,7 @@ final class ClusterDecisions {
     }
 
     static Reply record(CommandContext context, Command.RecordEvent command) {
-        context.emit(new Event.EventRecorded(command.event()));
+        context.emit(new Event.EventRecorded(command.observation()));
         return CommandContext.accepted();
     }
 

@@ -5,6 +5,7 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.Cause;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
@@ -60,7 +61,7 @@ final class CommitDecisions {
                 return CommandContext.accepted();
             }
             return AttemptDecisions.ifLive(context, attempt, () -> {
-                stopOthers(context, attempt, " got the right to commit");
+                stopOthers(context, attempt, Cause.Lead.COMMIT_RIGHT);
                 context.emit(new Event.CommitGranted(id, attempt.worker()));
             });
         });
@@ -173,7 +174,7 @@ final class CommitDecisions {
     private static void commitWinner(
             CommandContext context, Attempt attempt, AttemptResult result, AttemptStatistics statistics) {
         AttemptId id = attempt.id();
-        stopOthers(context, attempt, " committed first");
+        stopOthers(context, attempt, Cause.Lead.COMMITTED);
         LossDecisions.resetReducesIfChanged(context, attempt, result);
         if (attempt.state() == AttemptState.ASSIGNED) {
             context.emit(new Event.AttemptStarted(id));
@@ -181,10 +182,11 @@ final class CommitDecisions {
         context.emit(new Event.AttemptCommitted(id, result, statistics));
     }
 
-    private static void stopOthers(CommandContext context, Attempt attempt, String why) {
+    private static void stopOthers(CommandContext context, Attempt attempt, Cause.Lead lead) {
         for (Attempt other : List.copyOf(attempt.task().attempts())) {
             if (other.isLive() && !other.equals(attempt)) {
-                context.emit(new Event.AttemptStopped(other.id(), StopCause.LOST_THE_RACE, attempt + why));
+                Cause cause = new Cause.LostTheRace(attempt.id(), attempt.worker(), lead);
+                context.emit(new Event.AttemptStopped(other.id(), StopCause.LOST_THE_RACE, cause));
             }
         }
     }

@@ -2,12 +2,12 @@ package dev.jangada.core.decide;
 
 import dev.jangada.api.Priority;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.Cause;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -83,15 +83,14 @@ public final class FairShares {
         return one.tier() == other.tier() && !one.equals(other);
     }
 
-    /** Explains why {@code waiting} may take a slot from {@code holder}. */
-    String reason(Job waiting, Job holder) {
+    /** Returns why {@code waiting} may take a slot from {@code holder}. */
+    Cause reason(Job waiting, Job holder) {
         Share own = Share.of(waiting);
         Share other = Share.of(holder);
         return areEqualUsers(own, other)
-                ? "preempted for " + waiting + ", whose user " + own.submitter() + " had " + slots(waiting)
-                        + " of the slots while " + other.submitter() + " had " + slots(holder)
-                : "preempted for " + waiting + ", which has the priority "
-                        + priority(waiting).name().toLowerCase(Locale.ROOT);
+                ? new Cause.PreemptedByShare(
+                        waiting.id(), own.submitter(), slots(waiting), other.submitter(), slots(holder))
+                : new Cause.PreemptedByPriority(waiting.id(), priority(waiting));
     }
 
     /** Returns why a live attempt of {@code holder} must not be stopped for {@code waiting}, or empty if it may. */
@@ -102,7 +101,8 @@ public final class FairShares {
             return Optional.of("it is publishing, committing or cleaning up");
         }
         // The task's other attempt has spent the budget. To stop this one would fail the job, or exceed the budget.
-        if (RetryBudgets.checkExhausted(holder, kind, attempt, "").isPresent()) {
+        if (RetryBudgets.checkExhausted(holder, kind, attempt, new Cause.JobStopped())
+                .isPresent()) {
             return Optional.of("it is the last attempt that its task may have");
         }
         // An embedded cluster cannot reload a job's classes, so it allows one attempt: the static state of a first

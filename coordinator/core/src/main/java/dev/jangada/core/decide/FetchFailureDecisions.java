@@ -4,6 +4,7 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Cause;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
@@ -18,12 +19,12 @@ import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.FetchFailure;
+import dev.jangada.core.value.RecordedFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Decides whether a failed fetch is the fault of the reader or of the worker that holds the output.
@@ -37,6 +38,9 @@ import java.util.stream.Collectors;
 final class FetchFailureDecisions {
     /** A reader is blamed once it is the only worker that cannot reach this many holders. */
     private static final int MIN_HOLDERS_TO_BLAME_READER = 2;
+
+    /** The number of reporting workers that a cause names. */
+    private static final int MAX_REPORTERS_IN_CAUSE = 8;
 
     private FetchFailureDecisions() {}
 
@@ -93,19 +97,19 @@ final class FetchFailureDecisions {
         }
         boolean isUnreachable =
                 command.errorKind() == FetchErrorKind.UNREACHABLE || command.errorKind() == FetchErrorKind.CUT_OFF;
+        String error = Limits.truncate(command.error(), Limits.REASON_LENGTH);
+        WorkerRef holder = output.worker();
         if (isUnreachable && output.isStored()) {
-            storageUnreachable(context, step, reader, output, command.cause());
+            storageUnreachable(context, step, reader, output, error);
         } else if (command.errorKind() == FetchErrorKind.UNREACHABLE) {
-            unreachable(context, step, reader, output.worker(), command.cause());
+            unreachable(context, step, reader, holder, error);
         } else if (command.errorKind() == FetchErrorKind.SLOW_LINK) {
-            loseHolder(context, step, output.worker(), command.cause());
+            loseHolder(context, step, holder, new Cause.HolderLinkSlow(holder, command.fetchMillis()));
         } else if (command.errorKind() == FetchErrorKind.CUT_OFF) {
-            String cause = "its holder " + output.worker() + " is cut off from " + command.worker() + ", reported by "
-                    + command.reader() + ": " + command.cause();
-            loseHolder(context, step, output.worker(), cause);
+            loseHolder(context, step, holder, new Cause.HolderCutOff(holder, reader.id(), reader.worker(), error));
         } else {
-            String cause = "reported by " + command.reader() + " on " + command.worker() + ": " + command.cause();
-            LossDecisions.outputLost(context, step, output, Limits.truncate(cause, Limits.REASON_LENGTH));
+            LossDecisions.outputLost(
+                    context, step, output, new Cause.FetchFailed(holder, reader.id(), reader.worker(), error));
         }
         return CommandContext.accepted();
     }
@@ -133,12 +137,11 @@ final class FetchFailureDecisions {
      * recomputed together, because one at a time would exhaust the reader's loss budget.
      */
     private static void storageUnreachable(
-            CommandContext context, Step step, Attempt reader, Attempt output, String why) {
+            CommandContext context, Step step, Attempt reader, Attempt output, String error) {
         if (CheckpointDecisions.mayReadAgain(reader)) {
             return;
         }
-        String cause =
-                Limits.truncate("its stored copy could not be read by " + reader + ": " + why, Limits.REASON_LENGTH);
+        Cause cause = new Cause.StoredCopyUnreadable(reader.id(), error);
         if (step.isResultNeeded()) {
             LossDecisions.outputLost(context, step, output, cause);
         } else {
@@ -158,7 +161,7 @@ final class FetchFailureDecisions {
      *   <li>This repeats with each reduce on w1, until a map has exhausted its loss budget.
      * </ol>
      */
-    private static void unreachable(CommandContext context, Step step, Attempt reader, WorkerRef holder, String why) {
+    private static void unreachable(CommandContext context, Step step, Attempt reader, WorkerRef holder, String error) {
         Step reading = context.step(reader.id().task());
         context.emit(new Event.HolderUnreachable(reading.id(), reader.worker(), holder));
         List<WorkerRef> reporters = reporters(reading, holder);
@@ -166,23 +169,19 @@ final class FetchFailureDecisions {
         if (!isAgreed && canRetryElsewhere(context, reader)) {
             return;
         }
-        String who = isAgreed
-                ? reporters.stream().map(WorkerRef::toString).collect(Collectors.joining(" and "))
-                : reader.worker() + ", and nobody else could try";
-        String cause = "its holder " + holder + " could not be reached by " + who + ", last reported by " + reader.id()
-                + ": " + why;
-        loseHolder(context, step, holder, cause);
+        List<WorkerRef> named =
+                isAgreed ? reporters.stream().limit(MAX_REPORTERS_IN_CAUSE).toList() : List.of(reader.worker());
+        loseHolder(context, step, holder, new Cause.HolderUnreachable(holder, named, reader.id(), error));
     }
 
     /**
      * Loses all of the step's outputs that exist only on {@code holder}. If only the reported one were lost, a reduce
      * would fail once for each of the others, and could exhaust its loss budget on a single holder.
      */
-    private static void loseHolder(CommandContext context, Step step, WorkerRef holder, String cause) {
-        String reason = Limits.truncate(cause, Limits.REASON_LENGTH);
-        LossDecisions.resultsLost(context, step, LossDecisions.existsOnlyOn(holder), reason);
+    private static void loseHolder(CommandContext context, Step step, WorkerRef holder, Cause cause) {
+        LossDecisions.resultsLost(context, step, LossDecisions.existsOnlyOn(holder), cause);
         if (step.state() == StepState.RUNNING) {
-            LossDecisions.outputsLost(context, step, holder, LossDecisions.outputsOn(step, holder), reason);
+            LossDecisions.outputsLost(context, step, holder, LossDecisions.outputsOn(step, holder), cause);
         }
     }
 
@@ -231,7 +230,7 @@ final class FetchFailureDecisions {
      *
      * <p>Otherwise nothing would mark the faulty worker as the cause, and the reduces that it takes would keep failing.
      */
-    static Failure reclassify(CommandContext context, Attempt reader, Failure failure) {
+    static RecordedFailure reclassify(CommandContext context, Attempt reader, RecordedFailure failure) {
         if (failure.kind() != Failure.Kind.FETCH) {
             return failure;
         }
@@ -240,8 +239,8 @@ final class FetchFailureDecisions {
         if (missed.size() < MIN_HOLDERS_TO_BLAME_READER) {
             return failure;
         }
-        String message = "worker " + reader.worker() + " alone could not reach " + missed.size()
-                + " holders of map outputs, so the fault is taken to be its own: " + failure.message();
-        return new Failure(Failure.Kind.ENVIRONMENT, message, failure.logTail());
+        Cause cause = new Cause.ReaderAtFault(
+                reader.worker(), missed.size(), failure.cause().error());
+        return new RecordedFailure(Failure.Kind.ENVIRONMENT, cause, failure.logTail());
     }
 }

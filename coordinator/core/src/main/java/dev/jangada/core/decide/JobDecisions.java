@@ -2,6 +2,8 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Refusal;
@@ -10,7 +12,6 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.StateBytes;
 import java.util.Optional;
@@ -109,13 +110,15 @@ final class JobDecisions {
      */
     static Reply cancel(CommandContext context, Command.CancelJob command) {
         return withJob(context, command.job(), job -> {
-            String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
+            FailureCause cause = FailureCause.of(new StopReason.Cancelled(
+                    Limits.truncate(command.user(), Limits.SUBJECT_LENGTH),
+                    Limits.truncate(command.comment(), Limits.REASON_LENGTH)));
             if (job.state().canBeStopped()) {
-                JobTermination.stop(context, job, JobState.CANCELLING, FailureCause.cancelled(reason));
+                JobTermination.stop(context, job, JobState.CANCELLING, cause);
             }
             if (command.isForced() && job.state().isStopping()) {
 
-                JobTermination.skipCleanup(context, job, "the job was ended by force (" + reason + ")");
+                JobTermination.skipCleanup(context, job, cause);
                 return CommandContext.accepted();
             }
             return switch (job.state()) {
@@ -145,7 +148,8 @@ final class JobDecisions {
             if (deadline == 0 || took < deadline) {
                 return CommandContext.refused(Refusal.WRONG_STATE, job + " has not exceeded its deadline");
             }
-            JobTermination.stop(context, job, JobState.FAILING, FailureCause.deadlinePassed(deadline));
+            JobTermination.stop(
+                    context, job, JobState.FAILING, FailureCause.of(new StopReason.DeadlinePassed(deadline)));
             return CommandContext.accepted();
         });
     }

@@ -2,6 +2,10 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.ResumeAnswer;
+import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.event.Event;
@@ -17,7 +21,7 @@ import dev.jangada.core.state.PublicationStatus;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
-import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.RecordedFailure;
 import java.util.Optional;
 
 /** Retries or fails a task after an unsuccessful attempt, and stops and cleans up jobs that cannot succeed. */
@@ -30,13 +34,13 @@ final class JobTermination {
      * <p>Does nothing while the task has another live attempt, even if the budget is exhausted. That attempt may still
      * succeed, and speculation must not fail a job that would succeed without it.
      */
-    static void retryOrFail(CommandContext context, Attempt ended, RetryReason why, String reason) {
+    static void retryOrFail(CommandContext context, Attempt ended, RetryReason why, Cause cause) {
         if (ended.task().hasLiveAttempt()) {
             return;
         }
         TaskId task = ended.id().task();
         Job job = context.job(task);
-        Optional<FailureCause> spent = RetryBudgets.checkExhausted(job, task.kind(), ended, reason);
+        Optional<FailureCause> spent = RetryBudgets.checkExhausted(job, task.kind(), ended, cause);
         if (spent.isPresent()) {
             failTask(context, job, task, spent.get());
         } else {
@@ -50,7 +54,7 @@ final class JobTermination {
     }
 
     /** Handles a failed attempt in the same way, except that a permanent failure fails the job immediately. */
-    static void retryOrFail(CommandContext context, Attempt failed, Failure failure) {
+    static void retryOrFail(CommandContext context, Attempt failed, RecordedFailure failure) {
         TaskId task = failed.id().task();
         Job job = context.job(task);
         boolean isPermanent = failure.kind() == Failure.Kind.PERMANENT
@@ -60,11 +64,11 @@ final class JobTermination {
         }
         Optional<FailureCause> spent = isPermanent
                 ? Optional.of(RetryBudgets.failureCause(
-                        FailureCause.Kind.PERMANENT_FAILURE,
+                        StopReason.Limit.PERMANENT_FAILURE,
                         failed,
                         failed.task().failures(),
-                        failure.message()))
-                : RetryBudgets.checkExhausted(job, task.kind(), failed, failure.message());
+                        failure.cause()))
+                : RetryBudgets.checkExhausted(job, task.kind(), failed, failure.cause());
         if (spent.isPresent()) {
             failTask(context, job, task, withDetails(spent.get(), failure));
         } else {
@@ -88,15 +92,8 @@ final class JobTermination {
                                         && attempt.failure().equals(Optional.of(Failure.Kind.UNSHARED))));
     }
 
-    private static FailureCause withDetails(FailureCause failureCause, Failure failure) {
-        return new FailureCause(
-                failureCause.kind(),
-                failureCause.attempt(),
-                failureCause.worker(),
-                failureCause.count(),
-                failureCause.message(),
-                failure.logTail(),
-                failure.exception());
+    private static FailureCause withDetails(FailureCause failureCause, RecordedFailure failure) {
+        return new FailureCause(failureCause.reason(), false, failure.logTail(), failure.exception());
     }
 
     private static void failTask(CommandContext context, Job job, TaskId task, FailureCause failureCause) {
@@ -107,10 +104,14 @@ final class JobTermination {
         job.task(task).ifPresent(known -> stopLive(context, known));
         context.emit(new Event.TaskFailed(task));
         if (task.kind() == TaskKind.ABORT) {
-            context.emit(new Event.CleanupSkipped(job.id(), failureCause.describe()));
+            context.emit(new Event.CleanupSkipped(job.id(), failureCause.brief()));
             finishUnchecked(context, job);
         } else if (task.kind() == TaskKind.CHECK) {
-            ResumeDecisions.refuse(context, job, failureCause.message());
+            ResumeDecisions.refuse(
+                    context,
+                    job,
+                    new ResumeAnswer.CheckFailed(
+                            failureCause.task().orElseThrow().cause()));
 
         } else {
             stop(context, job, JobState.FAILING, failureCause);
@@ -145,12 +146,12 @@ final class JobTermination {
     }
 
     /** Stops all attempts of a job without charging a budget. Their tasks can run again. */
-    static void requeueRunning(CommandContext context, Job job, StopCause cause, RetryReason why, String reason) {
+    static void requeueRunning(CommandContext context, Job job, StopCause kind, RetryReason why, Cause cause) {
         for (Stage stage : job.stages()) {
             for (int i = 0; i < stage.size(); i++) {
                 if (stage.state(i) == TaskState.RUNNING) {
                     for (Attempt attempt : stage.task(i).orElseThrow().liveAttempts()) {
-                        context.emit(new Event.AttemptStopped(attempt.id(), cause, reason));
+                        context.emit(new Event.AttemptStopped(attempt.id(), kind, cause));
                     }
                     context.emit(new Event.TaskRequeued(stage.id(i), stateToWaitIn(job, stage.kind()), why));
                 }
@@ -174,12 +175,12 @@ final class JobTermination {
 
     private static void stopLive(CommandContext context, Task task) {
         for (Attempt attempt : task.liveAttempts()) {
-            context.emit(new Event.AttemptStopped(attempt.id(), StopCause.JOB_ENDS, "the job is cancelled or fails"));
+            context.emit(new Event.AttemptStopped(attempt.id(), StopCause.JOB_ENDS, new Cause.JobStopped()));
         }
     }
 
     /** Ends a stopping job without waiting for its cleanup. */
-    static void skipCleanup(CommandContext context, Job job, String why) {
+    static void skipCleanup(CommandContext context, Job job, FailureCause why) {
         stopLive(context, job.stage(TaskKind.ABORT).orElseThrow());
         context.emit(new Event.TasksDropped(job.id()));
         context.emit(new Event.CleanupSkipped(job.id(), why));

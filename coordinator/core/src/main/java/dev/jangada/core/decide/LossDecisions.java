@@ -4,6 +4,10 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.StopReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.LogTail;
 import dev.jangada.core.event.Event;
@@ -19,7 +23,6 @@ import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.FailureCause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,10 +46,10 @@ final class LossDecisions {
      *
      * <p>A stored output survives. It is the same attempt with the same bytes, so no reduce has to restart.
      */
-    static void fence(CommandContext context, Worker worker, String reason) {
+    static void fence(CommandContext context, Worker worker, WorkerLoss reason) {
         WorkerRef ref = worker.ref();
         context.emit(new Event.WorkerFenced(ref, reason, worker.isSuspected()));
-        String cause = "worker " + ref + " was fenced: " + reason;
+        Cause cause = new Cause.WorkerLost(ref, Cause.Verdict.FENCED, reason);
         RecoveryDecisions.releaseUndoneOn(context, ref);
         loseAttempts(context, worker, cause, List.of());
         for (Job job : List.copyOf(context.state().liveJobs())) {
@@ -55,12 +58,12 @@ final class LossDecisions {
     }
 
     /** Takes the live attempts from a worker that may be dead, and records their log tails. It keeps its outputs. */
-    static void suspect(CommandContext context, Worker worker, String reason, List<LogTail> logs) {
+    static void suspect(CommandContext context, Worker worker, WorkerLoss reason, List<LogTail> logs) {
         context.emit(new Event.WorkerSuspected(worker.ref(), reason));
-        loseAttempts(context, worker, "worker " + worker + " was lost: " + reason, logs);
+        loseAttempts(context, worker, new Cause.WorkerLost(worker.ref(), Cause.Verdict.SUSPECTED, reason), logs);
     }
 
-    private static void loseAttempts(CommandContext context, Worker worker, String cause, List<LogTail> logs) {
+    private static void loseAttempts(CommandContext context, Worker worker, Cause cause, List<LogTail> logs) {
         Map<AttemptId, String> tails = new LinkedHashMap<>();
         for (LogTail log : logs) {
             tails.put(log.attempt(), Limits.truncateStart(log.text(), Limits.LOST_LOG_LENGTH));
@@ -76,7 +79,7 @@ final class LossDecisions {
     }
 
     /** Loses those of a job's needed outputs that exist only on {@code holder} and that match {@code isGone}. */
-    static void loseOutputs(CommandContext context, Job job, Worker holder, Predicate<Attempt> isGone, String cause) {
+    static void loseOutputs(CommandContext context, Job job, Worker holder, Predicate<Attempt> isGone, Cause cause) {
         Predicate<Attempt> isLost = existsOnlyOn(holder.ref()).and(isGone);
         for (Step step : List.copyOf(job.steps())) {
             resultsLost(context, step, isLost, cause);
@@ -110,7 +113,7 @@ final class LossDecisions {
     }
 
     /** Handles the loss of one needed output of {@code step}, whether it was stored or not. */
-    static void outputLost(CommandContext context, Step step, Attempt output, String cause) {
+    static void outputLost(CommandContext context, Step step, Attempt output, Cause cause) {
         if (step.isResultNeeded()) {
             StepDecisions.rollBack(context, output, cause);
         } else if (output.task().kind() == TaskKind.REDUCE) {
@@ -134,7 +137,7 @@ final class LossDecisions {
      *       map.
      * </ol>
      */
-    static void outputsLost(CommandContext context, Step step, WorkerRef holder, List<Integer> maps, String cause) {
+    static void outputsLost(CommandContext context, Step step, WorkerRef holder, List<Integer> maps, Cause cause) {
         context.emit(new Event.MapOutputsLost(step.id(), holder, maps, cause));
         if (maps.isEmpty()) {
             return; // A report can arrive after the outputs were stored. No commit of a map would unblock the reduces.
@@ -150,7 +153,7 @@ final class LossDecisions {
                 Attempt last = task.attempts().get(task.attempts().size() - 1);
                 context.emit(new Event.TaskFailed(task.id()));
                 FailureCause failureCause =
-                        RetryBudgets.failureCause(FailureCause.Kind.LOSS_BUDGET_SPENT, last, task.losses(), cause);
+                        RetryBudgets.failureCause(StopReason.Limit.LOSS_BUDGET_SPENT, last, task.losses(), cause);
                 JobTermination.stop(context, step.job(), JobState.FAILING, failureCause);
                 return;
             }
@@ -180,7 +183,7 @@ final class LossDecisions {
                     .map(Attempt::worker)
                     .filter(holder -> context.state().holder(holder).isEmpty())
                     .ifPresent(holder -> context.emit(new Event.MapOutputsLost(
-                            step.id(), holder, outputsOn(step, holder), "worker " + holder + " has left")));
+                            step.id(), holder, outputsOn(step, holder), new Cause.WorkerLeft(holder))));
         }
     }
 
@@ -221,9 +224,7 @@ final class LossDecisions {
             for (Attempt attempt : List.copyOf(reduces.task(i).orElseThrow().attempts())) {
                 if (attempt.isLive()) {
                     context.emit(new Event.AttemptStopped(
-                            attempt.id(),
-                            StopCause.CONSUMED_LOST_OUTPUT,
-                            "it may have read a map output that is lost and that may come out different"));
+                            attempt.id(), StopCause.CONSUMED_LOST_OUTPUT, new Cause.ConsumedLostOutput()));
                 } else if (state == TaskState.COMMITTED && isWinner(reduces, i, attempt)) {
                     context.emit(new Event.ReduceVoided(attempt.id()));
                 }
@@ -251,7 +252,7 @@ final class LossDecisions {
      *   <li>The next step cannot read part 0, and the job has to roll back instead of running one reduce again.
      * </ol>
      */
-    static void resultsLost(CommandContext context, Step step, Predicate<Attempt> isLost, String cause) {
+    static void resultsLost(CommandContext context, Step step, Predicate<Attempt> isLost, Cause cause) {
         boolean isLeaving = step.state() == StepState.RUNNING && step.next().isPresent();
         if (!isLeaving && !step.isResultNeeded()) {
             return;
@@ -268,7 +269,7 @@ final class LossDecisions {
         } // Otherwise maps produced the result, and they are rerun like any lost map.
     }
 
-    private static void rerunReduces(CommandContext context, Step step, List<Attempt> lost, String cause) {
+    private static void rerunReduces(CommandContext context, Step step, List<Attempt> lost, Cause cause) {
         List<Integer> reduces = lost.stream().map(part -> part.task().index()).toList();
         context.emit(new Event.ReduceOutputsLost(step.id(), lost.get(0).worker(), reduces, cause));
         for (Attempt part : lost) {
@@ -276,7 +277,7 @@ final class LossDecisions {
             if (task.losses() >= RetryBudgets.lossBudget(step.job(), TaskKind.REDUCE)) {
                 context.emit(new Event.TaskFailed(task.id()));
                 FailureCause failureCause =
-                        RetryBudgets.failureCause(FailureCause.Kind.LOSS_BUDGET_SPENT, part, task.losses(), cause);
+                        RetryBudgets.failureCause(StopReason.Limit.LOSS_BUDGET_SPENT, part, task.losses(), cause);
                 JobTermination.stop(context, step.job(), JobState.FAILING, failureCause);
                 return;
             }

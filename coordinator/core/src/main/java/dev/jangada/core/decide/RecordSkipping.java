@@ -1,11 +1,13 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
+import dev.jangada.core.cause.Cause;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Step;
+import dev.jangada.core.value.RecordedFailure;
 import dev.jangada.core.value.RetryRestrictions;
 
 /**
@@ -26,7 +28,7 @@ final class RecordSkipping {
      * Skips the record if the failure, which is already applied, calls for it. Returns {@code failure}, or a permanent
      * failure if the job may not skip any more records.
      */
-    static Failure afterFailure(CommandContext context, Attempt failed, Failure failure) {
+    static RecordedFailure afterFailure(CommandContext context, Attempt failed, RecordedFailure failure) {
         RetryRestrictions restrictions = failed.task().restrictions();
         if (failure.record().isEmpty() || restrictions.consecutiveFailures() < FAILURES_TO_SKIP) {
             return failure;
@@ -38,15 +40,10 @@ final class RecordSkipping {
             context.emit(new Event.RecordSkipped(failed.id().task(), record, restrictions.consecutiveFailures()));
             return failure;
         }
-        String remedy = allowed < Limits.SKIPS_PER_JOB
-                ? " (raise --skip-records)"
-                : " (no job may skip more: filter the bad records in the job)";
-        String message = "the job may skip " + allowed + " records and has skipped them all"
-                + remedy + "; the next one is at " + record.where() + ": "
-                + failure.message();
-        return new Failure(
+        return new RecordedFailure(
                 Failure.Kind.PERMANENT,
-                Limits.truncate(message, Limits.MESSAGE_LENGTH),
+                new Cause.SkipLimitReached(
+                        allowed, record.where(), failure.cause().error()),
                 failure.logTail(),
                 failure.record(),
                 failure.exception());

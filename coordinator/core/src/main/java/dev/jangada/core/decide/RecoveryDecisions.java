@@ -1,8 +1,8 @@
 package dev.jangada.core.decide;
 
-import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Cause;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -53,13 +53,12 @@ final class RecoveryDecisions {
         // Steps that are kept from an earlier rollback are further ahead, and stay.
         if (holder.get().holdsInputOf(job.currentStep()) && job.undone().isEmpty()) {
             JobTermination.requeueRunning(
-                    context, job, StopCause.JOB_ROLLED_BACK, RetryReason.JOB_ROLLED_BACK, "the job rolls back");
+                    context, job, StopCause.JOB_ROLLED_BACK, RetryReason.JOB_ROLLED_BACK, new Cause.JobRolledBack());
             context.emit(new Event.UndoneStepsKept(job.id()));
         }
-        String cause = "worker " + holder.get() + " did not return in time: "
-                + holder.get().reason();
-        LossDecisions.loseOutputs(
-                context, job, holder.get(), output -> true, Limits.truncate(cause, Limits.REASON_LENGTH));
+        Cause cause = new Cause.WorkerLost(
+                command.worker(), Cause.Verdict.GIVEN_UP, holder.get().loss().orElseThrow());
+        LossDecisions.loseOutputs(context, job, holder.get(), output -> true, cause);
         return CommandContext.accepted();
     }
 
@@ -81,7 +80,7 @@ final class RecoveryDecisions {
             }
             job.undone().ifPresent(undone -> rollForward(context, job, undone, worker.ref(), has));
             boolean hasRestored = restore(context, job, worker.ref(), has);
-            String cause = "worker " + worker + " restarted without the output, or with a damaged one";
+            Cause cause = new Cause.RestartedWithoutOutput(worker.ref());
             LossDecisions.loseOutputs(context, job, worker, has.negate(), cause);
             Step step = job.currentStep();
             if (step.state() == StepState.RUNNING && (hasRestored || StoredOutputs.isWaiting(step))) {
@@ -109,7 +108,9 @@ final class RecoveryDecisions {
         for (Attempt output : usable) {
             for (Attempt live : output.task().liveAttempts()) {
                 context.emit(new Event.AttemptStopped(
-                        live.id(), StopCause.LOST_THE_RACE, holder + " returned with the output of " + output));
+                        live.id(),
+                        StopCause.LOST_THE_RACE,
+                        new Cause.LostTheRace(output.id(), holder, Cause.Lead.RESTORED)));
             }
         }
         context.emit(new Event.OutputsRestored(

@@ -4,6 +4,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.ResumeAnswer;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
@@ -106,7 +107,7 @@ final class ResumeDecisions {
     }
 
     private static Optional<String> validate(Job job, ResumeRequest request) {
-        if (job.stage(TaskKind.CHECK).map(Stage::size).orElse(0) >= Limits.CHECKS_PER_JOB) {
+        if (hasUsedAllChecks(job)) {
             return Optional.of("a job may be resumed at most " + Limits.CHECKS_PER_JOB + " times: run it again");
         }
         int wanted = request.fromStep();
@@ -124,6 +125,23 @@ final class ResumeDecisions {
         return Optional.of("the results that step " + wanted + " reads are no longer kept: use --from-step " + earlier);
     }
 
+    private static boolean hasUsedAllChecks(Job job) {
+        return job.stage(TaskKind.CHECK).map(Stage::size).orElse(0) >= Limits.CHECKS_PER_JOB;
+    }
+
+    /** Checks a request again, unless the job can no longer resume as it asks. */
+    private static void checkAgain(CommandContext context, Job job, ResumeRequest request) {
+        int wanted = request.fromStep();
+        if (hasUsedAllChecks(job)) {
+            refuse(context, job, new ResumeAnswer.TooManyChecks());
+        } else if (wanted > job.position() || ResumePoint.of(job, wanted).isEmpty()) {
+            int earlier = ResumePoint.before(job, wanted).keptSteps() + 1;
+            refuse(context, job, new ResumeAnswer.StepNotKept(wanted, earlier));
+        } else {
+            context.emit(new Event.CheckQueued(job.id(), request));
+        }
+    }
+
     /** Resumes a job whose CHECK task has committed. */
     static void checked(CommandContext context, Job job, AttemptResult.Checked result) {
         Suspension.Pending pending = job.resume().pending().orElseThrow();
@@ -132,25 +150,25 @@ final class ResumeDecisions {
         Optional<ResumePoint> point = ResumePoint.of(job, request.fromStep());
         if (!step.id().equals(pending.step()) || point.isEmpty()) {
             // The job has moved to another step, for example after a loss, so the check was about other results.
-            validate(job, request)
-                    .ifPresentOrElse(
-                            problem -> refuse(context, job, problem),
-                            () -> context.emit(new Event.CheckQueued(job.id(), request)));
+            checkAgain(context, job, request);
             return;
         }
         ResumeChoice choice = new ResumeChoice(job, request, point.get(), result.changes());
         if (choice.refusal().isPresent()) {
             refuse(context, job, choice.refusal().get());
         } else if (request.isDryRun()) {
-            context.emit(new Event.ResumePreviewed(job.id(), choice.point().describe(job) + choice.explain()));
+            context.emit(new Event.ResumePreviewed(job.id(), choice.plan()));
         } else if (onlyContinues(job, request)
                 && result.changes().isEmpty()
                 && !ResumePoint.current(job).startsOver(job)) {
             context.emit(continued(job, request));
         } else {
-            String explanation = choice.explain();
+            ResumeAnswer.Accepted plan = choice.plan();
             revise(context, job, choice.point(), result);
-            context.emit(new Event.JobResumed(job.id(), request.token(), ResumePoint.describeKept(job) + explanation));
+            context.emit(new Event.JobResumed(
+                    job.id(),
+                    request.token(),
+                    new ResumeAnswer.Accepted(ResumePoint.finishedWork(job), plan.ignoredChange(), plan.repetition())));
         }
     }
 
@@ -174,12 +192,13 @@ final class ResumeDecisions {
     }
 
     /** Refuses the pending request. The job stays suspended and keeps its results. */
-    static void refuse(CommandContext context, Job job, String reason) {
-        context.emit(new Event.ResumeRefused(job.id(), reason));
+    static void refuse(CommandContext context, Job job, ResumeAnswer refusal) {
+        context.emit(new Event.ResumeRefused(job.id(), refusal));
     }
 
     private static Event continued(Job job, ResumeRequest request) {
-        return new Event.JobResumed(job.id(), request.token(), ResumePoint.describeKept(job));
+        return new Event.JobResumed(
+                job.id(), request.token(), ResumeAnswer.Accepted.keeping(ResumePoint.finishedWork(job)));
     }
 
     /** Replaces the current step with a new one that starts at {@code point}. */

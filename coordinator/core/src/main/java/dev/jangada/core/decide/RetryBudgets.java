@@ -1,12 +1,13 @@
 package dev.jangada.core.decide;
 
-import dev.jangada.core.Blob;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Task;
-import dev.jangada.core.value.FailureCause;
 import java.util.Optional;
 
 /** Computes how often a task may fail or be lost before its job fails. */
@@ -35,24 +36,23 @@ final class RetryBudgets {
     }
 
     /** Returns the job's failure cause if the attempt {@code last} has exhausted one of its task's budgets. */
-    static Optional<FailureCause> checkExhausted(Job job, TaskKind kind, Attempt last, String why) {
+    static Optional<FailureCause> checkExhausted(Job job, TaskKind kind, Attempt last, Cause why) {
         Task task = last.task();
         // A publisher that hangs holds a slot for the whole timeout, so it does not get the larger budget.
         boolean hangs = kind == TaskKind.PUBLISH && last.failure().equals(Optional.of(Failure.Kind.TIMED_OUT));
         int failures = hangs ? job.spec().options().failureBudget() : failureBudget(job, kind);
         if (task.failures() >= failures) {
-            return Optional.of(failureCause(FailureCause.Kind.FAILURE_BUDGET_SPENT, last, task.failures(), why));
+            return Optional.of(failureCause(StopReason.Limit.FAILURE_BUDGET_SPENT, last, task.failures(), why));
         }
         int losses = lossBudget(job, kind);
         if (task.losses() >= losses || task.releases() >= losses) {
             int count = Math.max(task.losses(), task.releases());
-            return Optional.of(failureCause(FailureCause.Kind.LOSS_BUDGET_SPENT, last, count, why));
+            return Optional.of(failureCause(StopReason.Limit.LOSS_BUDGET_SPENT, last, count, why));
         }
         return Optional.empty();
     }
 
-    static FailureCause failureCause(FailureCause.Kind kind, Attempt attempt, int count, String message) {
-        return new FailureCause(
-                kind, Optional.of(attempt.id()), Optional.of(attempt.worker()), count, message, "", Blob.EMPTY);
+    static FailureCause failureCause(StopReason.Limit limit, Attempt attempt, int count, Cause cause) {
+        return FailureCause.of(new StopReason.TaskFailed(limit, attempt.id(), attempt.worker(), count, cause));
     }
 }

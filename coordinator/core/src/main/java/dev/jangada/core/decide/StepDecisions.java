@@ -4,6 +4,9 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.Refusal;
@@ -18,7 +21,6 @@ import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.StepSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -192,7 +194,7 @@ final class StepDecisions {
      *
      * @param lost an attempt that produced the result or, for a checkpoint, the attempt that could not read it
      */
-    static void rollBack(CommandContext context, Attempt lost, String cause) {
+    static void rollBack(CommandContext context, Attempt lost, Cause cause) {
         Job job = context.job(lost.id().task());
         Step undone = job.currentStep();
         JobTermination.discard(context, undone);
@@ -200,7 +202,7 @@ final class StepDecisions {
         context.emit(new Event.StepsUndone(job.id(), cause));
         int times = rollbacksCharged(job);
         if (times >= RetryBudgets.lossBudget(job, TaskKind.PLAN)) {
-            FailureCause failureCause = RetryBudgets.failureCause(FailureCause.Kind.RESULTS_LOST, lost, times, cause);
+            FailureCause failureCause = RetryBudgets.failureCause(StopReason.Limit.RESULTS_LOST, lost, times, cause);
             JobTermination.stop(context, job, JobState.FAILING, failureCause);
             return;
         }

@@ -1,6 +1,9 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.JobId;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.ResumeAnswer;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
@@ -12,7 +15,6 @@ import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StoredOutputs;
-import dev.jangada.core.value.FailureCause;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -36,7 +38,7 @@ final class SuspensionDecisions {
     static void pause(CommandContext context, Job job) {
         if (job.resume().pending().isPresent()) {
             stopAttempts(context, job);
-            context.emit(new Event.ResumeRefused(job.id(), "the request was withdrawn by pausing the job"));
+            context.emit(new Event.ResumeRefused(job.id(), new ResumeAnswer.Withdrawn()));
         } else if (!job.isSuspended()) {
             suspend(context, job, Optional.empty());
         }
@@ -84,7 +86,7 @@ final class SuspensionDecisions {
 
     private static void stopAttempts(CommandContext context, Job job) {
         JobTermination.requeueRunning(
-                context, job, StopCause.JOB_SUSPENDED, RetryReason.JOB_SUSPENDED, "the job is paused or held");
+                context, job, StopCause.JOB_SUSPENDED, RetryReason.JOB_SUSPENDED, new Cause.JobSuspended());
     }
 
     /** Returns whether a new job may take the output of {@code other}. That needs the right to cancel it. */

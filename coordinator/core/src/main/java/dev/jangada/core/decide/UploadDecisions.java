@@ -2,6 +2,7 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.Cause;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -44,12 +45,13 @@ final class UploadDecisions {
                     || !StepResult.isOutputNeeded(step, output.task().kind())) {
                 return CommandContext.refused(Refusal.NOT_LIVE, output + " has no output that needs to be stored");
             }
-            String cause = Limits.truncate(report.cause(), Limits.REASON_LENGTH);
+            String error = Limits.truncate(report.error(), Limits.REASON_LENGTH);
             switch (report.result()) {
                 case STORED -> stored(context, step, output);
-                case FAILED -> failed(context, step, output, output.uploadFailures() + 1, cause);
-                case REFUSED -> failed(context, step, output, Limits.UPLOAD_FAILURES, cause);
-                case UNREADABLE -> LossDecisions.outputLost(context, step, output, cause);
+                case FAILED -> failed(context, step, output, output.uploadFailures() + 1, error);
+                case REFUSED -> failed(context, step, output, Limits.UPLOAD_FAILURES, error);
+                case UNREADABLE ->
+                    LossDecisions.outputLost(context, step, output, new Cause.OutputUnreadable(output.worker(), error));
             }
             return CommandContext.accepted();
         });
@@ -63,13 +65,13 @@ final class UploadDecisions {
         }
     }
 
-    private static void failed(CommandContext context, Step step, Attempt output, int failures, String cause) {
+    private static void failed(CommandContext context, Step step, Attempt output, int failures, String error) {
         if (output.uploadFailures() < Limits.UPLOAD_FAILURES) {
-            context.emit(new Event.UploadFailed(output.id(), failures, cause));
+            context.emit(new Event.UploadFailed(output.id(), failures, error));
         }
         boolean isAwaited = output.task().kind() == StepResult.producerKind(step) && StoredOutputs.isAwaited(step);
         if (isAwaited && hasFailedTooOften(context, step, output)) {
-            stopWaiting(context, step.job().currentStep(), output + " could not be stored: " + cause);
+            stopWaiting(context, step.job().currentStep(), output, error);
         }
     }
 
@@ -105,7 +107,7 @@ final class UploadDecisions {
                 .filter(part -> hasFailedTooOften(context, step, part))
                 .findFirst()
                 .ifPresentOrElse(
-                        part -> stopWaiting(context, step, part + " could not be stored"),
+                        part -> stopWaiting(context, step, part, ""),
                         () -> context.emit(new Event.ResultAwaited(step.id())));
     }
 
@@ -126,8 +128,8 @@ final class UploadDecisions {
      *   <li>The step waits for the upload, so the planner of the next step never runs and never deletes them.
      * </ol>
      */
-    private static void stopWaiting(CommandContext context, Step step, String reason) {
-        context.emit(new Event.CheckpointAbandoned(step.job().id(), reason));
+    private static void stopWaiting(CommandContext context, Step step, Attempt output, String error) {
+        context.emit(new Event.CheckpointAbandoned(step.job().id(), output.id(), error));
         StepDecisions.advance(context, step);
     }
 

@@ -5,6 +5,7 @@ import dev.jangada.core.Generations;
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -81,9 +82,7 @@ final class WorkerDecisions {
             LossDecisions.fence(
                     context,
                     worker,
-                    sameProcess
-                            ? "it registered again after the masters were recovered from a loss of data"
-                            : "a new process registered as worker " + command.worker());
+                    WorkerLoss.of(sameProcess ? WorkerLoss.Kind.MASTERS_RECOVERED : WorkerLoss.Kind.REPLACED));
         }
         long above = Math.max(worker.ref().epoch(), Generations.termBefore(generation));
         return enroll(context, new WorkerRef(command.worker(), above + 1), command);
@@ -112,7 +111,7 @@ final class WorkerDecisions {
         boolean sameProcess = worker.incarnation().equals(command.incarnation());
         Set<AttemptId> offered = new TreeSet<>(command.keptOutputs());
         if (worker.isTrusted()) {
-            LossDecisions.suspect(context, worker, "its process restarted", List.of());
+            LossDecisions.suspect(context, worker, WorkerLoss.of(WorkerLoss.Kind.RESTARTED), List.of());
         }
         context.emit(new Event.WorkerReturned(worker.ref(), command.incarnation(), command.profile()));
         RecoveryDecisions.returned(context, worker, output -> sameProcess || offered.contains(output.id()));
@@ -140,7 +139,7 @@ final class WorkerDecisions {
                         Limits.WORKERS + " workers are already running: stop one before you start another");
             }
             if (departed.get().isSuspected()) {
-                LossDecisions.fence(context, departed.get(), "a new worker needed its place");
+                LossDecisions.fence(context, departed.get(), WorkerLoss.of(WorkerLoss.Kind.EVICTED));
             }
             context.emit(new Event.WorkerForgotten(departed.get().ref()));
         }
@@ -225,8 +224,7 @@ final class WorkerDecisions {
         if (worker.isEmpty()) {
             return context.state().worker(ref.worker()).isEmpty() ? unknown(ref.worker()) : stale(ref);
         }
-        LossDecisions.suspect(
-                context, worker.get(), Limits.truncate(command.reason(), Limits.REASON_LENGTH), command.logs());
+        LossDecisions.suspect(context, worker.get(), command.reason(), command.logs());
         return CommandContext.accepted();
     }
 
@@ -239,7 +237,7 @@ final class WorkerDecisions {
         if (worker.isEmpty()) {
             return stale(ref);
         }
-        LossDecisions.fence(context, worker.get(), Limits.truncate(command.reason(), Limits.REASON_LENGTH));
+        LossDecisions.fence(context, worker.get(), command.reason());
         return CommandContext.accepted();
     }
 

@@ -10,10 +10,13 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.ResumeAnswer;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
-import dev.jangada.core.command.ClusterEvent;
-import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanSummary;
@@ -21,12 +24,13 @@ import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.value.Checkpoint;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.Incarnation;
+import dev.jangada.core.value.RecordedFailure;
 import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.StepSpec;
 import java.util.List;
@@ -68,10 +72,10 @@ public sealed interface Event {
     record CheckQueued(JobId job, ResumeRequest request) implements OfSuspension {}
 
     /** The pending request to resume a job was refused. The job stays suspended. */
-    record ResumeRefused(JobId job, String reason) implements OfSuspension {}
+    record ResumeRefused(JobId job, ResumeAnswer refusal) implements OfSuspension {}
 
-    /** The pending request was a dry run. The job stays suspended. {@code kept} describes what it would keep. */
-    record ResumePreviewed(JobId job, String kept) implements OfSuspension {}
+    /** The pending request was a dry run. The job stays suspended. */
+    record ResumePreviewed(JobId job, ResumeAnswer.Accepted plan) implements OfSuspension {}
 
     /** The pending request passed its check. The job's spec changes, and its unfinished tasks get new budgets. */
     record JobRevised(JobId job, Blob inputs, List<Resources> needs) implements OfSuspension {}
@@ -79,8 +83,8 @@ public sealed interface Event {
     /** The results of all but the first {@code keptSteps} steps were discarded by a resume. */
     record StepsDiscarded(JobId job, int keptSteps) implements OfSuspension {}
 
-    /** A job runs again. {@code kept} describes the results that it keeps, and those that it computes again. */
-    record JobResumed(JobId job, String token, String kept) implements OfSuspension {}
+    /** A job runs again. */
+    record JobResumed(JobId job, String token, ResumeAnswer.Accepted plan) implements OfSuspension {}
 
     /** The details of a finished job were dropped. */
     record JobSummarized(JobId job) implements Event {}
@@ -125,14 +129,14 @@ public sealed interface Event {
      * A job's staged files will not be removed, because its ABORT task failed permanently or the job was ended by
      * force.
      */
-    record CleanupSkipped(JobId job, String reason) implements Event {}
+    record CleanupSkipped(JobId job, FailureCause cause) implements Event {}
 
     /**
      * A new attempt was assigned to a worker.
      *
      * @param isSpeculative whether the task already has a live attempt
      */
-    record AttemptAssigned(AttemptId attempt, WorkerRef worker, String reason, boolean isSpeculative)
+    record AttemptAssigned(AttemptId attempt, WorkerRef worker, AssignmentReason reason, boolean isSpeculative)
             implements Event {}
 
     /** An attempt started running. */
@@ -145,13 +149,13 @@ public sealed interface Event {
     record AttemptCommitted(AttemptId attempt, AttemptResult result, AttemptStatistics statistics) implements Event {}
 
     /** An attempt failed. A fetch failure counts against the loss budget, any other against the failure budget. */
-    record AttemptFailed(AttemptId attempt, Failure failure) implements Event {}
+    record AttemptFailed(AttemptId attempt, RecordedFailure failure) implements Event {}
 
     /** An attempt was lost with its worker. It counts against the loss budget. */
-    record AttemptLost(AttemptId attempt, String reason, String logTail) implements Event {}
+    record AttemptLost(AttemptId attempt, Cause cause, String logTail) implements Event {}
 
     /** An attempt was stopped or released. */
-    record AttemptStopped(AttemptId attempt, StopCause cause, String reason) implements Event {}
+    record AttemptStopped(AttemptId attempt, StopCause kind, Cause cause) implements Event {}
 
     /** A task without a live attempt became READY or BLOCKED, to be run again. */
     record TaskRequeued(TaskId task, TaskState to, RetryReason reason) implements Event {}
@@ -160,7 +164,7 @@ public sealed interface Event {
     record TaskFailed(TaskId task) implements Event {}
 
     /** Committed map outputs were lost. Their tasks become ready, and the loss counts against their loss budgets. */
-    record MapOutputsLost(StepId step, WorkerRef holder, List<Integer> maps, String cause) implements Event {
+    record MapOutputsLost(StepId step, WorkerRef holder, List<Integer> maps, Cause cause) implements Event {
         public MapOutputsLost {
             maps = List.copyOf(maps);
         }
@@ -170,7 +174,7 @@ public sealed interface Event {
      * Committed reduce outputs for the next step were lost. Their tasks become ready, and the loss counts against their
      * loss budgets.
      */
-    record ReduceOutputsLost(StepId step, WorkerRef holder, List<Integer> reduces, String cause) implements Event {
+    record ReduceOutputsLost(StepId step, WorkerRef holder, List<Integer> reduces, Cause cause) implements Event {
         public ReduceOutputsLost {
             reduces = List.copyOf(reduces);
         }
@@ -183,13 +187,13 @@ public sealed interface Event {
     record StepEnded(StepId step, StepState state) implements Event {}
 
     /** A job was rolled back to its checkpoint or its beginning, because a needed result was lost. */
-    record StepsUndone(JobId job, String cause) implements Event {}
+    record StepsUndone(JobId job, Cause cause) implements Event {}
 
     /** A committed attempt's output is in the job's storage, and no longer depends on its worker. */
     record OutputStored(AttemptId output) implements Event {}
 
     /** An output could not be stored. {@code failures} is its new count of failed uploads. */
-    record UploadFailed(AttemptId output, int failures, String cause) implements Event {}
+    record UploadFailed(AttemptId output, int failures, String error) implements Event {}
 
     /** All tasks of a step are committed, and the step waits until its result is stored or a suspected worker returns. */
     record ResultAwaited(StepId step) implements Event {}
@@ -197,8 +201,8 @@ public sealed interface Event {
     /** A checkpoint was completed and replaces the previous one. */
     record CheckpointWritten(JobId job, Checkpoint checkpoint) implements Event {}
 
-    /** A checkpoint could not be written. The previous one remains valid. */
-    record CheckpointAbandoned(JobId job, String reason) implements Event {}
+    /** A checkpoint could not be written, because {@code output} could not be stored. The previous one remains valid. */
+    record CheckpointAbandoned(JobId job, AttemptId output, String error) implements Event {}
 
     /** A job's checkpoint could not be read and was discarded. */
     record CheckpointLost(JobId job) implements Event {}
@@ -213,7 +217,7 @@ public sealed interface Event {
     record HolderUnreachable(StepId step, WorkerRef reader, WorkerRef holder) implements Event {}
 
     /** An attempt was lost with its executor and may have caused the crash. It counts against the loss budget. */
-    record AttemptSuspected(AttemptId attempt, Failure failure) implements Event {}
+    record AttemptSuspected(AttemptId attempt, RecordedFailure failure) implements Event {}
 
     /**
      * Future attempts of a task will skip a record.
@@ -244,10 +248,10 @@ public sealed interface Event {
     record Revoked(String subject, long issuedBeforeMillis) implements Event {}
 
     /** An entry was added to the journal. */
-    record EventRecorded(ClusterEvent event) implements Event {}
+    record EventRecorded(Observation observation) implements Event {}
 
     /** A worker's lease expired, or its process restarted. It gets no attempts, and its outputs are kept. */
-    record WorkerSuspected(WorkerRef worker, String reason) implements Event {}
+    record WorkerSuspected(WorkerRef worker, WorkerLoss reason) implements Event {}
 
     /** A suspected worker became active again in its epoch, as the same process or as a new one. */
     record WorkerReturned(WorkerRef worker, String incarnation, WorkerProfile profile) implements Event {}
@@ -282,7 +286,7 @@ public sealed interface Event {
     record RolledForward(JobId job, StepId step, WorkerRef holder) implements OfRecovery {}
 
     /** A worker was fenced. Its attempts and outputs of this epoch are invalid. */
-    record WorkerFenced(WorkerRef worker, String reason, boolean wasSuspected) implements Event {}
+    record WorkerFenced(WorkerRef worker, WorkerLoss reason, boolean wasSuspected) implements Event {}
 
     /** A worker was retired. */
     record WorkerRetired(WorkerId worker) implements Event {}

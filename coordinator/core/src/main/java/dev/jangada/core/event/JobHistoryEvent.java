@@ -5,6 +5,10 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.SuspensionChange;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.lifecycle.AttemptState;
@@ -12,20 +16,21 @@ import dev.jangada.core.lifecycle.JobState;
 import java.util.List;
 import java.util.Optional;
 
-/** An event in a job's history, as shown to users. Texts are truncated to 500 characters. */
+/** An event in a job's history. The errors in it have at most 500 characters. */
 public sealed interface JobHistoryEvent {
     /**
      * The job changed its state.
      *
-     * @param reason why the job is failing or being cancelled; otherwise empty
+     * @param cause why the job is failing or being cancelled; otherwise empty
      */
-    record JobStateChanged(JobState to, String reason) implements JobHistoryEvent {}
+    record JobStateChanged(JobState to, Optional<FailureCause> cause) implements JobHistoryEvent {}
 
     /** The leader changed while the job was live. */
     record LeaderChanged(String leader, long outageMillis) implements JobHistoryEvent {}
 
     /** A running task got a speculative attempt. */
-    record SpeculationStarted(AttemptId attempt, WorkerRef worker, String reason) implements JobHistoryEvent {}
+    record SpeculationStarted(AttemptId attempt, WorkerRef worker, AssignmentReason reason)
+            implements JobHistoryEvent {}
 
     /**
      * An attempt ended without a result.
@@ -34,37 +39,40 @@ public sealed interface JobHistoryEvent {
      * @param failure the kind of failure, if there was one
      */
     record AttemptEnded(
-            AttemptId attempt, WorkerRef worker, AttemptState state, Optional<Failure.Kind> failure, String reason)
+            AttemptId attempt, WorkerRef worker, AttemptState state, Optional<Failure.Kind> failure, Cause cause)
             implements JobHistoryEvent {}
 
     /**
      * Committed map outputs were lost.
      *
-     * @param step the later step that produced them; empty for the first step
+     * @param step the step that produced them
      * @param count the number of lost outputs
      * @param maps the indexes of the first 100 of them
      */
-    record OutputsLost(StepId step, WorkerRef holder, int count, List<Integer> maps, String cause)
+    record OutputsLost(StepId step, WorkerRef holder, int count, List<Integer> maps, Cause cause)
             implements JobHistoryEvent {
         public OutputsLost {
             maps = List.copyOf(maps);
         }
     }
 
-    /** A task will be run again. Lost map outputs are recorded as {@link OutputsLost} instead. */
+    /** The committed output of a reduce task was lost, and the task will run again. */
+    record ReduceOutputLost(TaskId task, WorkerRef holder, Cause cause) implements JobHistoryEvent {}
+
+    /** A task will run again, although no output of it was lost. */
     record TaskRequeued(TaskId task, RetryReason reason) implements JobHistoryEvent {}
 
     /** Future attempts of a task will skip a record on which two attempts failed. */
     record RecordSkipped(TaskId task, String where) implements JobHistoryEvent {}
 
-    /** The job was paused, held or resumed. {@code text} continues a sentence that starts with the job. */
-    record SuspensionChanged(String text) implements JobHistoryEvent {}
+    /** The job was paused, held or resumed.  */
+    record SuspensionChanged(SuspensionChange change) implements JobHistoryEvent {}
 
     /** The job got a different priority. */
     record PriorityChanged(Priority priority) implements JobHistoryEvent {}
 
-    /** The job's staged files were not removed. */
-    record CleanupSkipped(String reason) implements JobHistoryEvent {}
+    /** The job's staged files were not removed, because the cleanup failed or the job was cancelled by force. */
+    record CleanupSkipped(FailureCause cause) implements JobHistoryEvent {}
 
     /**
      * The job's next step began.
@@ -85,11 +93,15 @@ public sealed interface JobHistoryEvent {
     /** The hot keys of a join overloaded {@code ranges} reduce tasks, which were replaced by {@code tasks} tasks. */
     record JoinSplit(StepId step, int ranges, int tasks) implements JobHistoryEvent {}
 
-    /** A checkpoint could not be written, and the job continued without it. */
-    record CheckpointAbandoned(String reason) implements JobHistoryEvent {}
+    /**
+     * A checkpoint could not be written, because {@code output} could not be stored. The job continued without it.
+     *
+     * @param error empty if the upload had failed before the step ended
+     */
+    record CheckpointAbandoned(AttemptId output, String error) implements JobHistoryEvent {}
 
     /** An output could not be stored. Only the first failure of each output is recorded. */
-    record UploadFailed(AttemptId output, WorkerRef worker, String cause) implements JobHistoryEvent {}
+    record UploadFailed(AttemptId output, WorkerRef worker, String error) implements JobHistoryEvent {}
 
     /**
      * The extent of a rollback.
@@ -105,7 +117,7 @@ public sealed interface JobHistoryEvent {
      *
      * @param rollback empty if the job has never started a checkpoint and therefore restarts from its beginning
      */
-    record StepsUndone(String cause, Optional<Rollback> rollback) implements JobHistoryEvent {}
+    record StepsUndone(Cause cause, Optional<Rollback> rollback) implements JobHistoryEvent {}
 
     /**
      * A worker returned with outputs that the job had given up.

@@ -16,8 +16,7 @@ public enum RetryReason {
     JOB_SUSPENDED,
     /** Its job rolled back, and may return to its step. */
     JOB_ROLLED_BACK,
-    /** Its committed output was lost. */
-    OUTPUT_LOST,
+
     /** It read a nondeterministic map output that is now lost. */
     CONSUMED_LOST_OUTPUT
 }

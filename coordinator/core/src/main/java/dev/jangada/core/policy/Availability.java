@@ -3,6 +3,8 @@ package dev.jangada.core.policy;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.Unavailability;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
@@ -53,39 +55,16 @@ public final class Availability {
 
     private final List<FailedLink> failedLinks;
     private final Map<WorkerId, Set<WorkerId>> conflicts;
-    private final Map<WorkerId, Reason> unavailable;
+    private final Map<WorkerId, Unavailability> unavailable;
     private final List<StorageOutage> storageOutages;
     private final DiskSpace diskSpace;
     private final List<DirectoryTable.Outage> directoryOutages;
     private final Map<WorkerId, Integer> slowLinks;
 
-    /** The reason why a worker is unavailable. */
-    public enum Reason {
-        /** Its disk is full. */
-        DISK_FULL("its disk is full"),
-        /** Its disk has not finished a write for a long time. */
-        DISK_HANGS("its disk does not finish writes"),
-        /** One of its executor processes has sent nothing for a long time. */
-        EXECUTOR_HANGS("one of its executors does not respond"),
-        /** A link between it and an available worker is down. */
-        CUT_OFF("it is cut off from other workers");
-
-        private final String clause;
-
-        Reason(String clause) {
-            this.clause = clause;
-        }
-
-        /** Returns the reason as a clause about the worker, for messages. */
-        public String clause() {
-            return clause;
-        }
-    }
-
     private Availability(
             List<FailedLink> failedLinks,
             Map<WorkerId, Set<WorkerId>> conflicts,
-            Map<WorkerId, Reason> unavailable,
+            Map<WorkerId, Unavailability> unavailable,
             List<StorageOutage> storageOutages,
             DiskSpace diskSpace,
             List<DirectoryTable.Outage> directoryOutages,
@@ -111,7 +90,7 @@ public final class Availability {
             List<FailedLink> failedLinks,
             Map<WorkerId, Long> fullDisks,
             Set<WorkerId> staleAddresses,
-            Map<WorkerId, Reason> hanging) {
+            Map<WorkerId, Unavailability> hanging) {
         if (failedLinks.isEmpty() && fullDisks.isEmpty() && hanging.isEmpty()) {
             return ALL;
         }
@@ -121,11 +100,11 @@ public final class Availability {
                 slots.put(worker.id(), worker.profile().slots());
             }
         }
-        Map<WorkerId, Reason> unavailable = new TreeMap<>();
+        Map<WorkerId, Unavailability> unavailable = new TreeMap<>();
         boolean areAllFull = fullDisks.keySet().containsAll(slots.keySet());
         fullDisks.forEach((worker, free) -> {
             if (!(areAllFull && free >= LAST_RESORT_BYTES) && slots.remove(worker) != null) {
-                unavailable.put(worker, Reason.DISK_FULL);
+                unavailable.put(worker, Unavailability.DISK_FULL);
             }
         });
         if (!hanging.keySet().containsAll(slots.keySet())) {
@@ -143,7 +122,7 @@ public final class Availability {
             if (!unavailable.containsKey(worker)) {
                 conflicts.getOrDefault(worker, Set.of()).stream()
                         .filter(slots::containsKey)
-                        .forEach(other -> unavailable.put(other, Reason.CUT_OFF));
+                        .forEach(other -> unavailable.put(other, Unavailability.CUT_OFF));
             }
         }
         return new Availability(failedLinks, conflicts, unavailable, List.of(), DiskSpace.UNKNOWN, List.of(), Map.of());
@@ -247,7 +226,7 @@ public final class Availability {
     }
 
     /** Returns the active workers that get no tasks, ordered by id. */
-    public Map<WorkerId, Reason> unavailable() {
+    public Map<WorkerId, Unavailability> unavailable() {
         return unavailable;
     }
 
@@ -286,7 +265,7 @@ public final class Availability {
         return state.trusted(report.worker())
                 .filter(this::getsTasks)
                 .map(reader -> new Command.ReportOutputLost(
-                        report.reader(), report.worker(), report.lost(), FetchErrorKind.CUT_OFF, report.cause()));
+                        report.reader(), report.worker(), report.lost(), FetchErrorKind.CUT_OFF, report.error()));
     }
 
     /**
@@ -311,11 +290,7 @@ public final class Availability {
                         .toList())
                 .filter(outputs -> !outputs.isEmpty() && !outputs.contains(report.lost()))
                 .map(outputs -> new Command.ReportOutputLost(
-                        report.reader(),
-                        report.worker(),
-                        Collections.min(outputs),
-                        report.errorKind(),
-                        "its link is down too"))
+                        report.reader(), report.worker(), Collections.min(outputs), report.errorKind(), ""))
                 .toList();
     }
 
@@ -328,7 +303,7 @@ public final class Availability {
         unavailable.forEach((id, reason) -> {
             for (Attempt attempt : state.worker(id).map(Worker::liveById).orElse(List.of())) {
                 if ((isQueued(attempt) || isHeldUp(attempt, reason)) && isWithinLossBudget(state, attempt)) {
-                    String why = "taken back from worker " + id + ": " + reason.clause();
+                    ReleaseReason why = new ReleaseReason.WorkerUnavailable(id, reason);
                     releases.add(new Command.ReleaseAttempt(attempt.id(), attempt.worker(), why));
                 }
             }
@@ -336,14 +311,14 @@ public final class Availability {
         return releases;
     }
 
-    private static boolean isHeldUp(Attempt attempt, Reason reason) {
+    private static boolean isHeldUp(Attempt attempt, Unavailability reason) {
         TaskKind kind = attempt.id().task().kind();
         if (kind == TaskKind.ABORT) {
             return false; // A cleanup may have to run on this worker.
         }
         // The silent executor may be that of another job. A map or reduce that it holds up gets a speculative attempt.
         boolean canSpeculate = kind == TaskKind.MAP || kind == TaskKind.REDUCE;
-        return reason == Reason.DISK_HANGS || (reason == Reason.EXECUTOR_HANGS && !canSpeculate);
+        return reason == Unavailability.DISK_HANGS || (reason == Unavailability.EXECUTOR_HANGS && !canSpeculate);
     }
 
     static boolean isQueued(Attempt attempt) {

@@ -4,6 +4,8 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.Unsuitability;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.event.JobHistoryEvent;
@@ -46,25 +48,26 @@ public final class Exclusion {
     private static final int MIN_TASKS_PER_JOB = 2;
     private static final int MIN_JOBS = 3;
     private static final long CLUSTER_MILLIS = 600_000;
-    private static final int MAX_TASKS_IN_REASON = 3;
 
     /** After this time, a worker that did not share a job's paths gets another try. */
     private static final long UNSHARED_MILLIS = 60_000;
 
-    private final Map<WorkerId, String> everywhere;
+    private final Map<WorkerId, ExclusionReason> everywhere;
 
-    private final Map<JobId, Map<WorkerId, String>> byJob;
+    private final Map<JobId, Map<WorkerId, ExclusionReason>> byJob;
 
     private final Availability availability;
 
     /** The workers that cannot use a job's storage, or that have a slow link. */
-    private final Map<JobId, Map<WorkerId, String>> unsuitable = new LinkedHashMap<>();
+    private final Map<JobId, Map<WorkerId, Unsuitability>> unsuitable = new LinkedHashMap<>();
 
     /** The jobs that were live when this was computed. */
     private final Set<JobId> considered = new LinkedHashSet<>();
 
     private Exclusion(
-            Map<WorkerId, String> everywhere, Map<JobId, Map<WorkerId, String>> byJob, Availability availability) {
+            Map<WorkerId, ExclusionReason> everywhere,
+            Map<JobId, Map<WorkerId, ExclusionReason>> byJob,
+            Availability availability) {
         this.everywhere = everywhere;
         this.byJob = byJob;
         this.availability = availability;
@@ -111,18 +114,26 @@ public final class Exclusion {
         // Another worker has just used such a directory, so the job can wait for that worker.
         directoryOutagesOf(job)
                 .forEach(outage -> exclude(
-                        job,
                         outage.worker(),
-                        "it cannot use " + outage.directory().path()));
-        Map<WorkerId, String> withoutStorage = new TreeMap<>();
+                        new Unsuitability(
+                                job.id(),
+                                Unsuitability.Kind.DIRECTORY_UNUSABLE,
+                                outage.directory().path())));
+        Map<WorkerId, Unsuitability> withoutStorage = new TreeMap<>();
         availability.storageOutages().stream()
                 .filter(outage -> outage.affects(job.spec()))
-                .forEach(outage -> withoutStorage.put(outage.worker(), "it cannot reach " + outage.location()));
+                .forEach(outage -> withoutStorage.put(
+                        outage.worker(),
+                        new Unsuitability(job.id(), Unsuitability.Kind.STORAGE_UNREACHABLE, outage.location())));
         withoutPaths(state, job, nowMillis)
-                .forEach(worker -> withoutStorage.put(worker, "it does not share the job's paths"));
+                .forEach(worker ->
+                        withoutStorage.put(worker, new Unsuitability(job.id(), Unsuitability.Kind.PATHS_UNSHARED, "")));
         excludeUnlessLast(state, job, withoutStorage);
-        Map<WorkerId, String> slow = new TreeMap<>();
-        availability.slowLinks().keySet().forEach(worker -> slow.put(worker, "its network link is slow"));
+        Map<WorkerId, Unsuitability> slow = new TreeMap<>();
+        availability
+                .slowLinks()
+                .keySet()
+                .forEach(worker -> slow.put(worker, new Unsuitability(job.id(), Unsuitability.Kind.SLOW_LINK, "")));
         excludeUnlessLast(state, job, slow);
     }
 
@@ -146,21 +157,19 @@ public final class Exclusion {
                         .map(attempt -> attempt.worker().worker()));
     }
 
-    private void excludeUnlessLast(ClusterState state, Job job, Map<WorkerId, String> reasons) {
+    private void excludeUnlessLast(ClusterState state, Job job, Map<WorkerId, Unsuitability> reasons) {
         boolean hasOtherWorker = !reasons.isEmpty()
                 && state.workers().stream()
                         .filter(availability::getsTasks)
                         .anyMatch(worker -> !reasons.containsKey(worker.id())
                                 && from(job.id(), worker.id()).isEmpty());
         if (hasOtherWorker) {
-            reasons.forEach((worker, reason) -> exclude(job, worker, reason));
+            reasons.forEach(this::exclude);
         }
     }
 
-    private void exclude(Job job, WorkerId worker, String reason) {
-        unsuitable
-                .computeIfAbsent(job.id(), first -> new TreeMap<>())
-                .putIfAbsent(worker, "excluded from " + job.id().value() + ": " + reason);
+    private void exclude(WorkerId worker, Unsuitability reason) {
+        unsuitable.computeIfAbsent(reason.job(), first -> new TreeMap<>()).putIfAbsent(worker, reason);
     }
 
     /** Returns whether a job has been submitted since this was computed, and may have to avoid a worker. */
@@ -175,7 +184,7 @@ public final class Exclusion {
     }
 
     /** Returns why a worker's storage or link excludes it from a job, or empty if they do not. */
-    Optional<String> forStorageOrLink(JobId job, WorkerId worker) {
+    Optional<Unsuitability> forStorageOrLink(JobId job, WorkerId worker) {
         return unsuitable.isEmpty()
                 ? Optional.empty()
                 : Optional.ofNullable(unsuitable.getOrDefault(job, Map.of()).get(worker));
@@ -203,7 +212,8 @@ public final class Exclusion {
                         .ifPresent(reason -> releases.add(new Command.ReleaseAttempt(
                                 attempt.id(),
                                 attempt.worker(),
-                                "worker " + attempt.worker().worker() + " is " + reason))));
+                                new ReleaseReason.WorkerUnsuitable(
+                                        attempt.worker().worker(), reason)))));
         return releases;
     }
 
@@ -259,17 +269,16 @@ public final class Exclusion {
             Map<WorkerId, Set<JobId>> recentJobs,
             Availability availability) {
         long active = state.workers().stream().filter(availability::getsTasks).count();
-        Map<WorkerId, String> everywhere = new TreeMap<>();
+        Map<WorkerId, ExclusionReason> everywhere = new TreeMap<>();
         for (Map.Entry<WorkerId, Set<JobId>> each : worst(recentJobs, MIN_JOBS, active / 2)) {
             everywhere.put(
                     each.getKey(),
-                    "excluded: tasks of " + each.getValue().size() + " jobs failed there and succeeded elsewhere in the"
-                            + " last 10 minutes");
+                    new ExclusionReason.FailedJobs(each.getValue().size(), CLUSTER_MILLIS));
         }
-        Map<JobId, Map<WorkerId, String>> byJob = new LinkedHashMap<>();
+        Map<JobId, Map<WorkerId, ExclusionReason>> byJob = new LinkedHashMap<>();
         evidence.forEach((job, byWorker) -> {
             byWorker.keySet().removeAll(everywhere.keySet());
-            Map<WorkerId, String> excluded = new TreeMap<>();
+            Map<WorkerId, ExclusionReason> excluded = new TreeMap<>();
             long max = active / 2 - everywhere.size();
             worst(byWorker, MIN_TASKS_PER_JOB, max)
                     .forEach(each -> excluded.put(each.getKey(), reason(state, job, each.getValue())));
@@ -293,50 +302,48 @@ public final class Exclusion {
         return worst.subList(0, (int) Math.min(worst.size(), Math.max(0, max)));
     }
 
-    private static String reason(ClusterState state, JobId job, Set<TaskId> tasks) {
-        List<String> named =
-                tasks.stream().limit(MAX_TASKS_IN_REASON).map(TaskId::toString).toList();
-        int more = tasks.size() - named.size();
+    private static ExclusionReason reason(ClusterState state, JobId job, Set<TaskId> tasks) {
         boolean areAllKnown = tasks.stream().allMatch(id -> state.task(id).isPresent());
-        return "excluded from " + job.value() + ": " + String.join(", ", named)
-                + (more > 0 ? " and " + more + " more" : "") + " failed there"
-                + (areAllKnown ? " and succeeded elsewhere" : "");
+        return new ExclusionReason.FailedTasks(job, List.copyOf(tasks), areAllKnown);
     }
 
     /** Returns why a worker is excluded from a job, or empty if it is not.  */
-    public Optional<String> from(JobId job, WorkerId worker) {
-        return unavailable(worker).or(() -> forStorageOrLink(job, worker)).or(() -> forFailures(job, worker));
+    public Optional<ExclusionReason> from(JobId job, WorkerId worker) {
+        return unavailable(worker)
+                .or(() -> forStorageOrLink(job, worker).map(ExclusionReason.Unsuitable::new))
+                .or(() -> forFailures(job, worker));
     }
 
     /** Like {@link #from}, but ignores whether the worker is available. */
-    public Optional<String> forFailures(JobId job, WorkerId worker) {
-        Optional<String> fromAll = fromAll(worker);
+    public Optional<ExclusionReason> forFailures(JobId job, WorkerId worker) {
+        Optional<ExclusionReason> fromAll = fromAll(worker);
         return fromAll.isPresent() || byJob.isEmpty()
                 ? fromAll
                 : Optional.ofNullable(byJob.getOrDefault(job, Map.of()).get(worker));
     }
 
-    private Optional<String> unavailable(WorkerId worker) {
-        return Optional.ofNullable(availability.unavailable().get(worker))
-                .map(reason -> "gets no tasks: " + reason.clause());
+    private Optional<ExclusionReason> unavailable(WorkerId worker) {
+        return Optional.ofNullable(availability.unavailable().get(worker)).map(ExclusionReason.Unavailable::new);
     }
 
     /** Returns why failures exclude a worker from all jobs, or empty if they do not. */
-    public Optional<String> fromAll(WorkerId worker) {
+    public Optional<ExclusionReason> fromAll(WorkerId worker) {
         return Optional.ofNullable(everywhere.get(worker));
     }
 
     /** Returns all reasons for which a worker is excluded. */
-    public List<String> reasons(Worker worker) {
-        List<String> reasons = new ArrayList<>();
+    public List<ExclusionReason> reasons(Worker worker) {
+        List<ExclusionReason> reasons = new ArrayList<>();
         unavailable(worker.id()).ifPresent(reasons::add);
         fromAll(worker.id()).ifPresent(reasons::add);
-        Stream.concat(unsuitable.values().stream(), byJob.values().stream()).forEach(excluded -> {
-            String reason = excluded.get(worker.id());
-            if (reason != null) {
-                reasons.add(reason);
-            }
-        });
+        unsuitable
+                .keySet()
+                .forEach(job -> forStorageOrLink(job, worker.id())
+                        .map(ExclusionReason.Unsuitable::new)
+                        .ifPresent(reasons::add));
+        byJob.values().stream()
+                .flatMap(excluded -> Stream.ofNullable(excluded.get(worker.id())))
+                .forEach(reasons::add);
         return reasons;
     }
 

@@ -1,6 +1,7 @@
 package dev.jangada.core.policy;
 
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
@@ -79,13 +80,11 @@ public record Liveness(long leaseMillis, long reconnectMillis) {
         return nowMillis - contact.lastHeardMillis() > allowed;
     }
 
-    private static String reason(@Nullable LastContact contact, long nowMillis) {
+    private static WorkerLoss reason(@Nullable LastContact contact, long nowMillis) {
         if (contact == null) {
-            return "it did not come to the new leader";
+            return WorkerLoss.of(WorkerLoss.Kind.MISSED_NEW_LEADER);
         }
         long silent = nowMillis - contact.lastHeardMillis();
-        return contact.connected()
-                ? "silent for " + silent + " ms"
-                : "its connection broke, and it was silent for " + silent + " ms";
+        return new WorkerLoss(contact.connected() ? WorkerLoss.Kind.SILENT : WorkerLoss.Kind.DISCONNECTED, silent);
     }
 }

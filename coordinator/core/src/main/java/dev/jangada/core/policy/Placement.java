@@ -5,6 +5,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.decide.FairShares;
@@ -295,7 +296,7 @@ public final class Placement {
                     && isSuitable(candidate, task)
                     && exclusion.from(queue.job.id(), candidate.worker.worker()).isEmpty()) {
                 candidates.remove(candidate);
-                assign(queue.takeEarly(task), candidate, "it has or caches the input");
+                assign(queue.takeEarly(task), candidate, AssignmentReason.Rule.NEAR_DATA);
                 return true;
             }
             last = task;
@@ -339,7 +340,7 @@ public final class Placement {
                 candidates.stream().filter(open -> open.worker.equals(only)).findFirst();
         candidate.ifPresent(chosen -> {
             candidates.remove(chosen);
-            assign(task, chosen, "the job was planned there");
+            assign(task, chosen, AssignmentReason.Rule.WHERE_PLANNED);
         });
         return candidate.isPresent();
     }
@@ -364,19 +365,19 @@ public final class Placement {
             }
         }
         candidates.addAll(passed);
-        String reason = passed.isEmpty()
-                ? "most free slots"
-                : "most free slots among workers where it has not failed or lagged";
+        AssignmentReason.Rule rule = passed.isEmpty()
+                ? AssignmentReason.Rule.MOST_FREE_SLOTS
+                : AssignmentReason.Rule.MOST_FREE_SLOTS_OF_SUITABLE;
         if (chosen == null && lastResort != null) {
             candidates.remove(lastResort);
             chosen = lastResort;
-            reason = "no better worker has a free slot";
+            rule = AssignmentReason.Rule.LAST_RESORT;
         }
         if (chosen == null) {
             claim(job, task);
             return false;
         }
-        assign(task, chosen, reason);
+        assign(task, chosen, rule);
         return true;
     }
 
@@ -423,8 +424,8 @@ public final class Placement {
                                 && exclusion.from(job.id(), other.id()).isEmpty());
     }
 
-    private void assign(TaskId task, Candidate chosen, String reason) {
-        propose(new Command.AssignAttempt(task, chosen.worker, reason));
+    private void assign(TaskId task, Candidate chosen, AssignmentReason.Rule rule) {
+        propose(new Command.AssignAttempt(task, chosen.worker, new AssignmentReason.Placed(rule)));
         useSlot(chosen);
     }
 

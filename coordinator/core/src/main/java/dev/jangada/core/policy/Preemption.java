@@ -4,6 +4,7 @@ import dev.jangada.api.Priority;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.decide.FairShares;
 import dev.jangada.core.state.Attempt;
@@ -95,7 +96,8 @@ final class Preemption {
             queued.merge(worker, -1, Integer::sum);
         }
         shares.add(job, 1);
-        return Optional.of(new Command.AssignAttempt(task, worker, "it preempted " + stopped.get(0), false, stopped));
+        return Optional.of(new Command.AssignAttempt(
+                task, worker, new AssignmentReason.Preempting(stopped.get(0)), false, stopped));
     }
 
     private Optional<Victim> cheapest(Job waiting, Predicate<Attempt> makesRoom) {

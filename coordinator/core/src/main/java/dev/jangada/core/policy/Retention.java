@@ -93,7 +93,7 @@ public record Retention(
             if (goes) {
                 commands.add(new Command.RetireWorker(worker.id()));
             } else if (worker.isSuspected() && hasStayedAway(state, worker, nowMillis)) {
-                commands.add(new Command.FenceWorker(worker.ref(), worker.reason()));
+                commands.add(new Command.FenceWorker(worker.ref(), worker.loss().orElseThrow()));
             }
         }
         return commands;
@@ -194,7 +194,9 @@ public record Retention(
         }
         return bytes
                 + job.failureCause()
-                        .map(cause -> cause.message().length()
+                        .map(cause -> cause.task()
+                                        .map(task -> task.cause().error().length())
+                                        .orElse(0)
                                 + cause.logTail().length()
                                 + cause.exception().size())
                         .orElse(0);

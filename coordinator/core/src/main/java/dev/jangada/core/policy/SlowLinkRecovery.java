@@ -2,6 +2,7 @@ package dev.jangada.core.policy;
 
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.lifecycle.TaskState;
@@ -79,7 +80,7 @@ public final class SlowLinkRecovery {
                         restartsAll || (slow.containsKey(attempt.worker().worker()) && !Availability.isQueued(attempt)))
                 .filter(attempt -> isFetching(attempt) && Availability.isWithinLossBudget(state, attempt))
                 .forEach(attempt -> commands.add(new Command.ReleaseAttempt(
-                        attempt.id(), attempt.worker(), "its input would have to cross a slow link")));
+                        attempt.id(), attempt.worker(), new ReleaseReason.InputBehindSlowLink())));
         return commands;
     }
 
@@ -110,10 +111,13 @@ public final class SlowLinkRecovery {
                         .orElse(0);
         if (fetchMillis > 2 * computeMillis + MIN_GAIN_MILLIS
                 && losses + 1 < job.spec().options().lossBudget()) {
-            String cause = "the network link of worker " + holder.id() + " is slow, so fetching from it would take "
-                    + Math.round(fetchMillis / 1_000) + " s";
             commands.add(new Command.ReportOutputLost(
-                    reader.get().id(), reader.get().worker(), outputs.get(0).id(), FetchErrorKind.SLOW_LINK, cause));
+                    reader.get().id(),
+                    reader.get().worker(),
+                    outputs.get(0).id(),
+                    FetchErrorKind.SLOW_LINK,
+                    "",
+                    Math.round(fetchMillis)));
         }
     }
 

@@ -146,11 +146,11 @@ public final class Speculation {
     private void findStragglers(Stage stage, List<Attempt> live, List<StragglerDetector.Straggler> slow) {
         StragglerDetector pace = new StragglerDetector(stage, live, activity);
         for (Attempt attempt : live) {
-            Optional<StragglerDetector.Straggler> failureCause =
+            Optional<StragglerDetector.Straggler> straggler =
                     activity.of(attempt.id()).flatMap(observed -> pace.classify(attempt, observed));
-            if (failureCause.isPresent()) {
-                slow.add(failureCause.get());
-                if (failureCause.get().isSuspect()) {
+            if (straggler.isPresent()) {
+                slow.add(straggler.get());
+                if (straggler.get().isSuspect()) {
                     suspects.add(attempt.worker().worker());
                 }
             }

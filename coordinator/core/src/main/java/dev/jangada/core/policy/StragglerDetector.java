@@ -2,6 +2,8 @@ package dev.jangada.core.policy;
 
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.AssignmentReason.Symptom;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Stage;
@@ -9,7 +11,6 @@ import dev.jangada.core.state.Task;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -127,36 +128,30 @@ final class StragglerDetector {
      * @param isSuspect whether its worker is presumed to be slow
      * @param isCapped whether it counts against LATE's cap
      */
-    record Straggler(Attempt attempt, double remainingMillis, boolean isSuspect, boolean isCapped, String reason) {}
+    record Straggler(
+            Attempt attempt, double remainingMillis, boolean isSuspect, boolean isCapped, AssignmentReason reason) {}
 
     /** Returns the attempt as a straggler, or empty if it is not one. */
     Optional<Straggler> classify(Attempt attempt, AttemptActivity observed) {
         boolean hasTypical = durations.length > 0;
-        String who = attempt + " on " + attempt.worker();
+
         if (!isSilenceNormal && observed.idleMillis() >= Math.max(STALL_MILLIS, hasTypical ? typicalMillis : 0)) {
-            String reason = who + " has given no sign of life for " + seconds((double) observed.idleMillis());
+            AssignmentReason reason = reason(Symptom.SILENT, attempt, observed);
             return Optional.of(new Straggler(attempt, Double.POSITIVE_INFINITY, true, false, reason));
         }
         if (!isWatched(observed)) {
             return Optional.empty();
         }
         double left = observed.remainingMillis();
-        String soFar = String.format(
-                Locale.ROOT,
-                "%.0f %% after %s, %s, where others take %s",
-                100 * observed.fraction(),
-                seconds((double) observed.watchedMillis()),
-                Double.isInfinite(left) ? "with no progress" : "about " + seconds(left) + " left",
-                seconds(typicalMillis));
         if (isSlow(observed) && left > typicalMillis) {
-            // The cause of a slow fetch may be at either end, so the reason names no worker.
+
             boolean isFetching = stage.kind() == TaskKind.REDUCE && observed.isInFetchPhase();
-            String what = isFetching ? attempt + " is still fetching its input: " : who + " is slow: ";
-            return Optional.of(new Straggler(attempt, left, true, true, what + soFar));
+            Symptom symptom = isFetching ? Symptom.SLOW_FETCH : Symptom.SLOW;
+            return Optional.of(new Straggler(attempt, left, true, true, reason(symptom, attempt, observed)));
         }
         if (isNearEnd() && hasTypical && observed.watchedMillis() > typicalMillis && left > typicalMillis / 2) {
-            return Optional.of(new Straggler(
-                    attempt, left, false, false, "the stage is near its end, and " + who + " is at " + soFar));
+            return Optional.of(
+                    new Straggler(attempt, left, false, false, reason(Symptom.STAGE_NEAR_END, attempt, observed)));
         }
         return Optional.empty();
     }
@@ -174,7 +169,14 @@ final class StragglerDetector {
         return isAllAssigned && stage.count(TaskState.RUNNING) <= Math.max(1, END_SHARE * stage.size());
     }
 
-    private static String seconds(double millis) {
-        return String.format(Locale.ROOT, "%.1f s", millis / 1_000);
+    private AssignmentReason reason(Symptom symptom, Attempt attempt, AttemptActivity observed) {
+        return new AssignmentReason.Speculating(
+                symptom,
+                attempt.id(),
+                attempt.worker(),
+                symptom == Symptom.SILENT ? observed.idleMillis() : observed.watchedMillis(),
+                (int) Math.round(100 * observed.fraction()),
+                Optional.of(observed.remainingMillis()).filter(Double::isFinite).map(Math::round),
+                Double.isFinite(typicalMillis) ? Math.round(typicalMillis) : 0);
     }
 }

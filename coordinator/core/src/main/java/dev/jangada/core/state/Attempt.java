@@ -7,6 +7,8 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.Cause;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Failure;
@@ -47,13 +49,13 @@ public final class Attempt {
     private final WorkerRef worker;
     private final long term;
     private final long assignedMillis;
-    private final String reason;
+    private final AssignmentReason reason;
     private final boolean isSpeculative;
     private AttemptState state = AttemptState.ASSIGNED;
     private long startedMillis;
     private long endedMillis;
     private Failure.@Nullable Kind failure;
-    private String endReason = "";
+    private @Nullable Cause endCause;
     private long outputBytes;
     private boolean isStored;
     private int uploadFailures;
@@ -91,7 +93,7 @@ public final class Attempt {
         attempt.startedMillis = image.startedMillis();
         attempt.endedMillis = image.endedMillis();
         attempt.failure = image.failure().orElse(null);
-        attempt.endReason = image.endReason();
+        attempt.endCause = image.endCause().orElse(null);
         attempt.statistics = image.statistics();
         attempt.outputBytes = image.outputBytes();
         attempt.isStored = image.isStored();
@@ -118,7 +120,7 @@ public final class Attempt {
                 reason,
                 isSpeculative,
                 failure(),
-                endReason,
+                endCause(),
                 outputBytes,
                 consumedVersion,
                 part(),
@@ -165,7 +167,7 @@ public final class Attempt {
     }
 
     /** Returns why the scheduler chose this worker. */
-    public String reason() {
+    public AssignmentReason reason() {
         return reason;
     }
 
@@ -207,8 +209,8 @@ public final class Attempt {
     }
 
     /** Returns why the attempt ended or lost its output. It is empty while the attempt is live or committed. */
-    public String endReason() {
-        return endReason;
+    public Optional<Cause> endCause() {
+        return Optional.ofNullable(endCause);
     }
 
     /** Returns the length of a committed attempt's run file, or 0 if there is none. */
@@ -256,22 +258,22 @@ public final class Attempt {
     }
 
     /** Marks the committed result as lost, but remembers it. */
-    void giveUp(String why) {
+    void giveUp(Cause why) {
         state = AttemptState.OUTPUT_LOST;
-        endReason = why;
+        endCause = why;
         isRecoverable = true;
     }
 
     void restore() {
         state = AttemptState.COMMITTED;
-        endReason = "";
+        endCause = null;
         isRecoverable = false;
     }
 
     /** Forgets a result that was given up. Does nothing for any other attempt. */
     void loseForGood() {
         if (isRecoverable) {
-            uncommit(state, endReason);
+            uncommit(state, endCause().orElseThrow());
         }
     }
 
@@ -297,9 +299,9 @@ public final class Attempt {
         startedMillis = millis;
     }
 
-    void end(AttemptState to, String why, Failure.@Nullable Kind kind, long millis) {
+    void end(AttemptState to, Cause why, Failure.@Nullable Kind kind, long millis) {
         state = to;
-        endReason = why;
+        endCause = why;
         failure = kind;
         holdsCommitRight = false;
         endedMillis = millis;
@@ -317,9 +319,9 @@ public final class Attempt {
     }
 
     /** Discards the committed result. */
-    void uncommit(AttemptState to, String why) {
+    void uncommit(AttemptState to, Cause why) {
         state = to;
-        endReason = why;
+        endCause = why;
         part = null;
         outputBytes = 0;
         isStored = false;

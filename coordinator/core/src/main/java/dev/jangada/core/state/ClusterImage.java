@@ -5,6 +5,10 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.JobSpec;
@@ -22,7 +26,6 @@ import dev.jangada.core.summary.StepSummaries;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.FailedAttempt;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
@@ -207,10 +210,10 @@ public record ClusterImage(
             long assignedMillis,
             long startedMillis,
             long endedMillis,
-            String reason,
+            AssignmentReason reason,
             boolean isSpeculative,
             Optional<Failure.Kind> failure,
-            String endReason,
+            Optional<Cause> endCause,
             long outputBytes,
             long consumedVersion,
             Optional<PartMetadata> part,
@@ -232,7 +235,7 @@ public record ClusterImage(
             WorkerProfile profile,
             WorkerState state,
             long sinceMillis,
-            String reason,
+            Optional<WorkerLoss> loss,
             List<String> superseded,
             boolean isDrained) {
         public WorkerImage {

@@ -1,6 +1,7 @@
 package dev.jangada.core.state;
 
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.Blob;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.InvariantViolation;
 import dev.jangada.core.JobId;
@@ -12,12 +13,15 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.event.JobHistoryEvent;
-import dev.jangada.core.event.RetryReason;
 import dev.jangada.core.event.StopCause;
+import dev.jangada.core.journal.ClusterEvent;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
@@ -29,10 +33,10 @@ import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.FailedAttempt;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.RecordedFailure;
 import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.StateBytes;
 import dev.jangada.core.value.TermRecord;
@@ -152,7 +156,7 @@ final class EventApplier {
                 now.timeMillis(),
                 cluster.incarnation().name());
         cluster.add(job);
-        addHistory(job, new JobHistoryEvent.JobStateChanged(JobState.SUBMITTED, ""));
+        addHistory(job, new JobHistoryEvent.JobStateChanged(JobState.SUBMITTED, Optional.empty()));
     }
 
     private void jobStateChanged(Event.JobStateChanged event) {
@@ -163,8 +167,10 @@ final class EventApplier {
         if (job.isEnded()) {
             cluster.ended(job);
         }
-        String reason = event.failureCause().map(FailureCause::describe).orElse("");
-        addHistory(job, new JobHistoryEvent.JobStateChanged(event.to(), Limits.truncate(reason, Limits.REASON_LENGTH)));
+        addHistory(
+                job,
+                new JobHistoryEvent.JobStateChanged(
+                        event.to(), event.failureCause().map(FailureCause::brief)));
     }
 
     private void suspensionChanged(Event.OfSuspension event) {
@@ -242,9 +248,7 @@ final class EventApplier {
     }
 
     private void cleanupSkipped(Event.CleanupSkipped event) {
-        addHistory(
-                job(event.job()),
-                new JobHistoryEvent.CleanupSkipped(Limits.truncate(event.reason(), Limits.REASON_LENGTH)));
+        addHistory(job(event.job()), new JobHistoryEvent.CleanupSkipped(event.cause()));
     }
 
     private void attemptAssigned(Event.AttemptAssigned event) {
@@ -335,7 +339,7 @@ final class EventApplier {
 
     private void attemptFailed(Event.AttemptFailed event) {
         Attempt attempt = attempt(event.attempt());
-        Failure failure = event.failure();
+        RecordedFailure failure = event.failure();
         if (failure.kind() == Failure.Kind.FETCH || failure.kind() == Failure.Kind.UNSHARED) {
             attempt.task().countLoss();
         } else {
@@ -347,16 +351,16 @@ final class EventApplier {
             failure.record()
                     .ifPresent(record -> task.restrict(task.restrictions().afterFailureAt(record)));
         }
-        end(attempt, AttemptState.FAILED, failure.kind(), failure.message());
+        end(attempt, AttemptState.FAILED, failure.kind(), failure.cause());
         recordFailure(event.attempt(), attempt.worker(), failure);
     }
 
     private void attemptSuspected(Event.AttemptSuspected event) {
         Attempt attempt = attempt(event.attempt());
-        Failure failure = event.failure();
+        RecordedFailure failure = event.failure();
         attempt.task().countLoss();
         attempt.task().restrict(attempt.task().restrictions().withRunsAlone(true));
-        end(attempt, AttemptState.LOST, failure.kind(), failure.message());
+        end(attempt, AttemptState.LOST, failure.kind(), failure.cause());
         recordFailure(event.attempt(), attempt.worker(), failure);
     }
 
@@ -375,34 +379,34 @@ final class EventApplier {
     private void attemptLost(Event.AttemptLost event) {
         Attempt attempt = attempt(event.attempt());
         attempt.task().countLoss();
-        end(attempt, AttemptState.LOST, null, event.reason());
+        end(attempt, AttemptState.LOST, null, event.cause());
         if (!event.logTail().isEmpty()) {
-            Failure loss = new Failure(Failure.Kind.ENVIRONMENT, event.reason(), event.logTail());
+            RecordedFailure loss = new RecordedFailure(Failure.Kind.ENVIRONMENT, event.cause(), event.logTail());
             recordFailure(event.attempt(), attempt.worker(), loss);
         }
     }
 
     private void attemptStopped(Event.AttemptStopped event) {
         Attempt attempt = attempt(event.attempt());
-        if (event.cause() == StopCause.RELEASED) {
+        if (event.kind() == StopCause.RELEASED) {
             attempt.task().countRelease();
-        } else if (event.cause() == StopCause.EXECUTOR_KILLED) {
+        } else if (event.kind() == StopCause.EXECUTOR_KILLED) {
             Task task = attempt.task();
             task.restrict(task.restrictions().withRunsAlone(true));
         }
-        end(attempt, AttemptState.STOPPED, null, event.reason());
+        end(attempt, AttemptState.STOPPED, null, event.cause());
     }
 
-    private void end(Attempt attempt, AttemptState to, Failure.@Nullable Kind kind, String why) {
+    private void end(Attempt attempt, AttemptState to, Failure.@Nullable Kind kind, Cause why) {
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), to, attempt));
         AttemptId id = attempt.id();
         Job job = job(id.task().job());
-        String reason = Limits.truncate(why, Limits.REASON_LENGTH);
-        attempt.end(to, reason, kind, now.timeMillis());
+        Cause cause = why.brief();
+        attempt.end(to, cause, kind, now.timeMillis());
         cluster.usage().charge(job, attempt, now, cluster.dates());
         worker(attempt.worker()).removeLive(attempt);
         count(id.task(), counts -> counts.ended(to));
-        addHistory(job, new JobHistoryEvent.AttemptEnded(id, attempt.worker(), to, Optional.ofNullable(kind), reason));
+        addHistory(job, new JobHistoryEvent.AttemptEnded(id, attempt.worker(), to, Optional.ofNullable(kind), cause));
     }
 
     private void taskRequeued(Event.TaskRequeued event) {
@@ -446,11 +450,11 @@ final class EventApplier {
             Task task = reduces.taskForAssignment(reduce);
             loseOutput(step, task, event.cause());
             reduces.move(reduce, TaskState.READY, listener);
-            addHistory(step.job(), new JobHistoryEvent.TaskRequeued(task.id(), RetryReason.OUTPUT_LOST));
+            addHistory(step.job(), new JobHistoryEvent.ReduceOutputLost(task.id(), event.holder(), event.cause()));
         }
     }
 
-    private void loseOutput(Step step, Task task, String cause) {
+    private void loseOutput(Step step, Task task, Cause cause) {
         Attempt attempt =
                 task.committed().orElseThrow(() -> new InvariantViolation(task + " has no committed output to lose"));
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.OUTPUT_LOST, attempt));
@@ -490,7 +494,7 @@ final class EventApplier {
         if (output.uploadFailures() == 0) {
             addHistory(
                     job(event.output().task().job()),
-                    new JobHistoryEvent.UploadFailed(event.output(), output.worker(), event.cause()));
+                    new JobHistoryEvent.UploadFailed(event.output(), output.worker(), event.error()));
         }
         output.setUploadFailures(event.failures());
     }
@@ -529,9 +533,7 @@ final class EventApplier {
 
     private void stepsUndone(Event.StepsUndone event) {
         Job job = job(event.job());
-        addHistory(
-                job,
-                new JobHistoryEvent.StepsUndone(Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(job)));
+        addHistory(job, new JobHistoryEvent.StepsUndone(event.cause(), rollback(job)));
         job.rollBack(now.timeMillis());
     }
 
@@ -562,7 +564,7 @@ final class EventApplier {
     private void checkpointAbandoned(Event.CheckpointAbandoned event) {
         Job job = job(event.job());
         job.setCheckpoints(job.checkpoints().since(now.timeMillis()));
-        addHistory(job, new JobHistoryEvent.CheckpointAbandoned(Limits.truncate(event.reason(), Limits.REASON_LENGTH)));
+        addHistory(job, new JobHistoryEvent.CheckpointAbandoned(event.output(), event.error()));
     }
 
     private void checkpointLost(Event.CheckpointLost event) {
@@ -589,7 +591,7 @@ final class EventApplier {
             dropOutput(step, attempt);
         }
         step.counterTable().subtract(attempt.counters());
-        attempt.uncommit(AttemptState.VOIDED, "it read a map output that is lost and that may come out different");
+        attempt.uncommit(AttemptState.VOIDED, new Cause.ConsumedLostOutput());
     }
 
     private void workerRegistered(Event.WorkerRegistered event) {
@@ -603,17 +605,17 @@ final class EventApplier {
                 worker,
                 "registers without a higher epoch: " + event.worker());
         worker.register(event.worker(), event.incarnation(), event.profile());
-        move(worker, WorkerState.ACTIVE, "");
+        move(worker, WorkerState.ACTIVE, Optional.empty());
     }
 
     private void workerResumed(Event.WorkerResumed event) {
         Worker worker = worker(event.worker());
         require(worker.isTrusted() || worker.isDrained(), worker, "is resumed in an invalid epoch");
-        move(worker, WorkerState.ACTIVE, "");
+        move(worker, WorkerState.ACTIVE, Optional.empty());
     }
 
     private void eventRecorded(Event.EventRecorded event) {
-        cluster.journal().add(now.timeMillis(), event.event());
+        cluster.journal().add(now.timeMillis(), new ClusterEvent.Observed(event.observation()));
     }
 
     private void timeRecorded(Event.TimeRecorded event) {
@@ -629,29 +631,29 @@ final class EventApplier {
     }
 
     private void workerDraining(Event.WorkerDraining event) {
-        move(worker(event.worker()), WorkerState.DRAINING, "");
+        move(worker(event.worker()), WorkerState.DRAINING, Optional.empty());
     }
 
     private void workerSuspected(Event.WorkerSuspected event) {
         cluster.liveJobs().forEach(job -> job.currentStep().fetchFailureLog().forget(event.worker()));
-        move(worker(event.worker()), WorkerState.SUSPECTED, event.reason());
+        move(worker(event.worker()), WorkerState.SUSPECTED, Optional.of(event.reason()));
     }
 
     private void workerReturned(Event.WorkerReturned event) {
         Worker worker = worker(event.worker());
         require(worker.isSuspected(), worker, "returns, but is not suspected");
         worker.register(event.worker(), event.incarnation(), event.profile());
-        move(worker, WorkerState.ACTIVE, "");
+        move(worker, WorkerState.ACTIVE, Optional.empty());
     }
 
     private void workerFenced(Event.WorkerFenced event) {
         cluster.liveJobs().forEach(job -> job.currentStep().fetchFailureLog().forget(event.worker()));
-        move(worker(event.worker()), WorkerState.FENCED, event.reason());
+        move(worker(event.worker()), WorkerState.FENCED, Optional.of(event.reason()));
     }
 
     private void workerRetired(Event.WorkerRetired event) {
         Worker worker = worker(event.worker());
-        move(worker, WorkerState.GONE, worker.reason());
+        move(worker, WorkerState.GONE, worker.loss());
     }
 
     private void workerForgotten(Event.WorkerForgotten event) {
@@ -660,9 +662,9 @@ final class EventApplier {
         cluster.forget(worker);
     }
 
-    private void move(Worker worker, WorkerState to, String reason) {
+    private void move(Worker worker, WorkerState to, Optional<WorkerLoss> loss) {
         listener.onTransition(Transitions.WORKER.edge(worker.state(), to, worker));
-        worker.transitionTo(to, Limits.truncate(reason, Limits.REASON_LENGTH), now);
+        worker.transitionTo(to, loss, now);
         cluster.index(worker);
     }
 
@@ -670,10 +672,10 @@ final class EventApplier {
      * Drops the log tail if the state is full, because a failure cannot be refused. Only the failure that ends a job
      * keeps its exception.
      */
-    private void recordFailure(AttemptId attempt, WorkerRef worker, Failure failure) {
+    private void recordFailure(AttemptId attempt, WorkerRef worker, RecordedFailure failure) {
         boolean isFull = cluster.stateBytes() + StateBytes.of(failure) > Limits.STATE_BYTES;
-        Failure kept =
-                new Failure(failure.kind(), failure.message(), isFull ? "" : failure.logTail(), failure.record());
+        RecordedFailure kept = new RecordedFailure(
+                failure.kind(), failure.cause(), isFull ? "" : failure.logTail(), failure.record(), Blob.EMPTY);
         job(attempt.task().job()).remember(new FailedAttempt(attempt, worker, kept));
     }
 

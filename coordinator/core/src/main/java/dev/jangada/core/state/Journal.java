@@ -1,8 +1,8 @@
 package dev.jangada.core.state;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.command.ClusterEvent;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.journal.ClusterEvent;
+import dev.jangada.core.journal.EventKind;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
@@ -43,12 +43,7 @@ public final class Journal {
     }
 
     void add(long timeMillis, ClusterEvent event) {
-        ClusterEvent bounded = new ClusterEvent(
-                event.kind(),
-                Limits.truncate(event.subject(), Limits.LOCATION_LENGTH),
-                Limits.truncate(event.text(), Limits.REASON_LENGTH),
-                event.isResolved());
-        put(new Entry(lastSequence() + 1, timeMillis, bounded));
+        put(new Entry(lastSequence() + 1, timeMillis, event));
         if (ofKind(event.kind()).size() > Limits.EVENTS_PER_KIND) {
             drop(ofKind(event.kind()).firstEntry().getValue());
         }

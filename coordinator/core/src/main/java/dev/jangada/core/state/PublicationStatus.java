@@ -2,7 +2,7 @@ package dev.jangada.core.state;
 
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.cause.FailureCause;
 
 /**
  * Determines whether the output of a stopped job may be published.
@@ -25,8 +25,6 @@ public final class PublicationStatus {
 
     /** Returns whether the job failed without learning whether its output is published. */
     public static boolean isUnknown(Job job) {
-        return job.failureCause()
-                .filter(cause -> cause.kind() == FailureCause.Kind.OUTCOME_UNKNOWN)
-                .isPresent();
+        return job.failureCause().filter(FailureCause::isOutcomeUnknown).isPresent();
     }
 }

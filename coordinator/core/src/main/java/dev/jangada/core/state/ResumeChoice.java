@@ -1,7 +1,8 @@
 package dev.jangada.core.state;
 
-import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.ChangeReason;
+import dev.jangada.core.cause.ResumeAnswer;
 import dev.jangada.core.command.AttemptResult.Checked.Change;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.lifecycle.StepState;
@@ -12,8 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses the finished work that a resumed job keeps. It is valid until the job changes. Its texts are part of the state
- * hash.
+ * Chooses the finished work that a resumed job keeps. It is valid until the job changes.
  *
  * <p>The job keeps nothing that a change affects, so its output is that of a fresh run. Otherwise:
  *
@@ -31,7 +31,16 @@ public final class ResumeChoice {
     /** The position of the job if nothing had changed. */
     private final ResumePoint wanted;
     /** The changes that affect the earliest work come first. */
-    private final List<Change> changes;
+    private final List<Change> changes = new ArrayList<>();
+
+    /** The effect of a new limit on skipped records, which is one of the changes. The core finds it itself. */
+    private final Optional<Skipping> skipping;
+
+    private record Skipping(Change change, ChangeReason reason) {
+        Skipping(int step, ChangeReason reason) {
+            this(new Change(step, false, false, ""), reason);
+        }
+    }
 
     public ResumeChoice(Job job, ResumeRequest request, ResumePoint asked, List<Change> found) {
         Step step = job.currentStep();
@@ -40,17 +49,18 @@ public final class ResumeChoice {
         // Committed reduces may have read a map output that is lost, and that may now come out different.
         this.wanted =
                 step.state() == StepState.RUNNING && !step.isCommitted(TaskKind.MAP) ? asked.withoutReduces() : asked;
-        this.changes = new ArrayList<>(found);
-        request.skippableRecords().flatMap(limit -> ofSkipping(job, limit)).ifPresent(changes::add);
+        this.skipping = request.skippableRecords().flatMap(limit -> ofSkipping(job, limit));
+        changes.addAll(found);
+        skipping.map(Skipping::change).ifPresent(changes::add);
         changes.sort(Comparator.comparingInt(Change::step).thenComparing(Change::isOfReduces));
     }
 
     /** Returns the effect of a new limit on skipped records. */
-    private static Optional<Change> ofSkipping(Job job, int limit) {
+    private static Optional<Skipping> ofSkipping(Job job, int limit) {
         Step step = job.currentStep();
         if (job.taken().skips() + step.skips() > limit) {
             int first = job.taken().skips() > limit ? 1 : job.position();
-            return Optional.of(new Change(first, false, false, "more than " + limit + " records have been skipped"));
+            return Optional.of(new Skipping(first, new ChangeReason.TooManySkips(limit)));
         }
         boolean hasSplit = job.summaries().details().stream().anyMatch(StepDetails::splitsHotKeys);
         boolean maySplit = step.plan()
@@ -61,11 +71,7 @@ public final class ResumeChoice {
                         .layout()
                         .filter(layout -> layout.splits().isEmpty())
                         .isEmpty();
-        return Optional.of(new Change(
-                        hasSplit ? 1 : job.position(),
-                        false,
-                        false,
-                        "a join splits hot keys, which a job that skips records does not do"))
+        return Optional.of(new Skipping(hasSplit ? 1 : job.position(), new ChangeReason.JoinSplitsHotKeys()))
                 .filter(change -> (hasSplit || maySplit)
                         && limit > 0
                         && job.spec().options().skippableRecords() == 0);
@@ -83,12 +89,11 @@ public final class ResumeChoice {
     }
 
     /** Returns why the request is refused, if it asks to keep results that do not fit. */
-    public Optional<String> refusal() {
+    public Optional<ResumeAnswer> refusal() {
         return firstLoss(true)
                 .filter(change -> keepsResults)
-                .map(change ->
-                        reason(change) + ", so old and new results do not fit together: omit --keep-results, or add"
-                                + " --from-step " + (wanted.without(job, change).keptSteps() + 1));
+                .map(change -> new ResumeAnswer.Incompatible(
+                        reason(change), wanted.without(job, change).keptSteps() + 1));
     }
 
     /** Returns the earliest change that affects finished work. */
@@ -99,33 +104,30 @@ public final class ResumeChoice {
                 .findFirst();
     }
 
-    /** Returns what follows the description of the kept work: what runs again and why, and what could be saved. */
-    public String explain() {
+    /** Returns what the job keeps, what runs again and why, and what could be saved. */
+    public ResumeAnswer.Accepted plan() {
         ResumePoint point = point();
         Optional<Change> cause = firstLoss(false);
-        if (cause.isEmpty()) {
-            return "";
-        } else if (keepsResults) {
-            return ", although " + reason(cause.get()) + ". The output may differ from that of a fresh run";
-        }
-        int first = point.keptSteps() + 1;
-        String repeated = point.keepsCurrentStep()
-                ? "The reduce tasks of step " + first + " run"
-                : first == job.position()
-                        ? "Step " + first + " runs"
-                        : "Steps " + first + " to " + job.position() + " run";
-        String gap = cause.get().step() > first
-                ? ", and the results that step " + cause.get().step() + " reads are no longer kept"
-                : "";
-        long seconds = Math.max(1, point.millisUntil(job, wanted) / 1_000);
-        String alternative = firstLoss(true).isPresent()
-                ? "Old and new results do not fit together, so --keep-results would be refused"
-                : "--keep-results would keep " + wanted.describe(job) + ", and save about "
-                        + (seconds < 120 ? seconds + " s" : seconds / 60 + " min");
-        return ". " + repeated + " again, because " + reason(cause.get()) + gap + ". " + alternative;
+        return keepsResults
+                ? new ResumeAnswer.Accepted(point.keptWork(job), cause.map(this::reason), Optional.empty())
+                : new ResumeAnswer.Accepted(
+                        point.keptWork(job), Optional.empty(), cause.map(change -> repetition(point, change)));
     }
 
-    private static String reason(Change change) {
-        return Limits.truncate(change.reason(), Limits.REASON_LENGTH);
+    private ResumeAnswer.Repetition repetition(ResumePoint point, Change cause) {
+        return new ResumeAnswer.Repetition(
+                reason(cause),
+                cause.step(),
+                point.keptSteps() + 1,
+                job.position(),
+                point.keepsCurrentStep(),
+                firstLoss(true).isPresent() ? Optional.empty() : Optional.of(wanted.keptWork(job)),
+                point.millisUntil(job, wanted));
+    }
+
+    private ChangeReason reason(Change change) {
+        return skipping.filter(own -> own.change().equals(change))
+                .map(Skipping::reason)
+                .orElseGet(() -> new ChangeReason.Found(change.reason()));
     }
 }

@@ -2,14 +2,13 @@ package dev.jangada.core.state;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.KeptWork;
 import dev.jangada.core.command.AttemptResult.Checked.Change;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.summary.StepSummary;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -137,26 +136,28 @@ public record ResumePoint(int keptSteps, Blob from, boolean keepsCurrentStep, bo
         return millis;
     }
 
-    /** Describes the finished work of a job. */
-    public static String describeKept(Job job) {
-        return current(job).describe(job);
+    /** Returns all the finished work of a job. */
+    public static KeptWork finishedWork(Job job) {
+        return current(job).keptWork(job);
     }
 
-    /** Describes the finished work that this position keeps. The text is part of the state hash. */
-    public String describe(Job job) {
-        List<String> kept = new ArrayList<>();
-        if (keptSteps > 0) {
-            kept.add(keptSteps == 1 ? "step 1" : "steps 1 to " + keptSteps);
-        }
-        if (stages(job).anyMatch(stage -> keeps(stage) && stage.count(TaskState.COMMITTED) > 0)) {
-            kept.add(stages(job)
-                            .filter(stage -> stage.size() > 0)
-                            .map(stage -> (keeps(stage) ? stage.count(TaskState.COMMITTED) : 0) + " of " + stage.size()
-                                    + (stage.kind() == TaskKind.MAP ? " map tasks" : " reduce tasks"))
-                            .collect(Collectors.joining(" and "))
-                    + " of step " + job.position());
-        }
-        return kept.isEmpty() ? "no results" : "the results of " + String.join(", and of ", kept);
+    /** Returns the finished work that this position keeps. */
+    public KeptWork keptWork(Job job) {
+        Optional<Stage> maps = job.currentStep().stage(TaskKind.MAP);
+        Optional<Stage> reduces = job.currentStep().stage(TaskKind.REDUCE);
+        return new KeptWork(
+                keptSteps,
+                job.position(),
+                maps.map(Stage::size).orElse(0),
+                keptCount(maps),
+                reduces.map(Stage::size).orElse(0),
+                keptCount(reduces));
+    }
+
+    private int keptCount(Optional<Stage> stage) {
+        return stage.filter(this::keeps)
+                .map(kept -> kept.count(TaskState.COMMITTED))
+                .orElse(0);
     }
 
     /** Returns the committed attempts of the current step that this position keeps, those of maps first. */

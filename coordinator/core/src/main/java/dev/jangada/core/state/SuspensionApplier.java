@@ -5,11 +5,13 @@ import dev.jangada.core.EntryPosition;
 import dev.jangada.core.InvariantViolation;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.command.EventKind;
+import dev.jangada.core.cause.ResumeAnswer;
+import dev.jangada.core.cause.SuspensionChange;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.journal.JobChange;
 import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.Suspension;
@@ -17,33 +19,32 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Applies one event of a job's suspension or resumption for {@link EventApplier}. The texts are part of the state hash,
- * so changing one requires a new log format.
+ * Applies one event of a job's suspension or resumption for {@link EventApplier}.
  */
 record SuspensionApplier(ClusterState cluster, Job job, EntryPosition now, TransitionListener listener) {
-    private static final int DIGEST_SHOWN = 12;
+    private static final int DIGEST_KEPT = 12;
+    private static final int MAX_DIGESTS_KEPT = 16;
 
     void apply(Event.OfSuspension event) {
         ResumeState before = job.resume();
         if (event instanceof Event.JobSuspended suspended) {
             job.setResume(
                     before.with(Optional.of(new Suspension(suspended.failure(), now.timeMillis(), Optional.empty()))));
-            suspended
+            record(suspended
                     .failure()
-                    .ifPresentOrElse(
-                            cause -> record(EventKind.JOB_FAILED, "failed and is held: " + cause.describe()),
-                            () -> record(EventKind.OPERATION, "was paused"));
+                    .<SuspensionChange>map(cause -> new SuspensionChange.Held(cause.brief()))
+                    .orElseGet(SuspensionChange.Paused::new));
         } else if (event instanceof Event.CheckQueued queued) {
             setPending(Optional.of(
                     new Suspension.Pending(queued.request(), job.currentStep().id())));
             job.addCheck();
         } else if (event instanceof Event.ResumeRefused refused) {
-            job.setResume(before.with(new ResumeState.Outcome(request().token(), true, refused.reason())));
+            job.setResume(before.with(new ResumeState.Outcome(request().token(), refused.refusal())));
             setPending(Optional.empty());
             job.stage(TaskKind.CHECK).orElseThrow().dropUnfinished(listener);
-            record(EventKind.OPERATION, "was not resumed: " + refused.reason());
+            record(new SuspensionChange.ResumeAnswered(brief(refused.refusal())));
         } else if (event instanceof Event.ResumePreviewed previewed) {
-            job.setResume(before.with(new ResumeState.Outcome(request().token(), false, previewed.kept())));
+            job.setResume(before.with(new ResumeState.Outcome(request().token(), previewed.plan())));
             setPending(Optional.empty());
         } else if (event instanceof Event.JobRevised revised) {
             revise(revised.inputs());
@@ -51,9 +52,8 @@ record SuspensionApplier(ClusterState cluster, Job job, EntryPosition now, Trans
         } else if (event instanceof Event.StepsDiscarded discarded) {
             job.keepSteps(discarded.keptSteps());
         } else if (event instanceof Event.JobResumed resumed) {
-            job.setResume(before.with(Optional.empty())
-                    .with(new ResumeState.Outcome(resumed.token(), false, resumed.kept())));
-            record(EventKind.OPERATION, "was resumed and keeps " + resumed.kept());
+            job.setResume(before.with(Optional.empty()).with(new ResumeState.Outcome(resumed.token(), resumed.plan())));
+            record(new SuspensionChange.ResumeAnswered(resumed.plan()));
         } else {
             throw new InvariantViolation("no code applies " + event);
         }
@@ -70,7 +70,7 @@ record SuspensionApplier(ClusterState cluster, Job job, EntryPosition now, Trans
     private void revise(Blob inputs) {
         JobSpec spec = request().applyTo(job.spec());
         if (!spec.artifacts().equals(job.spec().artifacts())) {
-            addHistory("changed its jars from " + digests(job.spec()) + " to " + digests(spec));
+            addHistory(new SuspensionChange.JarsChanged(digests(job.spec()), digests(spec)));
         }
         job.setResume(
                 job.resume().with(new ResumeState.Revision(job.currentStep().id(), inputs, job.submittedHash())));
@@ -79,16 +79,23 @@ record SuspensionApplier(ClusterState cluster, Job job, EntryPosition now, Trans
 
     private static List<String> digests(JobSpec spec) {
         return spec.artifacts().stream()
-                .map(digest -> Limits.truncate(digest, DIGEST_SHOWN))
+                .limit(MAX_DIGESTS_KEPT)
+                .map(digest -> Limits.truncate(digest, DIGEST_KEPT))
                 .toList();
     }
 
-    private void addHistory(String what) {
-        job.remember(now, new JobHistoryEvent.SuspensionChanged(Limits.truncate(what, Limits.REASON_LENGTH)));
+    private static ResumeAnswer brief(ResumeAnswer refusal) {
+        return refusal instanceof ResumeAnswer.CheckFailed failed
+                ? new ResumeAnswer.CheckFailed(failed.cause().brief())
+                : refusal;
     }
 
-    private void record(EventKind kind, String what) {
-        addHistory(what);
-        cluster.journal().add(now.timeMillis(), JournalApplier.of(job, kind, what));
+    private void addHistory(SuspensionChange change) {
+        job.remember(now, new JobHistoryEvent.SuspensionChanged(change));
+    }
+
+    private void record(SuspensionChange change) {
+        addHistory(change);
+        cluster.journal().add(now.timeMillis(), JournalApplier.of(job, new JobChange.SuspensionChanged(change)));
     }
 }

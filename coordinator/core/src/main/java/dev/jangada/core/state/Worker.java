@@ -6,6 +6,7 @@ import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.lifecycle.WorkerState;
 import java.util.ArrayDeque;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -27,7 +29,7 @@ public final class Worker {
     private WorkerProfile profile;
     private WorkerState state = WorkerState.ACTIVE;
     private long sinceMillis;
-    private String reason = "";
+    private Optional<WorkerLoss> loss = Optional.empty();
     private boolean isDrained;
     private final ArrayDeque<String> superseded = new ArrayDeque<>();
 
@@ -46,7 +48,7 @@ public final class Worker {
     static Worker of(ClusterImage.WorkerImage image) {
         Worker worker = new Worker(image.ref(), image.incarnation(), image.profile(), image.sinceMillis());
         worker.state = image.state();
-        worker.reason = image.reason();
+        worker.loss = image.loss();
         worker.isDrained = image.isDrained();
         worker.superseded.addAll(image.superseded());
         return worker;
@@ -54,7 +56,7 @@ public final class Worker {
 
     ClusterImage.WorkerImage image() {
         return new ClusterImage.WorkerImage(
-                ref, incarnation, profile, state, sinceMillis, reason, List.copyOf(superseded), isDrained);
+                ref, incarnation, profile, state, sinceMillis, loss, List.copyOf(superseded), isDrained);
     }
 
     public WorkerId id() {
@@ -94,9 +96,9 @@ public final class Worker {
         return sinceMillis;
     }
 
-    /** Returns why the worker is suspected or was fenced, or an empty string. */
-    public String reason() {
-        return reason;
+    /** Returns why the worker is suspected or was fenced. It is empty for other workers. */
+    public Optional<WorkerLoss> loss() {
+        return loss;
     }
 
     /** Returns whether the incarnation {@code process} has been replaced by a newer one. */
@@ -178,10 +180,10 @@ public final class Worker {
         return isDrained;
     }
 
-    void transitionTo(WorkerState to, String why, EntryPosition now) {
+    void transitionTo(WorkerState to, Optional<WorkerLoss> why, EntryPosition now) {
         isDrained = state == WorkerState.DRAINING && to == WorkerState.GONE;
         state = to;
-        reason = why;
+        loss = why;
         sinceMillis = now.timeMillis();
     }
 

@@ -2,6 +2,8 @@ package dev.jangada.core.value;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.StepId;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.ResumeAnswer;
 import dev.jangada.core.command.JobSpec;
 import java.util.Optional;
 
@@ -27,12 +29,8 @@ public record ResumeState(
      */
     public record Revision(StepId step, Blob inputs, long submittedHash) {}
 
-    /**
-     * The answer to a request to resume.
-     *
-     * @param message which results are kept, or why the request is refused
-     */
-    public record Outcome(String token, boolean isRefused, String message) {}
+    /** The answer to the request to resume that has this token. */
+    public record Outcome(String token, ResumeAnswer answer) {}
 
     /** Returns the failure after which the job is held, if it is held. */
     public Optional<FailureCause> heldFailure() {

@@ -1,6 +1,5 @@
 package dev.jangada.core.value;
 
-import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 
@@ -46,8 +45,8 @@ public final class StateBytes {
         return bytes;
     }
 
-    public static long of(Failure failure) {
-        return of(failure.message()) + of(failure.logTail());
+    public static long of(RecordedFailure failure) {
+        return of(failure.cause().error()) + of(failure.logTail());
     }
 
     /** A JVM stores one byte per character, or two if any character is outside Latin-1. */

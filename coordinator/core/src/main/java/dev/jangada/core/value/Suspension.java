@@ -1,6 +1,7 @@
 package dev.jangada.core.value;
 
 import dev.jangada.core.StepId;
+import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.command.ResumeRequest;
 import java.util.Optional;
 

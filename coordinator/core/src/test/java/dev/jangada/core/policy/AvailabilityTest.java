@@ -8,6 +8,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Unavailability;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
@@ -113,7 +114,7 @@ class AvailabilityTest {
         assertThat(out(with(cut(w1, w2)))).containsExactly("w2");
         assertThat(Availability.of(world.state(), cuts, Map.of(w1.worker(), 0L), Set.of(), Map.of())
                         .unavailable())
-                .isEqualTo(Map.of(w1.worker(), Availability.Reason.DISK_FULL));
+                .isEqualTo(Map.of(w1.worker(), Unavailability.DISK_FULL));
 
         JobId job = world.planned(w1, 2, 1);
         world.fail(world.run(map(job, 0), w1), w1, Failure.Kind.ENVIRONMENT);
@@ -281,11 +282,11 @@ class AvailabilityTest {
         AttemptId map = world.run(map(world.planned(w2, 1, 1), 0), w1);
         AttemptId plan = world.run(new TaskId(world.submit(), TaskKind.PLAN, 0), w1);
 
-        assertThat(releasedFromW1(Availability.Reason.EXECUTOR_HANGS)).containsExactly(plan);
-        assertThat(releasedFromW1(Availability.Reason.DISK_HANGS)).containsExactlyInAnyOrder(map, plan);
+        assertThat(releasedFromW1(Unavailability.EXECUTOR_HANGS)).containsExactly(plan);
+        assertThat(releasedFromW1(Unavailability.DISK_HANGS)).containsExactlyInAnyOrder(map, plan);
     }
 
-    private List<AttemptId> releasedFromW1(Availability.Reason reason) {
+    private List<AttemptId> releasedFromW1(Unavailability reason) {
         return Availability.of(world.state(), List.of(), Map.of(), Set.of(), Map.of(w1.worker(), reason))
                 .releases(world.state())
                 .stream()
@@ -295,11 +296,11 @@ class AvailabilityTest {
 
     @Test
     void workerThatCannotWorkGetsNoTasksUnlessNoOtherCan() {
-        Map<WorkerId, Availability.Reason> hanging = new TreeMap<>(Map.of(w1.worker(), Availability.Reason.DISK_HANGS));
+        Map<WorkerId, Unavailability> hanging = new TreeMap<>(Map.of(w1.worker(), Unavailability.DISK_HANGS));
         assertThat(out(Availability.of(world.state(), List.of(), Map.of(), Set.of(), hanging)))
                 .containsExactly("w1");
 
-        world.state().workers().forEach(worker -> hanging.put(worker.id(), Availability.Reason.EXECUTOR_HANGS));
+        world.state().workers().forEach(worker -> hanging.put(worker.id(), Unavailability.EXECUTOR_HANGS));
         assertThat(out(Availability.of(world.state(), List.of(), Map.of(), Set.of(), hanging)))
                 .isEmpty();
     }

@@ -8,6 +8,7 @@ import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import java.util.List;
@@ -53,7 +54,8 @@ class ExclusionTest {
                 .isEmpty();
         succeedsOn(map(job, 1), w2);
         assertThat(exclusion().from(job, w1.worker()))
-                .contains("excluded from job-1: job-1/map/0, job-1/map/1 failed there and succeeded elsewhere");
+                .contains(new ExclusionReason.FailedTasks(
+                        job, List.of(new TaskId(job, TaskKind.MAP, 0), new TaskId(job, TaskKind.MAP, 1)), true));
         assertThat(exclusion().from(other, w1.worker())).isEmpty();
         assertThat(exclusion().fromAll(w1.worker())).isEmpty();
         assertThat(exclusion().reasons(world.state().trusted(w1).orElseThrow())).hasSize(1);
@@ -72,7 +74,9 @@ class ExclusionTest {
             } else {
                 assertThat(exclusion().from(job, w1.worker()))
                         .as("step %d", number)
-                        .hasValueSatisfying(why -> assertThat(why).contains("job-1/map/0, job-1-2/map/0 failed there"));
+                        .hasValueSatisfying(why -> assertThat(((ExclusionReason.FailedTasks) why).tasks())
+                                .extracting(TaskId::toString)
+                                .startsWith("job-1/map/0", "job-1-2/map/0"));
             }
             succeedsOn(new TaskId(step, TaskKind.MAP, 0), w2);
         }
@@ -114,11 +118,9 @@ class ExclusionTest {
             failsAndSucceedsElsewhere(map(job, 0), w1, w2);
         }
         JobId next = world.planned(w2, 5, 1);
-        assertThat(exclusion().from(next, w1.worker()))
-                .contains("excluded: tasks of 3 jobs failed there and succeeded elsewhere in the last 10 minutes");
+        assertThat(exclusion().from(next, w1.worker())).contains(new ExclusionReason.FailedJobs(3, 600_000));
         assertThat(exclusion().reasons(world.state().trusted(w1).orElseThrow()))
-                .containsExactly(
-                        "excluded: tasks of 3 jobs failed there and succeeded elsewhere in the last 10 minutes");
+                .containsExactly(new ExclusionReason.FailedJobs(3, 600_000));
         assertThat(Exclusion.of(world.state(), NOW + 600_000, Availability.ALL).fromAll(w1.worker()))
                 .isPresent();
         assertThat(Exclusion.of(world.state(), NOW + 600_001, Availability.ALL).fromAll(w1.worker()))
@@ -136,8 +138,8 @@ class ExclusionTest {
         failsAndSucceedsElsewhere(map(job, 4), w2, w3);
         assertThat(exclusion().from(job, w2.worker())).as("the worst").isPresent();
         assertThat(exclusion().from(job, w1.worker())).isEmpty();
-        world.apply(new Command.FenceWorker(w3, "silent"));
-        world.apply(new Command.FenceWorker(w1, "silent"));
+        world.apply(new Command.FenceWorker(w3, WorkerLoss.silentFor(5_000)));
+        world.apply(new Command.FenceWorker(w1, WorkerLoss.silentFor(5_000)));
         assertThat(exclusion().from(job, w2.worker())).as("the last").isEmpty();
     }
 
@@ -146,7 +148,7 @@ class ExclusionTest {
         JobId job = world.planned(w2, 5, 1);
         failsAndSucceedsElsewhere(map(job, 0), w1, w2);
         failsAndSucceedsElsewhere(map(job, 1), w1, w2);
-        world.apply(new Command.FenceWorker(w1, "silent"));
+        world.apply(new Command.FenceWorker(w1, WorkerLoss.silentFor(5_000)));
         world.apply(new Command.RegisterWorker(
                 w1.worker(),
                 "w1",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.Liveness.LastContact;
 import java.util.Map;
@@ -33,7 +34,7 @@ class LivenessTest {
     @Test
     void workerThatNeverCameIsSuspectedAfterTheGrace() {
         assertThat(liveness.overdue(world.state(), seen, 10_000, 10_000))
-                .containsExactly(new Command.SuspectWorker(w1, "it did not come to the new leader"));
+                .containsExactly(new Command.SuspectWorker(w1, WorkerLoss.of(WorkerLoss.Kind.MISSED_NEW_LEADER)));
     }
 
     @Test
@@ -41,7 +42,7 @@ class LivenessTest {
         seen.put(w1.worker(), new LastContact(10_000, true));
         assertThat(liveness.overdue(world.state(), seen, 0, 15_000)).isEmpty();
         assertThat(liveness.overdue(world.state(), seen, 0, 15_001))
-                .containsExactly(new Command.SuspectWorker(w1, "silent for 5001 ms"));
+                .containsExactly(new Command.SuspectWorker(w1, WorkerLoss.silentFor(5001)));
     }
 
     @Test
@@ -49,7 +50,7 @@ class LivenessTest {
         seen.put(w1.worker(), new LastContact(10_000, false));
         assertThat(liveness.overdue(world.state(), seen, 0, 11_000)).isEmpty();
         assertThat(liveness.overdue(world.state(), seen, 0, 11_001))
-                .containsExactly(new Command.SuspectWorker(w1, "its connection broke, and it was silent for 1001 ms"));
+                .containsExactly(new Command.SuspectWorker(w1, new WorkerLoss(WorkerLoss.Kind.DISCONNECTED, 1001)));
     }
 
     @Test
@@ -74,7 +75,7 @@ class LivenessTest {
 
     @Test
     void suspectedWorkerIsNotSuspectedAgain() {
-        world.apply(new Command.SuspectWorker(w1, "silent"));
+        world.apply(new Command.SuspectWorker(w1, WorkerLoss.silentFor(5_000)));
         assertThat(liveness.overdue(world.state(), seen, 0, 10_000)).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Unsuitability;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.JobOrigin;
@@ -89,7 +90,9 @@ class MissingMountTest {
 
         Exclusion exclusion = exclusion(4_000);
 
-        assertThat(exclusion.from(job, w1.worker())).contains("excluded from job-1: it cannot use /data");
+        assertThat(exclusion.from(job, w1.worker()))
+                .contains(new ExclusionReason.Unsuitable(
+                        new Unsuitability(job, Unsuitability.Kind.DIRECTORY_UNUSABLE, "/data")));
         assertThat(exclusion.from(other, w1.worker())).isEmpty();
         assertThat(exclusion.releases(world.state()))
                 .map(Command.ReleaseAttempt::attempt)

@@ -9,6 +9,7 @@ import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
@@ -37,7 +38,7 @@ class OutputWaitTest {
     }
 
     private void suspect() {
-        world.apply(new Command.SuspectWorker(w1, "silent"));
+        world.apply(new Command.SuspectWorker(w1, WorkerLoss.silentFor(5_000)));
         assertThat(after(1_000_000)).as("the time before the suspicion").isEmpty();
     }
 
@@ -112,10 +113,10 @@ class OutputWaitTest {
         map(job, 0, w1, 100);
         suspect();
         long since = world.state().timeMillis();
-        Command fence = new Command.FenceWorker(w1, "silent");
+        Command fence = new Command.FenceWorker(w1, WorkerLoss.silentFor(5_000));
         assertThat(Retention.DEFAULT.expired(world.state(), since + 86_400_000)).doesNotContain(fence);
         assertThat(Retention.DEFAULT.expired(world.state(), since + 86_400_001)).contains(fence);
-        world.apply(new Command.CancelJob(job, "test", true));
+        world.apply(new Command.CancelJob(job, "", "test", true));
         assertThat(Retention.DEFAULT.expired(world.state(), since + 600_000)).doesNotContain(fence);
         assertThat(Retention.DEFAULT.expired(world.state(), since + 600_001)).contains(fence);
     }

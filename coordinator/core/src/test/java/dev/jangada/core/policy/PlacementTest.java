@@ -7,6 +7,9 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.policy.Placement.FreeCapacity;
@@ -114,7 +117,7 @@ class PlacementTest {
         JobId job = world.planned(w1, 2, 1);
         TaskId map = new TaskId(job, TaskKind.MAP, 0);
         world.run(map, w1);
-        world.apply(new Command.AssignAttempt(map, w2, "it is slow", true));
+        world.apply(new Command.AssignAttempt(map, w2, AssignmentReason.MOST_FREE_SLOTS, true));
         world.commitMap(map.attempt(1), w2);
         assertThat(assign(new FreeCapacity(w1, 5), new FreeCapacity(w2, 1))).containsExactly("job-1/map/1 w1@1");
         world.apply(new Command.CancelJob(job, ""));
@@ -129,7 +132,7 @@ class PlacementTest {
         world.apply(new Command.CancelJob(job, ""));
         assertThat(assign(new FreeCapacity(w1, 1), new FreeCapacity(w2, 5))).containsExactly("job-1/abort/0 w1@1");
         assertThat(assign(new FreeCapacity(w2, 5))).isEmpty();
-        world.apply(new Command.FenceWorker(w1, "silent"));
+        world.apply(new Command.FenceWorker(w1, WorkerLoss.silentFor(5_000)));
         assertThat(assign(new FreeCapacity(w2, 5))).containsExactly("job-1/abort/0 w2@1");
     }
 
@@ -147,7 +150,7 @@ class PlacementTest {
     void drainingFencedAndUnknownWorkersGetNothing() {
         world.planned(w1, 4, 1);
         world.apply(new Command.DrainWorker(new WorkerId("w1")));
-        world.apply(new Command.FenceWorker(w2, "silent"));
+        world.apply(new Command.FenceWorker(w2, WorkerLoss.silentFor(5_000)));
         assertThat(assign(new FreeCapacity(w1, 5), new FreeCapacity(w2, 5))).isEmpty();
     }
 
@@ -181,7 +184,7 @@ class PlacementTest {
         world.at(NOW);
         world.fail(world.run(map, w1), w1);
         world.at(NOW + 50);
-        world.apply(new Command.ReleaseAttempt(world.run(map, w2), w2, "it drains"));
+        world.apply(new Command.ReleaseAttempt(world.run(map, w2), w2, new ReleaseReason.ByWorker("it drains")));
         assertThat(assign(List.of(new FreeCapacity(w2, 1)), Set.of(), 5, NOW + 50))
                 .containsExactly("job-1/map/0 w2@1");
     }

@@ -10,6 +10,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.NextStep;
@@ -91,7 +93,7 @@ class PreemptionSimTest {
     /** If a map output is lost, the reduces that are still fetching give up their slots. */
     private void preempt(Job job) {
         Worker lost = workers.set(random.nextInt(WORKERS), start("at" + now));
-        cluster.apply(new Command.FenceWorker(lost.ref(), "preempted"));
+        cluster.apply(new Command.FenceWorker(lost.ref(), WorkerLoss.silentFor(5_000)));
         if (job.currentStep().isCommitted(TaskKind.MAP)) {
             return;
         }
@@ -99,7 +101,8 @@ class PreemptionSimTest {
             for (Attempt attempt : worker.liveById()) {
                 if (attempt.task().kind() == TaskKind.REDUCE
                         && taskEnds.getOrDefault(attempt.id(), 0) - now > TASK_SECONDS - FETCH_SECONDS) {
-                    cluster.apply(new Command.ReleaseAttempt(attempt.id(), worker.ref(), "a map output is missing"));
+                    cluster.apply(new Command.ReleaseAttempt(
+                            attempt.id(), worker.ref(), new ReleaseReason.ByWorker("a map output is missing")));
                 }
             }
         }

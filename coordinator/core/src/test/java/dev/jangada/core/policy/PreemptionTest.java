@@ -8,6 +8,8 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.state.Attempt;
@@ -86,7 +88,8 @@ class PreemptionTest {
     }
 
     private void finish(Attempt map) {
-        world.apply(new Command.ReleaseAttempt(map.id(), map.worker(), "stands for a finished task"));
+        world.apply(new Command.ReleaseAttempt(
+                map.id(), map.worker(), new ReleaseReason.ByWorker("stands for a finished task")));
     }
 
     @Test
@@ -137,7 +140,7 @@ class PreemptionTest {
     void speculativeDuplicateGoesBeforeAYoungerAttempt() {
         JobId ana = job("ana", 3);
         world.run(map(ana, 0), w1);
-        world.apply(new Command.AssignAttempt(map(ana, 0), w2, "slow", true));
+        world.apply(new Command.AssignAttempt(map(ana, 0), w2, AssignmentReason.MOST_FREE_SLOTS, true));
         world.apply(new Command.StartAttempt(map(ana, 0).attempt(1), w2));
         world.at(now += 1_000);
         world.run(map(ana, 1), w1);

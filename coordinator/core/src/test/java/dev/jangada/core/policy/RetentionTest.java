@@ -7,6 +7,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.state.ClusterImage;
@@ -65,9 +66,9 @@ class RetentionTest {
     @Test
     void suspectedWorkerIsFencedAfterAWhileAndThenRetired() {
         WorkerRef worker = world.worker("w1");
-        world.apply(new Command.SuspectWorker(worker, "silent"));
+        world.apply(new Command.SuspectWorker(worker, WorkerLoss.silentFor(5_000)));
         assertThat(retention.expired(world.state(), 1_500)).isEmpty();
-        Command fence = new Command.FenceWorker(worker, "silent");
+        Command fence = new Command.FenceWorker(worker, WorkerLoss.silentFor(5_000));
         assertThat(retention.expired(world.state(), 1_501)).containsExactly(fence);
         world.apply(fence);
         assertThat(retention.expired(world.state(), 1_501)).containsExactly(new Command.RetireWorker(worker.worker()));
@@ -145,7 +146,7 @@ class RetentionTest {
         world.submitAs("ana");
         JobId failed = world.submit();
         world.fail(world.run(new TaskId(failed, TaskKind.PLAN, 0), worker), worker, Failure.Kind.PERMANENT);
-        world.apply(new Command.CancelJob(failed, "", true));
+        world.apply(new Command.CancelJob(failed, "", "", true));
         world.submitAs("bob");
         jobsEndedAt(1_001);
 
@@ -167,7 +168,10 @@ class RetentionTest {
                         .orElseThrow()
                         .failureCause()
                         .orElseThrow()
-                        .describe())
+                        .task()
+                        .orElseThrow()
+                        .cause()
+                        .error())
                 .contains("no route");
         assertThat(world.state().jobByToken("job-2")).isPresent();
         assertThat(world.state().jobs()).hasSize(3_000);

@@ -10,6 +10,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.Unsuitability;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
@@ -89,7 +91,8 @@ class SlowLinkTest {
     void slowWorkerIsUsedIfNoOtherCanRunTheJob() {
         JobId job = world.submit();
 
-        assertThat(withSlowW2().from(job, w2.worker())).contains("excluded from job-1: its network link is slow");
+        assertThat(withSlowW2().from(job, w2.worker()))
+                .contains(new ExclusionReason.Unsuitable(new Unsuitability(job, Unsuitability.Kind.SLOW_LINK, "")));
         assertThat(withSlowW2(new StorageOutage(w1.worker(), "/out", "gone")).from(job, w2.worker()))
                 .isEmpty();
     }
@@ -116,8 +119,10 @@ class SlowLinkTest {
 
         assertThat(Speculation.speculativeAttempts(world.state(), spare, 0, activity, Set.of(), Exclusion.NONE))
                 .singleElement()
-                .satisfies(second ->
-                        assertThat(second.reason()).contains("still fetching").doesNotContain("w1"));
+                .satisfies(second -> assertThat(second.reason())
+                        .isInstanceOfSatisfying(
+                                AssignmentReason.Speculating.class,
+                                why -> assertThat(why.symptom()).isEqualTo(AssignmentReason.Symptom.SLOW_FETCH)));
     }
 
     @Test

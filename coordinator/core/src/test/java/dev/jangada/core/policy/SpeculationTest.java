@@ -7,6 +7,9 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobSpec;
@@ -90,8 +93,14 @@ class SpeculationTest {
             assertThat(speculative.isSpeculative()).isTrue();
             assertThat(speculative.worker()).isEqualTo(w3);
             assertThat(speculative.reason())
-                    .isEqualTo("job-1/map/5/0 on w1@1 is slow: 10 % after 6.0 s, about 54.0 s left, where others take"
-                            + " 4.0 s");
+                    .isEqualTo(new AssignmentReason.Speculating(
+                            AssignmentReason.Symptom.SLOW,
+                            new TaskId(new JobId("job-1"), TaskKind.MAP, 5).attempt(0),
+                            w1,
+                            6_000,
+                            10,
+                            Optional.of(54_000L),
+                            4_000));
         });
         chosen.forEach(world::apply);
         assertThat(speculative(places(w1, 1), places(w3, 1)))
@@ -157,7 +166,10 @@ class SpeculationTest {
         signs.put(only, new AttemptActivity(0.01, 0, 60_000, 10_000));
         assertThat(speculative(0, Set.of(), places(w2, 1)))
                 .extracting(Command.AssignAttempt::reason)
-                .containsExactly("job-1/map/0/0 on w1@1 has given no sign of life for 10.0 s");
+                .singleElement()
+                .hasFieldOrPropertyWithValue("symptom", AssignmentReason.Symptom.SILENT)
+                .hasFieldOrPropertyWithValue("worker", w1)
+                .hasFieldOrPropertyWithValue("observedMillis", 10_000L);
     }
 
     @Test
@@ -201,8 +213,14 @@ class SpeculationTest {
         AttemptId last = running(map(job, 3), w1, 0.6, 6_500);
         assertThat(speculative(0, Set.of(), places(w2, 1)))
                 .extracting(Command.AssignAttempt::reason)
-                .containsExactly("the stage is near its end, and job-1/map/3/0 on w1@1 is at 60 % after 6.5 s, about"
-                        + " 4.3 s left, where others take 6.0 s");
+                .containsExactly(new AssignmentReason.Speculating(
+                        AssignmentReason.Symptom.STAGE_NEAR_END,
+                        new TaskId(new JobId("job-1"), TaskKind.MAP, 3).attempt(0),
+                        w1,
+                        6_500,
+                        60,
+                        Optional.of(4_333L),
+                        6_000));
         signs.put(last, new AttemptActivity(0.6, 0, 5_900, 0));
         assertThat(speculative(places(w2, 1))).as("it is as fast as the others").isEmpty();
     }
@@ -243,7 +261,9 @@ class SpeculationTest {
             speculative(0, Set.of(), places(w2, 1)).forEach(speculative -> {
                 world.apply(speculative);
                 world.apply(new Command.ReleaseAttempt(
-                        speculative.task().attempt(worldStarted(speculative.task()) - 1), w2, ""));
+                        speculative.task().attempt(worldStarted(speculative.task()) - 1),
+                        w2,
+                        new ReleaseReason.ByWorker("")));
             });
         }
         assertThat(rounds.stream().filter(round -> !round.isEmpty())).hasSize(3);
@@ -268,7 +288,7 @@ class SpeculationTest {
         TaskId reduce = new TaskId(job, TaskKind.REDUCE, 0);
         signs.put(world.run(reduce, w1), new AttemptActivity(0, 0, 30_000, 30_000));
         assertThat(speculative(places(w3, 1))).containsExactly("job-1/reduce/0 w3@1");
-        world.apply(new Command.FenceWorker(w2, "silent"));
+        world.apply(new Command.FenceWorker(w2, WorkerLoss.silentFor(5_000)));
         assertThat(speculative(places(w3, 1))).as("it waits for a map").isEmpty();
     }
 
@@ -301,8 +321,7 @@ class SpeculationTest {
         assertThat(speculative(0, Set.of(), places(w3, 1)))
                 .singleElement()
                 .extracting(Command.AssignAttempt::reason)
-                .asString()
-                .endsWith("where others take 4.0 s");
+                .hasFieldOrPropertyWithValue("typicalMillis", 4_000L);
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
@@ -122,7 +123,7 @@ final class TestCluster {
     }
 
     void assign(TaskId task, WorkerRef worker) {
-        apply(new Command.AssignAttempt(task, worker, "test"));
+        apply(new Command.AssignAttempt(task, worker, AssignmentReason.MOST_FREE_SLOTS));
     }
 
     /** Assigns a task's next attempt, and starts it. */

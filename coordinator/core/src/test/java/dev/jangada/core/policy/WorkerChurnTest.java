@@ -12,6 +12,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
@@ -73,7 +74,7 @@ class WorkerChurnTest {
                 now = nextLoss;
                 nextLoss += LOSS_INTERVAL_MILLIS;
                 world.at(now);
-                world.apply(new Command.FenceWorker(worker, "killed"));
+                world.apply(new Command.FenceWorker(worker, WorkerLoss.silentFor(5_000)));
                 worker = world.worker("w" + now);
             }
         }
@@ -114,7 +115,7 @@ class WorkerChurnTest {
         world.apply(new Command.RetireWorker(drained.worker()));
         for (int i = 0; i < Limits.WORKERS + 10; i++) {
             world.at(++now);
-            world.apply(new Command.FenceWorker(world.worker("w" + i), "killed"));
+            world.apply(new Command.FenceWorker(world.worker("w" + i), WorkerLoss.silentFor(5_000)));
         }
 
         assertThat(world.state().workers().size()).isEqualTo(Limits.WORKERS);
@@ -131,10 +132,10 @@ class WorkerChurnTest {
         WorkerRef early = world.worker("early");
         AttemptId map =
                 world.run(new TaskId(world.planned(early, 1, 1, JobSpec.Options.DEFAULT), TaskKind.MAP, 0), early);
-        world.apply(new Command.FenceWorker(early, "cut off"));
+        world.apply(new Command.FenceWorker(early, WorkerLoss.silentFor(5_000)));
         for (int i = 1; i <= 30_000; i++) {
             world.at(++now);
-            world.apply(new Command.FenceWorker(world.worker("w" + i), "killed"));
+            world.apply(new Command.FenceWorker(world.worker("w" + i), WorkerLoss.silentFor(5_000)));
             if (i % 500 == 0) {
                 Retention.departed(world.state(), id -> false, now).forEach(world::apply);
             }

@@ -5,12 +5,11 @@ import dev.jangada.api.internal.Causes;
 import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -389,18 +388,14 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     public void cancelJob(CancelJobRequest request, StreamObserver<JobResponse> call) {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
-            JobId id = IdCodec.job(request.getJob());
             Optional<Identity> caller = Authorization.caller();
             if (request.getForce()) {
                 Authorization.requireOperator(caller, "cancel a job with --force");
             }
-            String reason = queries.readApplied(leader, at -> {
-                Authorization.requireOwner(caller, at.job(id));
-                String given = request.getReason().strip();
-                return caller.map(who -> "(" + who.name() + ") " + (given.isEmpty() ? "no reason was given" : given))
-                        .orElse(given);
-            });
-            return change(leader, new Command.CancelJob(id, reason, request.getForce()), at -> at.jobResponse(id));
+            JobId id = ownedJob(leader, request.getJob());
+            String user = caller.map(Identity::name).orElse("");
+            Command cancel = new Command.CancelJob(id, user, request.getReason().strip(), request.getForce());
+            return change(leader, cancel, at -> at.jobResponse(id));
         });
     }
 
@@ -517,10 +512,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                         "there is no master " + to + ": the masters are " + String.join(", ", masters));
             }
             String self = guard.core().leadership().self();
-            String asked = "Master " + self + " was asked"
-                    + Authorization.caller().map(who -> " by " + who.name()).orElse("") + " to transfer leadership to "
-                    + (to.isEmpty() ? "another master" : to) + ".";
-            return session.record(new ClusterEvent(EventKind.OPERATION, "master/" + self, asked, false))
+            String user = Authorization.caller().map(Identity::name).orElse("");
+            return session.record(new Observation.TransferRequested(self, user, to))
                     .thenComposeAsync(recorded -> guard.core()
                             .transferLeadership(to)
                             .exceptionally(failure -> {
@@ -609,11 +602,9 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                 throw new MalformedMessageException("only a user, worker or pool can be revoked; if a "
                         + "master's key is compromised, rotate the CA");
             }
-            ClusterEvent event =
-                    new ClusterEvent(EventKind.OPERATION, "", caller.name() + " has revoked " + subject + ".", false);
             return leader.submit(new Command.Revoke(subject, guard.core().dateMillis()))
                     .thenApply(Responses::accepted)
-                    .thenCompose(decided -> leader.record(event))
+                    .thenCompose(decided -> leader.record(new Observation.Revoked(caller.name(), subject)))
                     .thenApply(recorded -> RevokeResponse.newBuilder()
                             .setHeader(guard.header())
                             .build());

@@ -175,7 +175,8 @@ public final class ArtifactTransfers implements AutoCloseable {
                             enough.complete(copies.get());
                         } else if (failure != null) {
                             Errors.detailOf(failure)
-                                    .filter(why -> why.getCode() == ErrorCode.LIMIT)
+                                    .filter(why ->
+                                            why.getCode() == ErrorCode.LIMIT || why.getCode() == ErrorCode.NO_SPACE)
                                     .ifPresent(noRoom::set);
                             LOG.warn(
                                     "artifact={} could not be copied to master={}: {}",

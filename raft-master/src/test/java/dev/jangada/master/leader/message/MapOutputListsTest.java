@@ -13,6 +13,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
@@ -86,7 +88,7 @@ class MapOutputListsTest {
 
     private AttemptId assign(TaskKind kind, int task, WorkerRef to, int number) {
         TaskId id = new TaskId(job, kind, task);
-        apply(new Command.AssignAttempt(id, to, "test"));
+        apply(new Command.AssignAttempt(id, to, AssignmentReason.MOST_FREE_SLOTS));
         return id.attempt(number);
     }
 
@@ -142,7 +144,7 @@ class MapOutputListsTest {
 
     @Test
     void workerWithAKnownVersionReceivesOnlyChanges() {
-        apply(new Command.FenceWorker(worker(1), "silent"));
+        apply(new Command.FenceWorker(worker(1), WorkerLoss.silentFor(5_000)));
         commitMap(1, worker(2), 1);
         MapOutputs changes = told(new MapOutputLists(coordinator.state()), MAPS, located);
 

@@ -3,15 +3,16 @@ package dev.jangada.master.ratis.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.internal.DaemonThreads;
-import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.journal.EventKind;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.TestGroup;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.StateDigest;
+import dev.jangada.master.text.JournalText;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -77,7 +78,7 @@ final class History implements AutoCloseable {
     /** Proposes the next entry, and records it if it is acknowledged. */
     CompletableFuture<AppliedBatch> propose(RatisNode leader) {
         String text = "entry " + proposed.incrementAndGet();
-        Command command = new Command.RecordEvent(new ClusterEvent(EventKind.OPERATION, "", text, false));
+        Command command = new Command.RecordEvent(new Observation.ProblemBegan(EventKind.OPERATION, "", text));
         return leader.propose(leader.leadership().term(), List.of(command)).thenApply(applied -> {
             if (!(applied.decisions().get(0).reply() instanceof Reply.Refused)) {
                 acknowledged.add(text);
@@ -103,7 +104,8 @@ final class History implements AutoCloseable {
     private static Map<Long, String> journal(RatisNode node) {
         return node.read(state -> state.journal().entries().entrySet().stream()
                 .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().event().text())));
+                        Map.Entry::getKey,
+                        entry -> JournalText.of(entry.getValue().event()))));
     }
 
     void stopProposing() {

@@ -219,7 +219,7 @@ class JobViewsIT {
         browser.clickOn("td a");
         browser.sees("#exception", "ValueError: invalid literal");
         browser.sees("#source", "totals.py:4", "return int(line)");
-        browser.sees("#record", "'n/a'");
+        browser.sees("#error", "'n/a'");
         browser.sees("#trace", "Traceback (most recent call last)");
         browser.inspect("failed");
         browser.click("Details");

@@ -1,4 +1,4 @@
-package dev.jangada.core.command;
+package dev.jangada.core.journal;
 
 import dev.jangada.core.LogFormat;
 

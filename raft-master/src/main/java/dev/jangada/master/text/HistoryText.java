@@ -1,13 +1,17 @@
-package dev.jangada.console.view.explain;
+package dev.jangada.master.text;
 
-import dev.jangada.console.view.Phrases;
 import dev.jangada.core.TypeSwitch;
+import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.event.RetryReason;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.protocol.v1.HistoryEntry;
+import java.util.Optional;
 
 /** Converts the entries of a job's history to readable text. */
 public final class HistoryText {
+
+    private static final CauseText CAUSES = CauseText.DETAILED;
 
     private static final TypeSwitch.Expression<HistoryEntry.Builder, JobHistoryEvent, HistoryEntry.Builder> LINES =
             new TypeSwitch.Expression<HistoryEntry.Builder, JobHistoryEvent, HistoryEntry.Builder>(
@@ -22,9 +26,10 @@ public final class HistoryText {
                             JobHistoryEvent.SpeculationStarted.class,
                             (entry, event) -> entry.setKind("SPECULATION")
                                     .setText("Speculative attempt " + event.attempt() + " started on " + event.worker()
-                                            + ": " + event.reason() + "."))
+                                            + ": " + CAUSES.of(event.reason()) + "."))
                     .on(JobHistoryEvent.AttemptEnded.class, HistoryText::attemptEnded)
                     .on(JobHistoryEvent.OutputsLost.class, HistoryText::outputsLost)
+                    .on(JobHistoryEvent.ReduceOutputLost.class, HistoryText::reduceOutputLost)
                     .on(
                             JobHistoryEvent.TaskRequeued.class,
                             (entry, event) -> entry.setKind("TASK_REQUEUED")
@@ -37,23 +42,21 @@ public final class HistoryText {
                                             + ": two attempts failed there."))
                     .on(
                             JobHistoryEvent.SuspensionChanged.class,
-                            (entry, event) -> entry.setKind("JOB_STATE").setText("The job " + event.text() + "."))
+                            (entry, event) -> entry.setKind("JOB_STATE")
+                                    .setText(Phrases.sentence("The job " + ResumeText.of(event.change(), CAUSES))))
                     .on(
                             JobHistoryEvent.PriorityChanged.class,
                             (entry, event) -> entry.setKind("PRIORITY")
                                     .setText("The job's priority was changed to " + event.priority() + "."))
-                    .on(
-                            JobHistoryEvent.CleanupSkipped.class,
-                            (entry, event) -> entry.setKind("CLEANUP_SKIPPED")
-                                    .setText("The job's temporary output files were not removed: " + event.reason()
-                                            + "."))
+                    .on(JobHistoryEvent.CleanupSkipped.class, HistoryText::cleanupSkipped)
                     .on(JobHistoryEvent.StepBegan.class, HistoryText::stepBegan)
                     .on(
                             JobHistoryEvent.StepsUndone.class,
                             (entry, event) -> entry.setKind("STEPS_UNDONE")
                                     .setText("The job rolled back to "
-                                            + CheckpointFindings.target(event).orElse("its beginning")
-                                            + ", because a result that it needs was lost: " + event.cause() + "."))
+                                            + target(event).orElse("its beginning")
+                                            + ", because a result that it needs was lost: " + CAUSES.of(event.cause())
+                                            + "."))
                     .on(
                             JobHistoryEvent.OutputsRestored.class,
                             (entry, event) -> entry.setKind("OUTPUTS_RESTORED").setText(restored(event)))
@@ -61,13 +64,13 @@ public final class HistoryText {
                             JobHistoryEvent.CheckpointWritten.class,
                             (entry, event) -> entry.setKind("CHECKPOINT")
                                     .setText("A checkpoint was written "
-                                            + CheckpointFindings.place(event.steps(), event.iteration())
+                                            + place(event.steps(), event.iteration())
                                             + "; that took " + Phrases.seconds(event.tookMillis()) + "."))
                     .on(
                             JobHistoryEvent.UploadFailed.class,
                             (entry, event) -> entry.setKind("UPLOAD_FAILED")
                                     .setText("Worker " + event.worker().worker() + " could not store the output of "
-                                            + event.output() + ": " + event.cause()))
+                                            + event.output() + ": " + event.error()))
                     .on(
                             JobHistoryEvent.JoinSplit.class,
                             (entry, event) -> entry.setKind("JOIN_SPLIT")
@@ -80,37 +83,71 @@ public final class HistoryText {
                             JobHistoryEvent.CheckpointAbandoned.class,
                             (entry, event) -> entry.setKind("CHECKPOINT_ABANDONED")
                                     .setText("A checkpoint could not be written, and the job continued without it: "
-                                            + event.reason() + "."))
+                                            + obstacle(event) + "."))
                     .exhaustive();
 
     private HistoryText() {}
 
-    /** Returns the entry as clients receive it. The cost check of the chaos module parses these texts. */
+    /** Returns the entry as clients receive it.  */
     public static HistoryEntry of(dev.jangada.core.event.HistoryEntry entry) {
         return LINES.apply(HistoryEntry.newBuilder(), entry.event())
                 .setAtMillis(entry.timeMillis())
                 .setTerm(entry.term())
                 .setIndex(entry.index())
+                .setFact(Codecs.HISTORY_EVENT.encode(entry.event()))
                 .build();
+    }
+
+    /** Describes the checkpoint that a job rolled back to. Returns empty if the job restarted from the beginning. */
+    public static Optional<String> target(JobHistoryEvent.StepsUndone undone) {
+        return undone.rollback()
+                .filter(to -> to.steps() > 0)
+                .map(to -> "its checkpoint " + place(to.steps(), to.iteration()));
+    }
+
+    /** Describes what kept a checkpoint from being written. */
+    public static String obstacle(JobHistoryEvent.CheckpointAbandoned abandoned) {
+        return abandoned.output() + " could not be stored" + CauseText.detail(abandoned.error());
+    }
+
+    /** Returns the position of a checkpoint in its job, such as "in iteration 3, after step 7". */
+    private static String place(int steps, int iteration) {
+        return (iteration == 0 ? "" : "in iteration " + iteration + ", ") + "after step " + steps;
+    }
+
+    private static HistoryEntry.Builder reduceOutputLost(
+            HistoryEntry.Builder entry, JobHistoryEvent.ReduceOutputLost event) {
+        return entry.setKind("TASK_REQUEUED")
+                .setText(Phrases.task(event.task()) + " will run again: its output was lost ("
+                        + CAUSES.of(event.cause()) + ").");
+    }
+
+    private static HistoryEntry.Builder cleanupSkipped(
+            HistoryEntry.Builder entry, JobHistoryEvent.CleanupSkipped event) {
+        String why = event.cause().reason() instanceof StopReason.Cancelled forced
+                ? "the job was ended by force (" + CauseText.comment(forced) + ")"
+                : CAUSES.of(event.cause());
+        return entry.setKind("CLEANUP_SKIPPED")
+                .setText(Phrases.sentence("The job's temporary output files were not removed: " + why));
     }
 
     private static HistoryEntry.Builder jobStateChanged(
             HistoryEntry.Builder entry, JobHistoryEvent.JobStateChanged event) {
-        String because = event.reason().isEmpty() ? "" : ": " + event.reason();
-        return entry.setKind("JOB_STATE").setText("The job is " + event.to() + because + ".");
+        String because = CauseText.detail(event.cause().map(CAUSES::of).orElse(""));
+        return entry.setKind("JOB_STATE").setText(Phrases.sentence("The job is " + event.to() + because));
     }
 
     private static HistoryEntry.Builder attemptEnded(HistoryEntry.Builder entry, JobHistoryEvent.AttemptEnded event) {
         String kind = event.failure().map(failure -> " (" + failure + ")").orElse("");
         return entry.setKind("ATTEMPT_" + event.state())
                 .setText("Attempt " + event.attempt() + " on " + event.worker() + " is " + event.state() + kind + ": "
-                        + Phrases.sentence(event.reason()));
+                        + Phrases.sentence(CAUSES.of(event.cause())));
     }
 
     private static HistoryEntry.Builder outputsLost(HistoryEntry.Builder entry, JobHistoryEvent.OutputsLost event) {
         return entry.setKind("OUTPUT_LOST")
                 .setText(Phrases.count(event.count(), "finished map output") + " on " + event.holder()
-                        + " " + (event.count() == 1 ? "is" : "are") + " lost (" + event.cause() + "): "
+                        + " " + (event.count() == 1 ? "is" : "are") + " lost (" + CAUSES.of(event.cause()) + "): "
                         + Phrases.maps(event.maps(), event.count())
                         + (event.step().isFirst() ? "" : " of " + event.step()) + ".");
     }
@@ -140,7 +177,7 @@ public final class HistoryText {
             case PREEMPTED -> "its slot was given to another job";
             case JOB_SUSPENDED -> "the job was paused or held";
             case JOB_ROLLED_BACK -> "the job rolled back";
-            case OUTPUT_LOST -> "its output was lost";
+
             case CONSUMED_LOST_OUTPUT -> "it read a map output that was lost and may differ when it is recomputed";
         };
     }

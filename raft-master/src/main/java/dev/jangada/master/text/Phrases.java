@@ -1,9 +1,9 @@
-package dev.jangada.console.view;
+package dev.jangada.master.text;
 
 import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.state.Job;
-import dev.jangada.master.view.JobView;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -14,18 +14,15 @@ public final class Phrases {
     private static final int NAMED = 20;
     private static final Pattern NUMBER = Pattern.compile("[0-9][0-9-]*");
 
-    private static final Pattern EPOCH =
-            Pattern.compile("\\b((?:[Ww]orker|on) [\\w.-]+)(?:@\\d+\\b| \\(epoch \\d+\\))");
-
     private Phrases() {}
 
-    /** Removes the epochs from the workers that a recorded reason names, as in {@code on w2@1}. */
-    public static String withoutEpochs(String text) {
-        return EPOCH.matcher(text).replaceAll("$1");
+    /** Returns the display name of a task within its step, such as {@code map 4}. */
+    public static String label(TaskKind kind, int index) {
+        return kind.name().toLowerCase(Locale.ROOT) + " " + index;
     }
 
     public static String task(TaskId task) {
-        String label = JobView.label(task.kind(), task.index());
+        String label = label(task.kind(), task.index());
         return task.step().isFirst() ? label : label + " of " + task.step();
     }
 
@@ -74,7 +71,7 @@ public final class Phrases {
         return ids.size() == 1 ? "Worker " + ids.get(0) + " was" : "Workers " + and(ids) + " were";
     }
 
-    /** Returns {@code message} without its numbers. Messages that differ only in numbers are taken to have one cause. */
+    /** Returns a task's error without its numbers. Errors that differ only in numbers are taken to have one cause. */
     public static String pattern(String message) {
         return NUMBER.matcher(message).replaceAll("#");
     }

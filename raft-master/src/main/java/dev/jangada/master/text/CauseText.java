@@ -1,0 +1,338 @@
+package dev.jangada.master.text;
+
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.Limits;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TypeSwitch;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.ReleaseReason;
+import dev.jangada.core.cause.StopReason;
+import dev.jangada.core.cause.Unavailability;
+import dev.jangada.core.cause.Unsuitability;
+import dev.jangada.core.cause.WorkerLoss;
+import dev.jangada.core.policy.ExclusionReason;
+import dev.jangada.core.state.Attempt;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * Describes why work was placed, lost or stopped. Each method returns a clause without a final period. Immutable.
+ */
+public final class CauseText {
+
+    /** The style of histories and logs. It names a worker with its epoch, as in {@code w1@3}. */
+    public static final CauseText DETAILED = new CauseText(true);
+
+    /** The style of summaries, findings and events. It omits epochs, and puts the error of a failed task first. */
+    public static final CauseText PLAIN = new CauseText(false);
+
+    private static final int MAX_TASKS_NAMED = 3;
+
+    private static final TypeSwitch.Expression<CauseText, Cause, String> CAUSES = new TypeSwitch.Expression<
+                    CauseText, Cause, String>(Cause.class)
+            .on(Cause.Failed.class, (text, cause) -> cause.error())
+            .on(Cause.ReaderAtFault.class, CauseText::readerAtFault)
+            .on(Cause.SkipLimitReached.class, (text, cause) -> skipLimitReached(cause))
+            .on(Cause.TimedOut.class, (text, cause) -> timedOut(cause))
+            .on(Cause.Released.class, (text, cause) -> text.of(cause.reason()))
+            .on(Cause.LostTheRace.class, CauseText::lostTheRace)
+            .on(Cause.PreemptedByPriority.class, (text, cause) -> preempted(cause))
+            .on(Cause.PreemptedByShare.class, (text, cause) -> preempted(cause))
+            .on(
+                    Cause.ConsumedLostOutput.class,
+                    (text, cause) -> "it may have read a map output that is lost and that may come out different")
+            .on(Cause.JobSuspended.class, (text, cause) -> "the job is paused or held")
+            .on(Cause.JobRolledBack.class, (text, cause) -> "the job rolls back")
+            .on(Cause.JobStopped.class, (text, cause) -> "the job is cancelled or fails")
+            .on(Cause.WorkerLost.class, CauseText::workerLost)
+            .on(Cause.WorkerLeft.class, (text, cause) -> "worker " + text.name(cause.worker()) + " has left")
+            .on(Cause.RestartedWithoutOutput.class, CauseText::restartedWithoutOutput)
+            .on(Cause.FetchFailed.class, (text, cause) -> text.report(cause.reader(), cause.worker(), cause))
+            .on(Cause.HolderCutOff.class, CauseText::holderCutOff)
+            .on(Cause.HolderUnreachable.class, CauseText::holderUnreachable)
+            .on(Cause.HolderLinkSlow.class, (text, cause) -> holderLinkSlow(cause))
+            .on(Cause.OutputUnreadable.class, (text, cause) -> cause.error())
+            .on(Cause.StoredCopyUnreadable.class, (text, cause) -> storedCopyUnreadable(cause))
+            .on(Cause.CheckpointUnreadable.class, CauseText::checkpointUnreadable)
+            .exhaustive();
+
+    private static final TypeSwitch.Expression<CauseText, ReleaseReason, String> RELEASES = new TypeSwitch.Expression<
+                    CauseText, ReleaseReason, String>(ReleaseReason.class)
+            .on(ReleaseReason.ByWorker.class, (text, reason) -> reason.message())
+            .on(
+                    ReleaseReason.WorkerUnavailable.class,
+                    (text, reason) -> "taken back from worker " + reason.worker() + ": " + of(reason.unavailability()))
+            .on(
+                    ReleaseReason.WorkerUnsuitable.class,
+                    (text, reason) -> "worker " + reason.worker() + " is " + unsuitable(reason.unsuitability()))
+            .on(ReleaseReason.InputBehindSlowLink.class, (text, reason) -> "its input would have to cross a slow link")
+            .exhaustive();
+
+    private static final TypeSwitch.Expression<CauseText, AssignmentReason, String> ASSIGNMENTS =
+            new TypeSwitch.Expression<CauseText, AssignmentReason, String>(AssignmentReason.class)
+                    .on(AssignmentReason.Placed.class, (text, reason) -> placed(reason.rule()))
+                    .on(AssignmentReason.Preempting.class, (text, reason) -> "it preempted " + reason.victim())
+                    .on(AssignmentReason.Speculating.class, CauseText::speculating)
+                    .exhaustive();
+
+    private static final TypeSwitch.Expression<CauseText, StopReason, String> STOPS = new TypeSwitch.Expression<
+                    CauseText, StopReason, String>(StopReason.class)
+            .on(StopReason.Cancelled.class, (text, reason) -> "cancelled" + detail(comment(reason)))
+            .on(
+                    StopReason.DeadlinePassed.class,
+                    (text, reason) -> "it took longer than its deadline of " + reason.deadlineMillis() + " ms")
+            .on(StopReason.TaskFailed.class, CauseText::taskFailed)
+            .exhaustive();
+
+    private static final TypeSwitch.Expression<CauseText, ExclusionReason, String> EXCLUSIONS =
+            new TypeSwitch.Expression<CauseText, ExclusionReason, String>(ExclusionReason.class)
+                    .on(
+                            ExclusionReason.Unavailable.class,
+                            (text, reason) -> "gets no tasks: " + of(reason.unavailability()))
+                    .on(ExclusionReason.Unsuitable.class, (text, reason) -> unsuitable(reason.unsuitability()))
+                    .on(ExclusionReason.FailedTasks.class, (text, reason) -> failedTasks(reason))
+                    .on(ExclusionReason.FailedJobs.class, (text, reason) -> failedJobs(reason))
+                    .exhaustive();
+
+    private final boolean isDetailed;
+
+    private CauseText(boolean isDetailed) {
+        this.isDetailed = isDetailed;
+    }
+
+    /** Describes why an attempt ended or lost its result. */
+    public String of(Cause cause) {
+        return CAUSES.apply(this, cause);
+    }
+
+    /** Describes why an attempt ended or lost its result. Returns an empty string if it is live or committed. */
+    public String endOf(Attempt attempt) {
+        return attempt.endCause().map(this::of).orElse("");
+    }
+
+    /** Describes why an attempt got its worker. */
+    public String of(AssignmentReason reason) {
+        return ASSIGNMENTS.apply(this, reason);
+    }
+
+    /** Describes why a job stopped. A warning that its output may be published comes first. */
+    public String of(FailureCause cause) {
+        String warning = cause.isOutcomeUnknown()
+                ? "its output may have been published, or may still be: check it before you use it or run the job"
+                        + " again. The job was stopped while publishing: "
+                : "";
+        return warning + STOPS.apply(this, cause.reason());
+    }
+
+    /** Describes why a worker gets no tasks. */
+    public String of(ExclusionReason reason) {
+        return EXCLUSIONS.apply(this, reason);
+    }
+
+    private String of(ReleaseReason reason) {
+        return RELEASES.apply(this, reason);
+    }
+
+    /** Describes why a worker was lost. */
+    public static String of(WorkerLoss loss) {
+        return switch (loss.kind()) {
+            case SILENT -> "silent for " + loss.silentMillis() + " ms";
+            case DISCONNECTED -> "its connection broke, and it was silent for " + loss.silentMillis() + " ms";
+            case MISSED_NEW_LEADER -> "it did not come to the new leader";
+            case RESTARTED -> "its process restarted";
+            case REPLACED -> "a new process registered with its id";
+            case MASTERS_RECOVERED -> "it registered again after the masters were recovered from a loss of data";
+            case EVICTED -> "a new worker needed its place";
+        };
+    }
+
+    /** Describes why a worker that answers cannot work. */
+    public static String of(Unavailability reason) {
+        return switch (reason) {
+            case DISK_FULL -> "its disk is full";
+            case DISK_HANGS -> "its disk does not finish writes";
+            case EXECUTOR_HANGS -> "one of its executors does not respond";
+            case CUT_OFF -> "it is cut off from other workers";
+        };
+    }
+
+    /** Returns who cancelled a job and why. It is empty if neither is known. */
+    public static String comment(StopReason.Cancelled cancelled) {
+        if (cancelled.user().isEmpty()) {
+            return cancelled.comment();
+        }
+        return "(" + cancelled.user() + ") "
+                + (cancelled.comment().isEmpty() ? "no reason was given" : cancelled.comment());
+    }
+
+    /** Returns {@code text} after a colon, or an empty string if there is no text. */
+    static String detail(String text) {
+        return text.isEmpty() ? "" : ": " + text;
+    }
+
+    private String name(WorkerRef worker) {
+        return isDetailed ? worker.toString() : worker.worker().toString();
+    }
+
+    private String report(AttemptId reader, WorkerRef worker, Cause cause) {
+        return "reported by " + reader + " on " + name(worker) + ": " + cause.error();
+    }
+
+    private String readerAtFault(Cause.ReaderAtFault cause) {
+        return "worker " + name(cause.worker()) + " alone could not reach " + cause.holders()
+                + " holders of map outputs, so the fault is taken to be its own: " + cause.error();
+    }
+
+    private static String skipLimitReached(Cause.SkipLimitReached cause) {
+        String remedy = cause.limit() < Limits.SKIPS_PER_JOB
+                ? "raise --skip-records"
+                : "no job may skip more: filter the bad records in the job";
+        return "the job may skip " + cause.limit() + " records and has skipped them all (" + remedy
+                + "); the next one is at " + cause.where() + ": " + cause.error();
+    }
+
+    private static String timedOut(Cause.TimedOut cause) {
+        String remedy = cause.stage().runsUserCode()
+                ? "its code hangs, or needs a longer --attempt-timeout"
+                : "check that the storage of the output answers on worker " + cause.worker();
+        return "no progress for " + cause.silentMillis() + " ms (the job's attempt timeout is " + cause.timeoutMillis()
+                + " ms): " + remedy;
+    }
+
+    private String lostTheRace(Cause.LostTheRace cause) {
+        return switch (cause.lead()) {
+            case COMMIT_RIGHT -> cause.winner() + " got the right to commit";
+            case COMMITTED -> cause.winner() + " committed first";
+            case RESTORED -> name(cause.worker()) + " returned with the output of " + cause.winner();
+        };
+    }
+
+    private static String preempted(Cause.PreemptedByPriority cause) {
+        return "preempted for " + cause.job() + ", which has the priority "
+                + cause.priority().name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String preempted(Cause.PreemptedByShare cause) {
+        return "preempted for " + cause.job() + ", whose user " + cause.user() + " had " + cause.slots()
+                + " of the slots while " + cause.otherUser() + " had " + cause.otherSlots();
+    }
+
+    private String workerLost(Cause.WorkerLost cause) {
+        String verdict = switch (cause.verdict()) {
+            case SUSPECTED -> " was lost: ";
+            case GIVEN_UP -> " did not return in time: ";
+            case FENCED -> " was fenced: ";
+        };
+        return "worker " + name(cause.worker()) + verdict + of(cause.loss());
+    }
+
+    private String restartedWithoutOutput(Cause.RestartedWithoutOutput cause) {
+        return "worker " + name(cause.worker()) + " restarted without the output, or with a damaged one";
+    }
+
+    private String holderCutOff(Cause.HolderCutOff cause) {
+        return "its holder " + name(cause.holder()) + " is cut off from " + name(cause.worker()) + ", reported by "
+                + cause.reader() + detail(cause.error());
+    }
+
+    private String holderUnreachable(Cause.HolderUnreachable cause) {
+        String who = cause.workers().stream().map(this::name).collect(Collectors.joining(" and "));
+        return "its holder " + name(cause.holder()) + " could not be reached by " + who
+                + (cause.workers().size() == 1 ? ", and nobody else could try" : "") + ", last reported by "
+                + cause.reader() + ": " + cause.error();
+    }
+
+    private static String holderLinkSlow(Cause.HolderLinkSlow cause) {
+        return "the network link of worker " + cause.holder().worker() + " is slow, so fetching from it would take "
+                + Math.round(cause.fetchMillis() / 1_000.0) + " s";
+    }
+
+    private static String storedCopyUnreadable(Cause.StoredCopyUnreadable cause) {
+        return "its stored copy could not be read by " + cause.reader() + ": " + cause.error();
+    }
+
+    private String checkpointUnreadable(Cause.CheckpointUnreadable cause) {
+        return "its checkpoint can't be read, " + report(cause.reader(), cause.worker(), cause);
+    }
+
+    private static String placed(AssignmentReason.Rule rule) {
+        return switch (rule) {
+            case MOST_FREE_SLOTS -> "most free slots";
+            case MOST_FREE_SLOTS_OF_SUITABLE -> "most free slots among workers where it has not failed or lagged";
+            case NEAR_DATA -> "it has or caches the input";
+            case WHERE_PLANNED -> "the job was planned there";
+            case LAST_RESORT -> "no better worker has a free slot";
+        };
+    }
+
+    private String speculating(AssignmentReason.Speculating reason) {
+        String who = reason.straggler() + " on " + name(reason.worker());
+        String pace = reason.percent() + " % after " + seconds(reason.observedMillis()) + ", "
+                + reason.remainingMillis()
+                        .map(left -> "about " + seconds(left) + " left")
+                        .orElse("with no progress")
+                + ", where others take " + seconds(reason.typicalMillis());
+        return switch (reason.symptom()) {
+            case SILENT -> who + " has given no sign of life for " + seconds(reason.observedMillis());
+            case SLOW -> who + " is slow: " + pace;
+            // The cause of a slow fetch may be at either end, so the text names no worker.
+            case SLOW_FETCH -> reason.straggler() + " is still fetching its input: " + pace;
+            case STAGE_NEAR_END -> "the stage is near its end, and " + who + " is at " + pace;
+        };
+    }
+
+    private static String seconds(long millis) {
+        return String.format(Locale.ROOT, "%.1f s", millis / 1_000.0);
+    }
+
+    private String taskFailed(StopReason.TaskFailed task) {
+        String who = task.attempt() + " on " + name(task.worker());
+        if (!isDetailed && task.limit() == StopReason.Limit.PERMANENT_FAILURE) {
+            return withoutPeriod(of(task.cause())) + " (in " + who + ")";
+        } else if (!isDetailed && task.limit() == StopReason.Limit.FAILURE_BUDGET_SPENT) {
+            return withoutPeriod(of(task.cause())) + " ("
+                    + (task.count() > 1 ? "failed " + task.count() + " times, last as " : "in ") + who + ")";
+        }
+        String what = switch (task.limit()) {
+            case PERMANENT_FAILURE -> who + " failed, and trying again can't help";
+            case FAILURE_BUDGET_SPENT -> "task failed " + task.count() + " times, last as " + who;
+            case LOSS_BUDGET_SPENT -> "task was lost or given back " + task.count() + " times, last as " + who;
+            case RESULTS_LOST -> "results of its steps were lost " + task.count() + " times, last that of " + who;
+        };
+        return what + ": " + of(task.cause());
+    }
+
+    private static String withoutPeriod(String error) {
+        return error.endsWith(".") ? error.substring(0, error.length() - 1) : error;
+    }
+
+    private static String unsuitable(Unsuitability reason) {
+        String obstacle = switch (reason.kind()) {
+            case DIRECTORY_UNUSABLE -> "it cannot use " + reason.location();
+            case STORAGE_UNREACHABLE -> "it cannot reach " + reason.location();
+            case PATHS_UNSHARED -> "it does not share the job's paths";
+            case SLOW_LINK -> "its network link is slow";
+        };
+        return "excluded from " + reason.job() + ": " + obstacle;
+    }
+
+    private static String failedTasks(ExclusionReason.FailedTasks reason) {
+        List<String> named = reason.tasks().stream()
+                .limit(MAX_TASKS_NAMED)
+                .map(TaskId::toString)
+                .toList();
+        return "excluded from " + reason.job() + ": "
+                + Phrases.list(named, reason.tasks().size()) + " failed there"
+                + (reason.haveSucceededElsewhere() ? " and succeeded elsewhere" : "");
+    }
+
+    private static String failedJobs(ExclusionReason.FailedJobs reason) {
+        return "excluded: tasks of " + reason.jobs() + " jobs failed there and succeeded elsewhere in the last "
+                + Duration.ofMillis(reason.periodMillis()).toMinutes() + " minutes";
+    }
+}

@@ -1,0 +1,127 @@
+package dev.jangada.master.text;
+
+import dev.jangada.core.Limits;
+import dev.jangada.core.TypeSwitch;
+import dev.jangada.core.cause.ChangeReason;
+import dev.jangada.core.cause.KeptWork;
+import dev.jangada.core.cause.ResumeAnswer;
+import dev.jangada.core.cause.SuspensionChange;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.ResumePoint;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes what a suspended job keeps, and the answers to requests to resume it. Thread-safe. */
+public final class ResumeText {
+
+    private static final TypeSwitch.Expression<CauseText, ResumeAnswer, String> ANSWERS = new TypeSwitch.Expression<
+                    CauseText, ResumeAnswer, String>(ResumeAnswer.class)
+            .on(ResumeAnswer.Accepted.class, (causes, answer) -> accepted(answer))
+            .on(ResumeAnswer.Withdrawn.class, (causes, answer) -> "the request was withdrawn by pausing the job")
+            .on(ResumeAnswer.CheckFailed.class, (causes, answer) -> causes.of(answer.cause()))
+            .on(
+                    ResumeAnswer.Incompatible.class,
+                    (causes, answer) -> of(answer.change())
+                            + ", so old and new results do not fit together: omit --keep-results, or add --from-step "
+                            + answer.fromStep())
+            .on(
+                    ResumeAnswer.StepNotKept.class,
+                    (causes, answer) -> "the results that step " + answer.step()
+                            + " reads are no longer kept: use --from-step " + answer.fromStep())
+            .on(
+                    ResumeAnswer.TooManyChecks.class,
+                    (causes, answer) ->
+                            "a job may be resumed at most " + Limits.CHECKS_PER_JOB + " times: run it again")
+            .exhaustive();
+
+    private static final TypeSwitch.Expression<CauseText, ChangeReason, String> CHANGES = new TypeSwitch.Expression<
+                    CauseText, ChangeReason, String>(ChangeReason.class)
+            .on(ChangeReason.Found.class, (causes, change) -> change.description())
+            .on(
+                    ChangeReason.TooManySkips.class,
+                    (causes, change) -> "more than " + change.limit() + " records have been skipped")
+            .on(
+                    ChangeReason.JoinSplitsHotKeys.class,
+                    (causes, change) -> "a join splits hot keys, which a job that skips records does not do")
+            .exhaustive();
+
+    private static final TypeSwitch.Expression<CauseText, SuspensionChange, String> SUSPENSIONS =
+            new TypeSwitch.Expression<CauseText, SuspensionChange, String>(SuspensionChange.class)
+                    .on(SuspensionChange.Paused.class, (causes, change) -> "was paused")
+                    .on(
+                            SuspensionChange.Held.class,
+                            (causes, change) -> "failed and is held: " + causes.of(change.cause()))
+                    .on(
+                            SuspensionChange.ResumeAnswered.class,
+                            (causes, change) ->
+                                    (change.answer().isRefused() ? "was not resumed: " : "was resumed and keeps ")
+                                            + of(change.answer()))
+                    .on(
+                            SuspensionChange.JarsChanged.class,
+                            (causes, change) -> "changed its jars from " + change.from() + " to " + change.to())
+                    .exhaustive();
+
+    private ResumeText() {}
+
+    /** Describes all the finished work of a job, as in "the results of steps 1 to 3". */
+    public static String finishedWork(Job job) {
+        return of(ResumePoint.finishedWork(job));
+    }
+
+    /** Describes why a request was refused, or else which results the job keeps and what runs again. */
+    public static String of(ResumeAnswer answer) {
+        return ANSWERS.apply(CauseText.DETAILED, answer);
+    }
+
+    /** Continues a sentence that starts with the job. */
+    static String of(SuspensionChange change, CauseText causes) {
+        return SUSPENSIONS.apply(causes, change);
+    }
+
+    private static String of(ChangeReason change) {
+        return CHANGES.apply(CauseText.DETAILED, change);
+    }
+
+    private static String of(KeptWork work) {
+        List<String> kept = new ArrayList<>();
+        if (work.steps() > 0) {
+            kept.add(work.steps() == 1 ? "step 1" : "steps 1 to " + work.steps());
+        }
+        if (work.keptMaps() + work.keptReduces() > 0) {
+            List<String> stages = new ArrayList<>();
+            if (work.maps() > 0) {
+                stages.add(work.keptMaps() + " of " + work.maps() + " map tasks");
+            }
+            if (work.reduces() > 0) {
+                stages.add(work.keptReduces() + " of " + work.reduces() + " reduce tasks");
+            }
+            kept.add(String.join(" and ", stages) + " of step " + work.currentStep());
+        }
+        return kept.isEmpty() ? "no results" : "the results of " + String.join(", and of ", kept);
+    }
+
+    private static String accepted(ResumeAnswer.Accepted answer) {
+        return of(answer.kept())
+                + answer.ignoredChange()
+                        .map(change -> ", although " + of(change) + ". The output may differ from that of a fresh run")
+                        .orElse("")
+                + answer.repetition().map(ResumeText::repetition).orElse("");
+    }
+
+    private static String repetition(ResumeAnswer.Repetition again) {
+        int first = again.firstStep();
+        String steps = first == again.lastStep()
+                ? "Step " + first + " runs"
+                : "Steps " + first + " to " + again.lastStep() + " run";
+        String gap = again.changedStep() > first
+                ? ", and the results that step " + again.changedStep() + " reads are no longer kept"
+                : "";
+        long seconds = Math.max(1, again.repeatedMillis() / 1_000);
+        String alternative = again.alternative()
+                .map(kept -> "--keep-results would keep " + of(kept) + ", and save about "
+                        + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"))
+                .orElse("Old and new results do not fit together, so --keep-results would be refused");
+        return ". " + (again.isOfReduces() ? "The reduce tasks of step " + first + " run" : steps) + " again, because "
+                + of(again.change()) + gap + ". " + alternative;
+    }
+}
