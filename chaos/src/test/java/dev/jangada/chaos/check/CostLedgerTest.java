@@ -13,7 +13,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.cause.WorkerLoss;
-import dev.jangada.core.command.Failure;
+import dev.jangada.core.report.Failure;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.AttemptState;

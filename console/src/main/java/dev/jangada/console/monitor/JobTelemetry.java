@@ -7,7 +7,7 @@ import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.DateOffsets;
+import dev.jangada.core.cluster.DateOffsets;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.master.text.CauseText;

@@ -1,7 +1,7 @@
 package dev.jangada.console.view;
 
 import dev.jangada.api.internal.DataSetNames;
-import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.summary.StepSummary;

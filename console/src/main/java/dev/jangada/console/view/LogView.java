@@ -10,7 +10,7 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.FailedAttempt;
+import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.leader.SoftState;

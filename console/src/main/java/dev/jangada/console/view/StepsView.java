@@ -8,7 +8,7 @@ import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummary;
-import dev.jangada.core.value.ResumeState;
+import dev.jangada.core.progress.ResumeState;
 import dev.jangada.master.codec.SummaryCodec;
 import dev.jangada.master.text.Phrases;
 import dev.jangada.master.view.StepGraph;

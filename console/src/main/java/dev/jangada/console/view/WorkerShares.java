@@ -1,7 +1,7 @@
 package dev.jangada.console.view;
 
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.command.TaskUsage;
+import dev.jangada.core.report.TaskUsage;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StepDetails;

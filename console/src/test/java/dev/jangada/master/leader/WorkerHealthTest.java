@@ -6,7 +6,7 @@ import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
 import dev.jangada.console.view.explain.JobExplanation;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
 import dev.jangada.master.FakeReplicatedCore;

@@ -2,16 +2,16 @@ package dev.jangada.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.core.cluster.TermRecord;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Coordinator;
+import dev.jangada.core.report.Failure;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.StateBytes;
-import dev.jangada.core.value.TermRecord;
+import dev.jangada.core.state.StateBytes;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package dev.jangada.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.command.ReduceSizing;
-import dev.jangada.core.command.ShuffleSize;
-import dev.jangada.core.value.ReduceLayout;
+import dev.jangada.core.plan.ReduceLayout;
+import dev.jangada.core.plan.ReduceSizing;
+import dev.jangada.core.plan.ShuffleSize;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,11 +3,11 @@ package dev.jangada.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.HoldPolicy;
-import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Coordinator;
+import dev.jangada.core.spec.HoldPolicy;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collections;

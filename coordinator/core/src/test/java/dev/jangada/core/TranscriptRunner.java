@@ -2,6 +2,7 @@ package dev.jangada.core;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.jangada.core.collection.MapOutputChange;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.decide.Decision;
@@ -11,7 +12,6 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Step;
-import dev.jangada.core.value.MapOutputChange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

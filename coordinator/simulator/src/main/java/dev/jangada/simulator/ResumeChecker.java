@@ -5,7 +5,7 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.spec.ResumeRequest;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.protocol.v1.AttemptRef;

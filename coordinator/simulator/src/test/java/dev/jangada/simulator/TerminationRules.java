@@ -3,7 +3,7 @@ package dev.jangada.simulator;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.cause.FailureCause;
-import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;

@@ -1,12 +1,12 @@
 package dev.jangada.master.codec;
 
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.command.AttemptResult;
-import dev.jangada.core.command.AttemptStatistics;
-import dev.jangada.core.command.FetchErrorKind;
-import dev.jangada.core.command.PartMetadata;
-import dev.jangada.core.command.ShuffleSize;
-import dev.jangada.core.command.TaskUsage;
+import dev.jangada.core.report.AttemptResult;
+import dev.jangada.core.report.AttemptStatistics;
+import dev.jangada.core.report.FetchErrorKind;
+import dev.jangada.core.report.PartMetadata;
+import dev.jangada.core.plan.ShuffleSize;
+import dev.jangada.core.report.TaskUsage;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.HotKey;
 import dev.jangada.protocol.v1.IntermediateOutcome;

@@ -2,8 +2,8 @@ package dev.jangada.master.codec;
 
 import dev.jangada.api.Priority;
 import dev.jangada.core.Limits;
-import dev.jangada.core.command.HoldPolicy;
-import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.spec.HoldPolicy;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.JobPriority;

@@ -8,7 +8,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
-import dev.jangada.core.command.Failure;
+import dev.jangada.core.report.Failure;
 import dev.jangada.core.event.Event;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.cause.Unavailability;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.JobOrigin.Directory;
+import dev.jangada.core.spec.JobOrigin.Directory;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.DirectoryTable;
 import dev.jangada.core.policy.DiskSpace;

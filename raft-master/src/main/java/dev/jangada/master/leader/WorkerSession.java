@@ -7,7 +7,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;

@@ -2,7 +2,7 @@ package dev.jangada.master.view;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import dev.jangada.core.value.DateOffsets;
+import dev.jangada.core.cluster.DateOffsets;
 import java.util.Map;
 import java.util.Set;
 

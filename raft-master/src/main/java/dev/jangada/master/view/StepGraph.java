@@ -1,9 +1,9 @@
 package dev.jangada.master.view;
 
 import dev.jangada.core.Blob;
-import dev.jangada.core.command.PlanOutline;
-import dev.jangada.core.command.PlanSummary;
-import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.plan.PlanOutline;
+import dev.jangada.core.plan.PlanSummary;
+import dev.jangada.core.plan.StepLabel;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.summary.StepSummaries;
 import dev.jangada.core.summary.StepSummary;

@@ -8,7 +8,7 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepSummarizer;
 import dev.jangada.core.summary.StepSummary;
-import dev.jangada.core.value.StepsTaken;
+import dev.jangada.core.progress.StepsTaken;
 import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.v1.StepsInfo;
 import java.util.HashSet;

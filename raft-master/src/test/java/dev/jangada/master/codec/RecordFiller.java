@@ -6,7 +6,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.JobId;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.spec.JobOrigin;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.Priority;
 import dev.jangada.core.Blob;
-import dev.jangada.core.command.JobSpec;
-import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.spec.ResumeRequest;
 import dev.jangada.protocol.v1.DataSetOutput;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.OutputTarget;

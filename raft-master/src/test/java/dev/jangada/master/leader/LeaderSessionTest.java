@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.core.JobId;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.lifecycle.JobState;

@@ -3,7 +3,7 @@ package dev.jangada.master.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import dev.jangada.testsupport.Slow;

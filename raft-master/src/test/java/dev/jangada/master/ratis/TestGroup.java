@@ -6,7 +6,7 @@ import dev.jangada.api.Resources;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.master.FreePorts;
 import dev.jangada.master.ratis.config.HostAndPort;
 import dev.jangada.master.ratis.config.RaftTuning;

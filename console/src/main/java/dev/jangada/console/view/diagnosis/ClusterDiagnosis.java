@@ -1,7 +1,7 @@
 package dev.jangada.console.view.diagnosis;
 
 import dev.jangada.console.view.Problems;
-import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;

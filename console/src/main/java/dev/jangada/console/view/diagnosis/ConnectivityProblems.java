@@ -13,7 +13,7 @@ import dev.jangada.core.policy.StorageOutage;
 import dev.jangada.core.policy.link.FailedLink;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.FailedAttempt;
+import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.text.CauseText;
 import dev.jangada.master.text.Phrases;

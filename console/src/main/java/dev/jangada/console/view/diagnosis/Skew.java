@@ -7,7 +7,7 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.command.AttemptStatistics;
+import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;

@@ -10,7 +10,7 @@ import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.DiskSpace;
 import dev.jangada.core.policy.OutputWait;
-import dev.jangada.core.resource.ResourceLedger;
+import dev.jangada.core.decide.ResourceLedger;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;

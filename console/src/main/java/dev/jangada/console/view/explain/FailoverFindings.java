@@ -8,7 +8,7 @@ import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.TermRecord;
+import dev.jangada.core.cluster.TermRecord;
 import dev.jangada.master.text.Phrases;
 import java.util.List;
 import java.util.Optional;

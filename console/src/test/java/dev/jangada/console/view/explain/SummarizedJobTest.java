@@ -8,7 +8,7 @@ import dev.jangada.console.view.GraphView;
 import dev.jangada.console.view.LogView;
 import dev.jangada.console.view.StepsView;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.Failure;
+import dev.jangada.core.report.Failure;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;

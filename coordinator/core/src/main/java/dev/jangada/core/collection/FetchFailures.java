@@ -2,7 +2,7 @@ package dev.jangada.core.collection;
 
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerRef;
-import dev.jangada.core.value.FetchFailure;
+import dev.jangada.core.retry.FetchFailure;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;

@@ -12,6 +12,15 @@ import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.journal.Observation;
+import dev.jangada.core.report.AttemptResult;
+import dev.jangada.core.report.AttemptStatistics;
+import dev.jangada.core.report.Failure;
+import dev.jangada.core.report.FetchErrorKind;
+import dev.jangada.core.report.LogTail;
+import dev.jangada.core.report.UploadResult;
+import dev.jangada.core.report.WorkerProfile;
+import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.spec.ResumeRequest;
 import java.util.List;
 
 /**

@@ -1,5 +1,5 @@
 /**
- * The input and output of the core: each {@link dev.jangada.core.command.Command}, the values that it carries, and its
+ * The input and output of the core: each {@link dev.jangada.core.command.Command} and its
  * {@link dev.jangada.core.command.Reply}.
  *
  * <p>All types are immutable. Commands are stored in the Raft log, so changing their contents or meaning requires a new

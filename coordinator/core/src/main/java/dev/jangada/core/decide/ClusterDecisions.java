@@ -2,13 +2,13 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.Generations;
 import dev.jangada.core.Limits;
+import dev.jangada.core.cluster.DateOffsets;
+import dev.jangada.core.cluster.Incarnation;
+import dev.jangada.core.cluster.TermRecord;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.event.Event;
-import dev.jangada.core.value.DateOffsets;
-import dev.jangada.core.value.Incarnation;
-import dev.jangada.core.value.TermRecord;
 import java.util.List;
 
 /**

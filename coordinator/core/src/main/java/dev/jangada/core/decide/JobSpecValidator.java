@@ -2,8 +2,8 @@ package dev.jangada.core.decide;
 
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.core.Limits;
-import dev.jangada.core.command.JobOrigin;
-import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.spec.JobOrigin;
+import dev.jangada.core.spec.JobSpec;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

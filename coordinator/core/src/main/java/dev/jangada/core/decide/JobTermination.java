@@ -6,8 +6,6 @@ import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.cause.ResumeAnswer;
 import dev.jangada.core.cause.StopReason;
-import dev.jangada.core.command.AttemptResult;
-import dev.jangada.core.command.Failure;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.event.RetryReason;
 import dev.jangada.core.event.StopCause;
@@ -15,13 +13,15 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.report.AttemptResult;
+import dev.jangada.core.report.Failure;
+import dev.jangada.core.retry.RecordedFailure;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.PublicationStatus;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
-import dev.jangada.core.value.RecordedFailure;
 import java.util.Optional;
 
 /** Retries or fails a task after an unsuccessful attempt, and stops and cleans up jobs that cannot succeed. */

@@ -2,13 +2,13 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
 import dev.jangada.core.cause.Cause;
-import dev.jangada.core.command.Failure;
-import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.event.Event;
+import dev.jangada.core.report.Failure;
+import dev.jangada.core.report.PoisonRecord;
+import dev.jangada.core.retry.RecordedFailure;
+import dev.jangada.core.retry.RetryRestrictions;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Step;
-import dev.jangada.core.value.RecordedFailure;
-import dev.jangada.core.value.RetryRestrictions;
 
 /**
  * Skips records on which user code keeps failing, if the job allows it. See "Skipping Bad Records" in Dean and

@@ -4,7 +4,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.cause.StopReason;
-import dev.jangada.core.command.Failure;
+import dev.jangada.core.report.Failure;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Task;

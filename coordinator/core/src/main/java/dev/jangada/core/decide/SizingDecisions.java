@@ -2,15 +2,15 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
-import dev.jangada.core.command.AttemptResult;
-import dev.jangada.core.command.PlanSummary;
-import dev.jangada.core.command.ReduceSizing;
-import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.StepState;
+import dev.jangada.core.plan.PlanSummary;
+import dev.jangada.core.plan.ReduceLayout;
+import dev.jangada.core.plan.ReduceSizing;
+import dev.jangada.core.plan.ShuffleSize;
+import dev.jangada.core.progress.Checkpoint;
+import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.state.Step;
-import dev.jangada.core.value.Checkpoint;
-import dev.jangada.core.value.ReduceLayout;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.Job;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -9,10 +9,10 @@ import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.cause.SuspensionChange;
-import dev.jangada.core.command.Failure;
-import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.plan.StepLabel;
+import dev.jangada.core.report.Failure;
 import java.util.List;
 import java.util.Optional;
 

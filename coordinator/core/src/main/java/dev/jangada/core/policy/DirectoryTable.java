@@ -2,7 +2,7 @@ package dev.jangada.core.policy;
 
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.command.JobOrigin.Directory;
+import dev.jangada.core.spec.JobOrigin.Directory;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerRef;
-import dev.jangada.core.resource.ResourceLedger;
+import dev.jangada.core.decide.ResourceLedger;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;

@@ -2,9 +2,9 @@ package dev.jangada.core.policy;
 
 import dev.jangada.core.JobId;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.progress.JobCounts;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.JobCounts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.jangada.core.policy;
 
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.spec.JobSpec;
 import java.util.stream.Stream;
 
 /**

@@ -2,9 +2,9 @@ package dev.jangada.core.state;
 
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
-import dev.jangada.core.command.Failure;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.report.Failure;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package dev.jangada.core.state;
 
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.cluster.TermRecord;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.journal.ClusterEvent;
 import dev.jangada.core.journal.JobChange;
 import dev.jangada.core.lifecycle.JobState;
-import dev.jangada.core.value.TermRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -4,14 +4,14 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.plan.PlanSummary;
+import dev.jangada.core.plan.ReduceLayout;
+import dev.jangada.core.progress.Checkpoints;
+import dev.jangada.core.progress.StepsTaken;
 import dev.jangada.core.summary.StepSummaries;
 import dev.jangada.core.summary.StepSummary;
-import dev.jangada.core.value.Checkpoints;
-import dev.jangada.core.value.ReduceLayout;
-import dev.jangada.core.value.StepsTaken;
 import java.util.Optional;
 
 /**

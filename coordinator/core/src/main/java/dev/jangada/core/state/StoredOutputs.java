@@ -2,10 +2,10 @@ package dev.jangada.core.state;
 
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
-import dev.jangada.core.value.Checkpoint;
+import dev.jangada.core.plan.PlanSummary;
+import dev.jangada.core.progress.Checkpoint;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -7,14 +7,14 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.cause.ResumeAnswer;
 import dev.jangada.core.cause.SuspensionChange;
-import dev.jangada.core.command.JobSpec;
-import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.journal.JobChange;
 import dev.jangada.core.lifecycle.TransitionListener;
-import dev.jangada.core.value.ResumeState;
-import dev.jangada.core.value.Suspension;
+import dev.jangada.core.progress.ResumeState;
+import dev.jangada.core.progress.Suspension;
+import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.spec.ResumeRequest;
 import java.util.List;
 import java.util.Optional;
 

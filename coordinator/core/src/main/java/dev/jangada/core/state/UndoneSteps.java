@@ -2,9 +2,9 @@ package dev.jangada.core.state;
 
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.value.Checkpoint;
-import dev.jangada.core.value.Checkpoints;
-import dev.jangada.core.value.StepsTaken;
+import dev.jangada.core.progress.Checkpoint;
+import dev.jangada.core.progress.Checkpoints;
+import dev.jangada.core.progress.StepsTaken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

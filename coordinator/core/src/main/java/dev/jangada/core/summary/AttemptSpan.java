@@ -1,9 +1,9 @@
 package dev.jangada.core.summary;
 
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.command.AttemptStatistics;
-import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.report.AttemptStatistics;
+import dev.jangada.core.report.TaskUsage;
 
 /**
  * A bar on the timeline of a step. It is one attempt, or the sums over several attempts of one stage.

@@ -10,7 +10,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.Failure;
+import dev.jangada.core.report.Failure;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

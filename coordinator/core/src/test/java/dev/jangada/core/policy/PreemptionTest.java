@@ -11,7 +11,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.Failure;
+import dev.jangada.core.report.Failure;
 import dev.jangada.core.state.Attempt;
 import java.util.ArrayList;
 import java.util.List;

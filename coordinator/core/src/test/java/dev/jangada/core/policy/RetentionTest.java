@@ -9,7 +9,7 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.Failure;
+import dev.jangada.core.report.Failure;
 import dev.jangada.core.state.ClusterImage;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.testsupport.Slow;

@@ -9,8 +9,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.Failure;
-import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.report.Failure;
+import dev.jangada.core.report.FetchErrorKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package dev.jangada.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.core.cluster.DateOffsets;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.value.DateOffsets;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 

@@ -1,9 +1,9 @@
 package dev.jangada.simulator.schedule;
 
 import dev.jangada.core.Blob;
-import dev.jangada.core.command.HoldPolicy;
-import dev.jangada.core.command.JobOrigin;
-import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.spec.HoldPolicy;
+import dev.jangada.core.spec.JobOrigin;
+import dev.jangada.core.spec.JobSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

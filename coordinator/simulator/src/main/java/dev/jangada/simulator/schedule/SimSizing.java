@@ -1,6 +1,6 @@
 package dev.jangada.simulator.schedule;
 
-import dev.jangada.core.value.ReduceLayout;
+import dev.jangada.core.plan.ReduceLayout;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.MeasuredSize;
 import dev.jangada.protocol.v1.ReduceSlice;

@@ -7,7 +7,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.MapOutputChange;
+import dev.jangada.core.collection.MapOutputChange;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.v1.HeldOutputs;

@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis.storage;
 
-import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;
 import java.util.List;
 

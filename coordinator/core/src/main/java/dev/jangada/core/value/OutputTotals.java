@@ -1,4 +1,0 @@
-package dev.jangada.core.value;
-
-/** The sums over the parts that a job has published. A summarized job keeps them instead of the parts. */
-public record OutputTotals(int parts, long records, long bytes) {}
