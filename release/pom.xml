@@ -108,7 +108,8 @@
                     <include name="docker/kubernetes/jangada.yaml"/>
                     <include name="plugins/scripts/node/*"/>
                     <include name="plugins/scripts/python/*"/>
-                    <include name="plugins/scripts/python/jangada/*"/>
+                    <include name="plugins/scripts/python/jangada/**/*.py"/>
+                    <include name="plugins/scripts/python/jangada/py.typed"/>
                     <include name="release/wheel/*/*"/>
                   </fileset>
                   <compositemapper>

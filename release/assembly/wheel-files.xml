@@ -11,7 +11,7 @@
       <directory>target/stamped/python</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
-        <include>jangada/*</include>
+        <include>jangada/**</include>
       </includes>
     </fileSet>
     <fileSet>

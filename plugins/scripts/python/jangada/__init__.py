@@ -22,14 +22,14 @@ from . import _versions
 
 _versions.check_python()
 
-from ._aggregates import Aggregates
-from ._builder import JobBuilder
-from ._calls import Options
+from ._definition._aggregates import Aggregates
+from ._definition._builder import JobBuilder
+from ._definition._graph import Broadcast, DataSet, Iteration, Joined, KeyedDataSet, KeyedJoined
 from ._errors import DefinitionError, JobFailed
-from ._graph import Broadcast, DataSet, Iteration, Joined, KeyedDataSet, KeyedJoined
-from ._session import JobHandle, Session, connect
-from ._submit import Result, run, submit
-from ._task import Counter
+from ._launch._session import JobHandle, Session, connect
+from ._launch._submit import Result, run, submit
+from ._operators._calls import Options
+from ._operators._task import Counter
 
 __version__ = "0.0.0"
 

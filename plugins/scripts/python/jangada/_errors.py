@@ -1,6 +1,18 @@
-"""The exceptions of the package."""
+"""The exceptions of the package, and the form of a value in their messages."""
 
 from __future__ import annotations
+
+import reprlib
+from typing import Any
+
+_short = reprlib.Repr()
+_short.maxstring = _short.maxother = 120
+_short.maxlist = _short.maxdict = 12
+
+
+def describe(value: Any) -> str:
+    """Returns the start of a value's representation, for messages."""
+    return _short.repr(value)
 
 
 class DefinitionError(Exception):

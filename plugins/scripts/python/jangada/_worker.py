@@ -13,14 +13,14 @@ import threading
 import time
 from typing import Any, Iterator, Sequence
 
-from . import _restore, _task
-from ._errors import DefinitionError
-from ._task import describe
+from . import _package
+from ._code import _restore
+from ._errors import DefinitionError, describe
+from ._operators import _task
 
 _MAX_BATCH_RECORDS = 1000
 _MAX_BATCH_BYTES = 256 << 10
 _MAX_MESSAGE_LENGTH = 1000
-_PACKAGE = os.path.dirname(__file__)
 _PICKLE = os.path.abspath(os.path.join(".jangada", "job.pickle"))
 #: The fcntl F_SETPIPE_SZ of Linux, and its usual limit. Larger pipes save most switches between the processes.
 _PIPE_SIZE = 1031, 1 << 20
@@ -191,7 +191,7 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
     frames: list = []
     link: Any = report
     while link is not None:
-        own = [frame for frame in link.stack if not frame.filename.startswith("<frozen") and not _is_internal(frame.filename)]
+        own = [frame for frame in link.stack if not frame.filename.startswith("<frozen") and not _package.any_copy_contains(frame.filename)]
         link.stack = traceback.StackSummary.from_list(own)
         frames = frames or own
         link = link.__cause__ or link.__context__
@@ -207,11 +207,6 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
     elif type(error) is not DefinitionError:
         text += "".join(f", on the {'key' if reads == 'groups' else 'record'} {describe(each)}{task.place()}" for each in task.record())
     return {"error": text.encode("utf-8", "backslashreplace").decode(), "permanent": isinstance(error, DefinitionError)}
-
-
-def _is_internal(file: str) -> bool:
-    """Functions that were pickled by value have the path of the submitter's package."""
-    return os.path.basename(os.path.dirname(file)) == "jangada" and os.path.exists(os.path.join(_PACKAGE, os.path.basename(file)))
 
 
 def main(settings: dict) -> int:

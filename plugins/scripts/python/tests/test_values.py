@@ -20,7 +20,9 @@ from decimal import Decimal
 from unittest import mock
 
 import jobs
-from jangada import DefinitionError, _calls, _keys, _values
+from jangada import DefinitionError, _package
+from jangada._operators import _calls
+from jangada._records import _keys, _values
 from jangada.testing import run_local
 
 
@@ -147,7 +149,7 @@ class ValuesTest(unittest.TestCase):
 
     def test_json_keeps_half_a_character_and_the_digits_of_a_decimal(self):
         self.assertEqual(run_local(lambda job: job.read_json().write_json(), '{"t":"cut \\ud83d"}').output, [{"t": "cut \ud83d"}])
-        from jangada import _text
+        from jangada._records import _text
 
         self.assertEqual(_text.dumps([Decimal("12345678901234567.80")]), b"[12345678901234567.80]")
 
@@ -279,7 +281,7 @@ class HabitsTest(unittest.TestCase):
         self.assertEqual(result(define, [1]).output, ["'1'", "'2'"])
 
     def test_column_of_mixed_kinds_is_refused(self):
-        from jangada import _arrow
+        from jangada._operators import _arrow
 
         noon = datetime.datetime(2026, 1, 1, 12)
         for values in ([noon, noon.replace(tzinfo=datetime.timezone.utc)], [[noon.date()], [noon]], [["a"], "bc"], [noon, 0], ["a", b"b"]):
@@ -305,7 +307,7 @@ class ShippingTest(unittest.TestCase):
     def test_hash_changes_with_what_a_function_computes_and_with_nothing_else(self):
         script = """
 import dataclasses, os, re, helpers, settings
-from jangada import _reach
+from jangada._code import _reach
 @dataclasses.dataclass
 class Config:
     limit: int = 1
@@ -325,7 +327,7 @@ print(_reach.Reach().digest(keep))
             with tempfile.TemporaryDirectory() as root:
                 for name, text in files.items():
                     pathlib.Path(root, name).write_text(text.replace(old, new))
-                environment = {**os.environ, "PYTHONHASHSEED": str(seed), "PYTHONPATH": os.path.dirname(os.path.dirname(_keys.__file__))}
+                environment = {**os.environ, "PYTHONHASHSEED": str(seed), "PYTHONPATH": os.path.dirname(_package.DIRECTORY)}
                 return subprocess.run([sys.executable, "job.py"], cwd=root, env=environment, check=True, capture_output=True).stdout
 
         first = digest()

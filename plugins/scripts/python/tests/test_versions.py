@@ -78,22 +78,22 @@ class ProgramTest(unittest.TestCase):
 
 class CopiesTest(ProgramTest):
     def test_class_behaves_the_same_in_another_process(self):
-        self.lines(CLASSES + "from jangada import _restore\nopen('job.pickle', 'wb').write(_restore.dumps([describe], {}, [])[0])")
+        self.lines(CLASSES + "from jangada._code import _restore\nopen('job.pickle', 'wb').write(_restore.dumps([describe], {}, [])[0])")
         self.assertEqual(self.lines("import pickle\nprint(pickle.load(open('job.pickle', 'rb')).chains[0](0))"), [DESCRIPTION])
 
     def test_record_that_comes_back_leaves_its_class_intact(self):
-        program = CLASSES + "from jangada import _values\n_values.unpack(_values.pack(Row(Key(1))))\nprint(describe(0))"
+        program = CLASSES + "from jangada._records import _values\n_values.unpack(_values.pack(Row(Key(1))))\nprint(describe(0))"
         self.assertEqual(self.lines(program), [DESCRIPTION])
 
     def test_class_that_each_task_defines_once_is_one_key(self):
         program = """
 import dataclasses
-from jangada import _values
+from jangada._records import _values
 for fields in (["user"], ["order"]):
     print(_values.pack(dataclasses.make_dataclass("Row", fields, frozen=True)(1)).hex())
 """
         records = self.lines(program) + self.lines(program)
-        keys = self.lines(f"from jangada import _keys, _values\nfor each in {records}: print(_keys.encode(_values.unpack(bytes.fromhex(each))))")
+        keys = self.lines(f"from jangada._records import _keys, _values\nfor each in {records}: print(_keys.encode(_values.unpack(bytes.fromhex(each))))")
         self.assertEqual([keys.index(each) for each in keys], [0, 1, 0, 1])
 
 

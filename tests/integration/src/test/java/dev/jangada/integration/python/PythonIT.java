@@ -36,7 +36,7 @@ class PythonIT {
 
     @Test
     void unitTestsPass() {
-        assertThat(tests("test_local test_values test_versions")).contains("OK");
+        assertThat(tests("test_imports test_local test_values test_versions")).contains("OK");
     }
 
     @Test

@@ -9,13 +9,16 @@ import shlex
 import sys
 from typing import Any, Mapping
 
-from . import _calls, _plan, _reach, _restore, _text, _worker
-from ._errors import DefinitionError
-from ._values import cloudpickle
+from .. import _package, _worker
+from .._code import _reach, _restore
+from .._definition import _plan
+from .._errors import DefinitionError
+from .._operators import _calls
+from .._records import _text
+from .._records._values import cloudpickle
 
 PROTOCOL = 2
 
-_PACKAGE = os.path.dirname(os.path.abspath(__file__))
 
 
 def take(words: list[str], option: str, removes: bool = True) -> list[str]:
@@ -82,7 +85,7 @@ class Shipment:
         own = os.path.join(files, ".jangada")
         os.makedirs(own)
         self._link_modules(files)
-        for package in () if is_same else (_PACKAGE, os.path.dirname(cloudpickle.__file__)):
+        for package in () if is_same else (_package.DIRECTORY, os.path.dirname(cloudpickle.__file__)):
             _link_package(package, os.path.join(own, os.path.basename(package)))
         libraries = [each for each in sorted(self._reach.libraries) if each in sys.modules and _is_installed(each)]
         settings = {
@@ -98,7 +101,7 @@ class Shipment:
         _write(own, "settings.json", json.dumps(settings).encode())
         _write(own, "job.pickle", self.pickle)
         _write(own, "sources.json", json.dumps(self._sources).encode())
-        main = os.path.join(_PACKAGE if is_same else ".jangada/jangada", "_main.py")
+        main = os.path.join(_package.DIRECTORY if is_same else ".jangada/jangada", "_main.py")
         command = [os.path.abspath(python) if os.sep in python else python or _finder(own, words), main]
         plan = {"protocol": PROTOCOL, "name": name, "command": command, "context": {}, "nodes": self._plan.nodes, **options}
         shipped = [f"--file={os.path.join(files, each)}#{each}" for each in sorted(os.listdir(files))]

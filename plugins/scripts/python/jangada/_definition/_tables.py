@@ -9,11 +9,10 @@ import functools
 import importlib.util
 from typing import Any, Callable, Iterator, Mapping, NamedTuple, Sequence
 
-from . import _columns, _text, _values
-from ._errors import DefinitionError
-from ._functions import Function
+from .._errors import DefinitionError, describe
+from .._operators._functions import Function
+from .._records import _columns, _text, _values
 from ._plan import Node
-from ._task import describe
 
 _TRUTHS = {"true": True, "false": False, "1": True, "0": False}
 
@@ -114,7 +113,7 @@ def write_rows(rows: Any, kind: str, schema: Any, partition_by: list[str], **opt
 
 def write_with_pyarrow(rows: Any, schema: Any, partition_by: list[str], compression: str) -> Callable[[str | None], Node]:
     """Prepares Parquet files that pyarrow encodes in the tasks, and returns the function that adds their sink."""
-    from . import _arrow
+    from .._operators import _arrow
 
     job = rows._job
     write = functools.partial(_arrow.write_groups if partition_by else _arrow.write, _arrow.codec(compression))
@@ -129,7 +128,7 @@ def write_with_pyarrow(rows: Any, schema: Any, partition_by: list[str], compress
 
 def conformed(rows: Any, schema: Any) -> tuple[Node, Function, str, Sequence[Node]]:
     """Returns the arguments of a call whose records are Arrow tables with one schema in the whole job."""
-    from . import _arrow
+    from .._operators import _arrow
 
     job, origin = rows._job, rows._origin
     source = rows._batches or rows._node

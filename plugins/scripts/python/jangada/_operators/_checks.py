@@ -10,9 +10,9 @@ import itertools
 import math
 from typing import Any, Callable, Iterable, Iterator, NamedTuple
 
-from . import _copies, _keys
-from ._errors import DefinitionError
-from ._task import describe
+from .._errors import DefinitionError, describe
+from .._records import _keys
+from . import _copies
 
 _STATE_RECORDS = 8
 _MAX_RESULTS = 100

@@ -11,8 +11,7 @@ import types
 import typing
 from typing import Any, Mapping
 
-from ._errors import DefinitionError
-from ._task import describe
+from .._errors import DefinitionError, describe
 
 _SCHEMAS = {
     str: "string",

@@ -6,9 +6,8 @@ import decimal
 import math
 from typing import Any, Callable, Generic, TypeVar
 
+from .._errors import DefinitionError, describe
 from . import _plan
-from ._errors import DefinitionError
-from ._task import describe
 
 T = TypeVar("T")
 

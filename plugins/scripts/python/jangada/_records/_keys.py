@@ -22,7 +22,7 @@ import struct
 import uuid
 from typing import Any, Iterator, Mapping
 
-from ._task import describe
+from .._errors import describe
 
 STRING = b"s"
 

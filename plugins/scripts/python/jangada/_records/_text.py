@@ -14,7 +14,7 @@ import struct
 import uuid
 from typing import Any, Callable
 
-from ._task import describe
+from .._errors import describe
 
 #: JSON has no way to emit the digits of a decimal, so they pass the encoder inside a string with this mark.
 _DECIMAL_MARK = "\0decimal\0"

@@ -3,24 +3,13 @@
 from __future__ import annotations
 
 import operator
-import reprlib
 import threading
 from typing import Any, Callable, Iterator, NamedTuple, Optional, Sequence
 
-from ._errors import DefinitionError
+from .._errors import DefinitionError, describe
 
 #: Reads the entry with a name, or creates it if a content is given. Returns the content of the entry, or None.
 Store = Callable[[str, Optional[bytes]], Optional[bytes]]
-
-_short = reprlib.Repr()
-_short.maxstring = _short.maxother = 120
-_short.maxlist = _short.maxdict = 12
-
-
-def describe(value: Any) -> str:
-    """Returns the start of a value's representation, for messages."""
-    return _short.repr(value)
-
 
 class Label(str):
     """Names an operator and its line. It is not part of the hash of a function, so lines may move before a resume."""

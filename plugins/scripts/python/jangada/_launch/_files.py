@@ -19,9 +19,8 @@ import re
 import urllib.parse
 from typing import Any, Iterator, Mapping
 
-from . import _text, _values
-from ._errors import DefinitionError
-from ._task import describe
+from .._errors import DefinitionError, describe
+from .._records import _text, _values
 
 _DECOMPRESSORS = {".gz": gzip.decompress, ".bz2": bz2.decompress, ".xz": lzma.decompress}
 
@@ -121,7 +120,7 @@ def _given(node: dict, source: Any) -> list[bytes]:
     if kind == "parquet-pieces":
         import pyarrow.parquet as pq
 
-        from . import _arrow
+        from .._operators import _arrow
 
         file = io.BytesIO()
         pq.write_table(_arrow.table_of(source), file, math.ceil(len(source) / 3) or 1)

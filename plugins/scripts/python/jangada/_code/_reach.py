@@ -23,13 +23,15 @@ import sysconfig
 import types
 from typing import Any, Iterator, MutableMapping, NamedTuple
 
-from . import _calls, _task
-from ._errors import DefinitionError
-from ._values import PROTOCOL, SCALARS, BasePickler
+from .. import _package
+from .._errors import DefinitionError
+from .._operators import _calls, _task
+from .._records._values import PROTOCOL, SCALARS, BasePickler
 
 _ATOMS = SCALARS | {bytes, complex, type(...), type(NotImplemented)}
 _CACHED = type(functools.lru_cache(len))
 _SHIPPED_APART = ("jangada", "cloudpickle")
+_NEED_PYARROW = ("jangada._operators._arrow", "jangada._records._ipc")
 _STANDARD = tuple({os.path.join(os.path.realpath(sysconfig.get_path(name)), "") for name in ("stdlib", "platstdlib")})
 #: Environment variables that describe a machine, so that a task should see its own.
 OF_THE_MACHINE = re.compile(r"HOME|PATH|USER|LOGNAME|HOSTNAME|PWD|TMPDIR|TZ|LANG|LC_.*|CUDA_VISIBLE_DEVICES|.*_THREADS|PYTHON.*")
@@ -215,7 +217,7 @@ class Reach:
         path = own_path(name)
         if path is None:
             top = name.partition(".")[0]
-            self.libraries.update([] if own_path(top) else ["pyarrow" if name == "jangada._arrow" else top])
+            self.libraries.update([] if own_path(top) else ["pyarrow" if name in _NEED_PYARROW else top])
             return False
         self.modules[name] = path
         self._imports[name] = [name.rpartition(".")[0], *_imports_of(name, path)]
@@ -397,7 +399,7 @@ class _Walk:
         code = read(function.__code__)
         self._note(code.digest)
         file = function.__code__.co_filename
-        is_ours = os.path.dirname(file) == os.path.dirname(__file__)
+        is_ours = _package.contains(file)
         owner = "" if is_ours or _is_library(file) else f"{function.__name__} ({os.path.basename(file)}:{function.__code__.co_firstlineno})"
         values = {name: function.__globals__[name] for name in code.globals if name in function.__globals__ and name != "__file__"}
         for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):

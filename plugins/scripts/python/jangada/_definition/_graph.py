@@ -5,22 +5,39 @@ from __future__ import annotations
 import functools
 import os
 import re
-from typing import TYPE_CHECKING, Any, AsyncIterable, Awaitable, Callable, Coroutine, Generic, Iterable, Iterator, Literal, Mapping, Sequence
-from typing import TypedDict, TypeVar, Union, overload
+from typing import (
+    TYPE_CHECKING,
+    Any,
+    AsyncIterable,
+    Awaitable,
+    Callable,
+    Coroutine,
+    Generic,
+    Iterable,
+    Iterator,
+    Literal,
+    Mapping,
+    Protocol,
+    Sequence,
+    TypedDict,
+    TypeVar,
+    Union,
+    overload,
+)
 
-from . import _aggregates, _calls, _checks, _columns, _functions, _keys, _plan, _tables, _task, _text, _values
+from .._errors import DefinitionError, describe
+from .._operators import _calls, _checks, _functions, _task
+from .._operators._calls import Needs, Options, finished
+from .._operators._functions import Function, Stage, as_dict, check, check_condition
+from .._operators._task import Counter
+from .._records import _columns, _keys, _text, _values
+from . import _aggregates, _plan, _tables
 from ._aggregates import Aggregates
-from ._calls import Needs, Options, finished
-from ._errors import DefinitionError
-from ._functions import Function, Stage, as_dict, check, check_condition
 from ._plan import Node
 from ._tables import Origin
-from ._task import Counter, describe
 
 if TYPE_CHECKING:
     from typing_extensions import TypeVarTuple, Unpack
-
-    from ._builder import Sources
 
     #: The broadcast variables after a function. Each stands for its value, so a type checker must accept it as anything.
     Sides = TypeVarTuple("Sides")
@@ -63,6 +80,22 @@ _EQUIVALENTS = {
         "the data set as it is, because a job computes it only once; between actions, use write_parquet and read_parquet, or loop with iterate",
     ),
 }
+
+
+class Owner(Protocol):
+    """What a data set needs of the job or session to which it belongs. `_builder.Sources` documents the methods."""
+
+    _loop: Node | None
+
+    def _add(self, op: str, *inputs: Node, form: str = ..., **members: Any) -> Node: ...
+
+    def _call(self, source: Node, function: Function, form: str = ..., sides: Sequence[Node] = ...) -> Node: ...
+
+    def _finish(self, sink: Callable[[str | None], Node], output: Any, options: Mapping[str, Any]) -> Any: ...
+
+    def _collect(self, records: Node) -> list: ...
+
+    def of(self, records: Iterable[T]) -> DataSet[T]: ...
 
 
 class WriteOptions(TypedDict, total=False):
@@ -113,7 +146,7 @@ def _number(records: list) -> int:
 class Iteration:
     """Controls a loop from within its body; see `DataSet.iterate`."""
 
-    def __init__(self, job: Sources) -> None:
+    def __init__(self, job: Owner) -> None:
         self._job = job
         self._conditions: list[Node] = []
 
@@ -154,7 +187,7 @@ class _Elements:
     _FORM = "records"
     _PACK: Any = staticmethod(_values.pack)
 
-    def __init__(self, job: Sources, node: Node, origin: Origin = Origin()) -> None:
+    def __init__(self, job: Owner, node: Node, origin: Origin = Origin()) -> None:
         self._job = job
         self._node = node
         self._origin = origin
@@ -308,8 +341,8 @@ class DataSet(_Elements, Generic[T]):
     """
 
     @staticmethod
-    def _of_batches(job: Sources, tables: Node, origin: Origin) -> DataSet[Any]:
-        from . import _arrow
+    def _of_batches(job: Owner, tables: Node, origin: Origin) -> DataSet[Any]:
+        from .._operators import _arrow
 
         rows = job._call(tables, Function(functools.partial(_arrow.rows, tables.is_located), _values.pack))
         rows.is_optional = True
@@ -389,7 +422,7 @@ class DataSet(_Elements, Generic[T]):
             return result
         if not _tables.uses_pyarrow(None):
             raise DefinitionError(f'the format {format!r} of map_batches needs pyarrow: install it, or use format="list"')
-        from . import _arrow
+        from .._operators import _arrow
 
         stage = functools.partial(_arrow.map_batches, caller, size, format, self._batches is None)
         tables = self._call(stage, _values.pack, "records", broadcasts, caller, self._batches)
@@ -551,7 +584,7 @@ class DataSet(_Elements, Generic[T]):
     def to_arrow(self) -> Any:
         """Like `collect`, but returns a ``pyarrow.Table``. The records must be dicts, dataclasses or named tuples."""
         _tables.uses_pyarrow(True)
-        from . import _arrow
+        from .._operators import _arrow
 
         if self._batches:
             return _arrow.concatenate(self._job._collect(self._batches))
@@ -568,7 +601,7 @@ class DataSet(_Elements, Generic[T]):
         import pandas  # type: ignore
 
         if (self._batches or self._origin.is_unchanged) and columns is None:
-            from . import _arrow
+            from .._operators import _arrow
 
             return _arrow.to_pandas(self.to_arrow())
         rows = [_columns.as_row(record) for record in self.collect()]
@@ -621,7 +654,7 @@ class DataSet(_Elements, Generic[T]):
         """
         converted = None
         if _tables.uses_pyarrow(use_pyarrow):
-            from . import _arrow
+            from .._operators import _arrow
 
             converted = schema if schema is None else _arrow.schema_of(schema)
             if schema is None or converted is not None:

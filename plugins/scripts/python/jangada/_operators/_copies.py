@@ -15,7 +15,8 @@ import re
 import types
 from typing import Any, Iterator
 
-from . import _task, _values
+from .._records import _values
+from . import _task
 
 _MAX_ELEMENTS = 10_000
 _IS_HEAP_TYPE = 1 << 9

@@ -19,9 +19,9 @@ import types
 import uuid
 from typing import Any
 
-from . import _keys, _versions
-from ._errors import DefinitionError
-from ._task import describe
+from .. import _versions
+from .._errors import DefinitionError, describe
+from . import _keys
 
 try:
     import cloudpickle
@@ -127,9 +127,9 @@ class _Pickler(BasePickler):
             return definition, (_names[id(value)],)
         kind = type(value)
         if kind.__name__ == "Table" and kind.__module__ == "pyarrow.lib":
-            from . import _arrow
+            from . import _ipc
 
-            return _arrow.reduce_table(value)
+            return _ipc.reduce_table(value)
         reduced = super().reducer_override(value)
         if reduced is not NotImplemented and self.fast:
             raise RecursionError  # A class or function that is pickled by value refers to itself.

@@ -14,11 +14,13 @@ import threading
 import time
 from typing import Any, Callable, Iterable, Mapping, Sequence
 
-from . import _plan, _submit, _task, _values
-from ._builder import Input, Sources, check_write_options
-from ._errors import DefinitionError, JobFailed
-from ._functions import Function
-from ._plan import Node
+from .._definition import _plan
+from .._definition._builder import Input, Sources, check_write_options
+from .._definition._plan import Node
+from .._errors import DefinitionError, JobFailed, describe
+from .._operators._functions import Function
+from .._records import _values
+from . import _submit
 from ._submit import Result
 
 #: A job that ends sooner shows no progress bar.
@@ -338,7 +340,7 @@ class Session(Sources):
     def _finish(self, sink: Callable[[str | None], Node], output: Any, options: Mapping[str, Any]) -> JobHandle:
         check_write_options(options)
         if output is not NotImplemented and not isinstance(output, (str, os.PathLike)):
-            raise DefinitionError(f"{_plan.label()} needs the path of its output directory, not {_task.describe(output)}")
+            raise DefinitionError(f"{_plan.label()} needs the path of its output directory, not {describe(output)}")
         if output is not NotImplemented and "*" in os.fspath(output):
             raise DefinitionError(f"{_plan.label()} names its files itself: pass a directory without *, not {os.fspath(output)!r}")
         words = [] if output is NotImplemented else [f"--output={_absolute(output)}"]

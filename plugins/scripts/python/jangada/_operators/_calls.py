@@ -11,9 +11,10 @@ import time
 import types
 from typing import Any, Callable, Iterable, Iterator, Literal, Mapping, NamedTuple, TypedDict
 
-from . import _task, _text, _values
-from ._errors import DefinitionError
-from ._task import Label, Place, describe
+from .._errors import DefinitionError, describe
+from .._records import _text, _values
+from . import _task
+from ._task import Label, Place
 
 DEFAULT_MAX_ERRORS = 1000
 

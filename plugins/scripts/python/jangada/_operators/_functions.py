@@ -9,9 +9,9 @@ import itertools
 import json
 from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 
-from . import _calls, _keys, _task, _text, _values
-from ._errors import DefinitionError
-from ._task import describe
+from .._errors import DefinitionError, describe
+from .._records import _keys, _text, _values
+from . import _calls, _task
 
 Stage = Callable[..., Iterable[Any]]
 

@@ -21,9 +21,9 @@ import sys
 import types
 from typing import Any, Iterable, Iterator, NamedTuple
 
-from . import _values
-from ._errors import DefinitionError
-from ._values import PROTOCOL, BasePickler
+from .._errors import DefinitionError
+from .._records import _values
+from .._records._values import PROTOCOL, BasePickler
 
 #: Ends the path of the functions that the script has registered with a generic function. No attribute has this name.
 _REGISTRY = "<registry>"

@@ -1,4 +1,4 @@
-"""Reads, converts and writes Arrow tables. This is the only module that imports pyarrow.
+"""Reads, converts and writes Arrow tables. It imports pyarrow, so it is imported only when a job needs it.
 
 pyarrow converts some values silently, such as the float 1.5 to the integer 1. Each conversion is therefore checked first.
 """
@@ -18,9 +18,10 @@ from typing import Any, Iterable, Iterator, Mapping
 import pyarrow as pa  # type: ignore
 import pyarrow.parquet as pq  # type: ignore
 
-from . import _calls, _columns, _functions, _task, _values, _versions
-from ._errors import DefinitionError
-from ._task import describe
+from .. import _versions
+from .._errors import DefinitionError, describe
+from .._records import _columns, _values
+from . import _calls, _functions, _task
 
 _versions.check(pa, DefinitionError)
 
@@ -36,18 +37,6 @@ _PLAIN_TYPES = {
     "string": pa.string(), "long": pa.int64(), "int": pa.int32(), "double": pa.float64(), "float": pa.float32(), "boolean": pa.bool_(),
     "bytes": pa.binary(), "date": pa.date32(), "date_time": pa.timestamp("us"), "instant": pa.timestamp("us", "UTC"),
 }
-
-
-def reduce_table(table: Any) -> tuple:
-    """Pickles a table in the IPC format. Its own pickle would contain the whole table from which it was sliced."""
-    sink = pa.BufferOutputStream()
-    with pa.ipc.new_stream(sink, table.schema) as writer:
-        writer.write_table(table)
-    return _restore_table, (sink.getvalue().to_pybytes(),)
-
-
-def _restore_table(content: bytes) -> Any:
-    return pa.ipc.open_stream(content).read_all()
 
 
 class _SentBytes:

@@ -8,10 +8,10 @@ import pathlib
 import sys
 from typing import Any, Callable, Iterable, Mapping, NamedTuple, Sequence
 
-from . import _builder, _worker
-from ._errors import DefinitionError, JobFailed
+from .. import _package, _worker
+from .._definition import _builder
+from .._errors import DefinitionError, JobFailed
 
-_PACKAGE = os.path.dirname(os.path.abspath(__file__))
 _SHOWN_RECORDS = 20
 _USAGE = """\
 usage: {script} INPUT... [--output DIR] [--arg NAME=VALUE] [--python PATH] [OPTION...]
@@ -115,7 +115,7 @@ def _place(error: BaseException) -> str:
     import traceback
 
     frames = traceback.extract_tb(error.__traceback__)
-    own = [frame for frame in frames if os.path.dirname(os.path.abspath(frame.filename)) != _PACKAGE]
+    own = [frame for frame in frames if not _package.contains(frame.filename)]
     return f" ({os.path.basename(own[-1].filename)}:{own[-1].lineno})" if own else ""
 
 
@@ -132,8 +132,8 @@ def _arguments(words: list[str]) -> dict[str, str]:
 
 
 def _debug(define: Any, words: list[str]) -> None:
+    from ._local import run_local
     from ._shipping import take
-    from .testing import run_local
 
     arguments = _arguments(words)
     take(words, "--output")
@@ -182,7 +182,7 @@ def launcher() -> str:
     if os.name == "nt":
         raise DefinitionError("a Python job needs Linux or macOS: on Windows, use WSL or a container")
     named = os.environ.get("JANGADA_LAUNCHER")
-    nearby = (str(directory / "bin" / "jangada") for directory in list(pathlib.Path(_PACKAGE).resolve().parents)[1:4])
+    nearby = (str(directory / "bin" / "jangada") for directory in list(pathlib.Path(_package.DIRECTORY).resolve().parents)[1:4])
     for candidate in [named] if named else [*nearby, "jangada"]:
         found = shutil.which(candidate)
         if found:

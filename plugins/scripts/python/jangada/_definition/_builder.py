@@ -4,14 +4,28 @@ from __future__ import annotations
 
 import functools
 import os
-from typing import TYPE_CHECKING, Any, Callable, Iterable, Literal, Mapping, Sequence, TypedDict, TypeVar, Union, overload
+from typing import (
+    TYPE_CHECKING,
+    Any,
+    Callable,
+    Iterable,
+    Literal,
+    Mapping,
+    Sequence,
+    TypedDict,
+    TypeVar,
+    Union,
+    overload,
+)
 
-from . import _calls, _functions, _plan, _tables, _task, _text, _values
-from ._errors import DefinitionError
-from ._functions import Function
+from .._errors import DefinitionError, describe
+from .._operators import _calls, _functions, _task
+from .._operators._functions import Function
+from .._operators._task import Counter
+from .._records import _text, _values
+from . import _plan, _tables
 from ._graph import DataSet, KeyedDataSet, WriteOptions, names_of
 from ._plan import Node
-from ._task import Counter
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -152,7 +166,7 @@ class Sources:
             kept = wanted and wanted + names_of(options.get("file_column") or ())
             rows = self._parsed("parquet", inputs, _text.loads, options)
             return rows if kept is None else rows.map(functools.partial(_tables.selected, kept))
-        from . import _arrow
+        from .._operators import _arrow
 
         def tables(footers: bool) -> Node:
             source, rejects = self._read("parquet-pieces", inputs, options, TableOptions, columns=wanted, footers=footers)
@@ -174,7 +188,7 @@ class Sources:
                 ``"TABLE.schema"`` gives the columns as for `write_parquet`. A data set that may be empty needs that.
         """
         _tables.uses_pyarrow(True)
-        from . import _arrow
+        from .._operators import _arrow
 
         files, pieces, options = {}, {}, dict(options or {})
         for name, table in tables.items():
@@ -224,7 +238,7 @@ class Sources:
     def of(self, records: Iterable[T]) -> DataSet[T]:
         """Creates a data set from records in memory, or from the rows of a pandas or Arrow table. They may have 256 MiB."""
         if _is_table(records):
-            from . import _arrow
+            from .._operators import _arrow
 
             table = _arrow.as_table(records)
             size = -(-len(table) // _TASKS_OF_RECORDS) or 1
@@ -240,7 +254,7 @@ class Sources:
     def counter(self, name: str) -> Counter:
         """Returns the counter with a name of 1 to 100 characters. A job may have 100 counters."""
         if not isinstance(name, str) or not 1 <= len(name) <= 100:
-            raise DefinitionError(f"the name of a counter must have 1 to 100 characters, unlike {_task.describe(name)}")
+            raise DefinitionError(f"the name of a counter must have 1 to 100 characters, unlike {describe(name)}")
         return Counter(name)
 
     def non_deterministic(self: T) -> T:
@@ -344,7 +358,7 @@ class JobBuilder(Sources):
         for name in options:
             raise DefinitionError(f"{_plan.label()} takes '{name}' only in a session: with run(define), use the command line")
         if output is not NotImplemented and not isinstance(output, (str, type(None))):
-            raise DefinitionError(f"{_plan.label()} takes the name of an output, not {_task.describe(output)}: pass columns as schema=...")
+            raise DefinitionError(f"{_plan.label()} takes the name of an output, not {describe(output)}: pass columns as schema=...")
         self._sinks.append(sink(output))
 
 

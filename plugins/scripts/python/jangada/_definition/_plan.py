@@ -9,15 +9,16 @@ import sys
 import types
 from typing import Any, Iterator, NamedTuple, Sequence
 
-from . import _calls, _checks, _task, _text
-from ._errors import DefinitionError
-from ._functions import Chain, Function, join_keys
-from ._task import Label
+from .. import _package
+from .._errors import DefinitionError
+from .._operators import _calls, _checks, _task
+from .._operators._functions import Chain, Function, join_keys
+from .._operators._task import Label
+from .._records import _text
 
 #: The name of the output that lists skipped records.
 REJECTS = "_rejects"
 
-_PACKAGE = os.path.dirname(__file__)
 _MAX_LABEL_METHODS = 4
 _numbers = itertools.count()
 
@@ -56,7 +57,7 @@ class Node:
 def caller(method: str = "") -> tuple[str, str]:
     """Returns the method of this package that the user has called, and the line of that call."""
     frame = sys._getframe(1)
-    while frame.f_back is not None and os.path.dirname(frame.f_code.co_filename) == _PACKAGE:
+    while frame.f_back is not None and _package.contains(frame.f_code.co_filename):
         method, frame = frame.f_code.co_name, frame.f_back
     file = frame.f_code.co_filename
     return method, f"{'cell' if 'ipykernel' in file else os.path.basename(file)}:{frame.f_lineno}"
@@ -95,7 +96,7 @@ def variables(function: Any, depth: int = 5) -> Iterator[_Variable]:
         yield _Variable(name, cell, value)
         yield from variables(value, depth - 1)
     if function.__module__ == "__main__":
-        from . import _reach
+        from .._code import _reach
 
         for name in _reach.read(function.__code__).globals:
             if name in function.__globals__:

@@ -1,0 +1,1 @@
+"""Finds, hashes and pickles the user's code, and restores it in a task."""
