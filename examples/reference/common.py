@@ -1,4 +1,5 @@
 """Shared helpers that parse the arguments of `jangada run` and handle tab-separated lines."""
+
 import sys
 
 arguments = [each for each in sys.argv[1:] if each != "--arg"]

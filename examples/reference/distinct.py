@@ -1,4 +1,5 @@
 """Removes duplicate lines."""
+
 from common import files, text, write
 
 write([line] for line in sorted(set(text(files))))

@@ -1,4 +1,5 @@
 """Lists the occurrences of each word as file:line."""
+
 from common import files, text, words, write
 
 places = {}

@@ -1,5 +1,7 @@
 """Lists the pages that link to each target."""
+
 from html.parser import HTMLParser
+
 from common import files, write
 
 sources = {}

@@ -1,4 +1,5 @@
 """Finds the highest temperature of each year."""
+
 from common import files, rows, write
 
 highest = {}

@@ -1,5 +1,7 @@
 """Computes the PageRank of each page."""
+
 from math import fsum
+
 from common import given, rows, write
 
 links = {}

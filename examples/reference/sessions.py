@@ -1,4 +1,5 @@
 """Groups each user's visits into sessions."""
+
 from common import given, rows, write
 
 times = {}

@@ -1,6 +1,8 @@
 """Finds the most frequent words of each host."""
+
 from collections import Counter
 from urllib.parse import urlsplit
+
 from common import given, rows, words, write
 
 hosts = {}

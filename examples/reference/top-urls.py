@@ -1,5 +1,7 @@
 """Finds the most visited URLs."""
+
 from collections import Counter
+
 from common import given, rows, write
 
 counts = Counter(url for _, url, _ in rows())

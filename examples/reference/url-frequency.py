@@ -1,6 +1,8 @@
 """Counts the requests for each URL."""
+
 import re
 from collections import Counter
+
 from common import files, text, write
 
 requests = (re.search(r'\] "((?:[^"\\]|\\.)*)"', line).group(1) for line in text(files))

@@ -19,7 +19,9 @@ def duckdb_statements(program, sql, inputs, output):
         elif file.endswith(".json"):
             source = f"read_json('{path}', format = 'newline_delimited', columns = {_columns(file)})"
         else:
-            source = f"read_csv('{path}', header = {file.endswith('.csv')}, auto_detect = false, columns = {_columns(file)})"
+            source = (
+                f"read_csv('{path}', header = {file.endswith('.csv')}, auto_detect = false, columns = {_columns(file)})"
+            )
         yield f"CREATE VIEW {file.split('.')[0]} AS FROM {source}"
     options = "FORMAT csv, HEADER false, SEPARATOR '\t'" if program.writes_text else "FORMAT parquet, COMPRESSION zstd"
     *earlier, last = sql.split(";")
@@ -37,14 +39,25 @@ def duckdb(*arguments):
 def polars(program, sql, inputs, output):
     import polars as pl
 
-    types = {"STRING": pl.String, "BIGINT": pl.Int64, "INT": pl.Int32, "DOUBLE": pl.Float64, "DATE": pl.Date, "DECIMAL(9,2)": pl.Decimal(9, 2)}
+    types = {
+        "STRING": pl.String,
+        "BIGINT": pl.Int64,
+        "INT": pl.Int32,
+        "DOUBLE": pl.Float64,
+        "DATE": pl.Date,
+        "DECIMAL(9,2)": pl.Decimal(9, 2),
+    }
     context = pl.SQLContext()
     for file, path in inputs.items():
         if file.endswith(".parquet"):
             table = pl.scan_parquet(path)
         else:
             schema = {name: types[kind] for name, kind in _columns(file).items()}
-            table = pl.scan_ndjson(path, schema=schema) if file.endswith(".json") else pl.scan_csv(path, schema=schema, has_header=file.endswith(".csv"))
+            table = (
+                pl.scan_ndjson(path, schema=schema)
+                if file.endswith(".json")
+                else pl.scan_csv(path, schema=schema, has_header=file.endswith(".csv"))
+            )
         context.register(file.split(".")[0], table)
     if program.writes_text:
         context.execute(sql).sink_csv(output + "/part", include_header=False, separator="\t")
@@ -55,7 +68,11 @@ def polars(program, sql, inputs, output):
 def spark(program, sql, inputs, output):
     from pyspark.sql import SparkSession
 
-    settings = {"spark.driver.memory": "6g", "spark.ui.enabled": "false", "spark.sql.shuffle.partitions": 4 * os.cpu_count()}
+    settings = {
+        "spark.driver.memory": "6g",
+        "spark.ui.enabled": "false",
+        "spark.sql.shuffle.partitions": 4 * os.cpu_count(),
+    }
     session = SparkSession.builder.master("local[*]").config(map=settings).getOrCreate()
     for file, path in inputs.items():
         reader = session.read.format(file.split(".")[-1].replace("txt", "csv")).option("header", file.endswith(".csv"))
@@ -72,4 +89,6 @@ if __name__ == "__main__":
     system, name, directory, target = sys.argv[1:]
     chosen = next(each for each in PROGRAMS if each.name == name)
     run = {"DuckDB": duckdb, "Polars": polars, "Spark": spark}[system]
-    run(chosen, chosen.dialects.get(system, chosen.sql), {file: f"{directory}/{file}" for file in chosen.inputs}, target)
+    run(
+        chosen, chosen.dialects.get(system, chosen.sql), {file: f"{directory}/{file}" for file in chosen.inputs}, target
+    )

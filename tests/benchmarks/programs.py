@@ -62,48 +62,136 @@ class Program:
     writes_text: bool = False
 
 
-_COMPONENTS = """
+_COMPONENTS = (
+    """
     CREATE TABLE links AS FROM edges UNION ALL SELECT target, source FROM edges;
-    CREATE TABLE labels AS SELECT DISTINCT source AS node, source AS label FROM links;""" + 10 * """
+    CREATE TABLE labels AS SELECT DISTINCT source AS node, source AS label FROM links;"""
+    + 10
+    * """
     CREATE OR REPLACE TABLE labels AS SELECT node, least(label, offer) AS label FROM labels
-    JOIN (SELECT target AS node, min(label) AS offer FROM labels JOIN links ON source = node GROUP BY target) USING (node);""" + "FROM labels"
+    JOIN (SELECT target AS node, min(label) AS offer FROM labels JOIN links ON source = node GROUP BY target) USING (node);"""
+    + "FROM labels"
+)
 _WORDS = "SELECT word, count(*) FROM (SELECT {} AS word FROM text) words GROUP BY word"
 
 PROGRAMS = [
-    Program("few-groups", "Sum for 100 text keys", ["sales.csv"], "SELECT shop, sum(quantity) AS quantity FROM sales GROUP BY shop"),
-    Program("two-keys", "Decimal sum and average for 36,500 pairs of text and date", ["sales.csv"],
-            "SELECT shop, day, sum(price) AS price, avg(score) AS score FROM sales GROUP BY shop, day", max_rows=10**7),
-    Program("stations", "Minimum, average and maximum for 400 keys, from rows of two columns", ["readings.csv"],
-            "SELECT station, min(degrees) AS low, avg(degrees) AS mean, max(degrees) AS high FROM readings GROUP BY station"),
-    Program("distinct", "Distinct pairs of text and number; one row in ten is new", ["sales.csv"], "SELECT DISTINCT member, quantity FROM sales",
-            max_rows=10**7),
-    Program("json", "Count, latest date and average for 100 keys", ["sales.json"],
-            "SELECT shop, count(*) AS n, max(day) AS day, avg(score) AS score FROM sales GROUP BY shop"),
-    Program("many-groups", "Sum and average, with a text key for every 100 rows", ["sales.parquet"],
-            "SELECT member, sum(quantity) AS quantity, avg(score) AS score FROM sales GROUP BY member"),
-    Program("unique-groups", "Count and sum of a fifth of the rows; nearly every row is a group", ["sales.parquet"],
-            "SELECT customer, product, count(*) AS n, sum(score) AS score FROM sales WHERE quantity <= 2 GROUP BY customer, product",
-            max_rows=10**7),
-    Program("own-aggregate", "A user-defined standard deviation for 10,000 keys", ["sales.parquet"],
-            "SELECT product, sqrt(avg(score * score) - avg(score) * avg(score)) AS deviation FROM sales GROUP BY product", max_rows=10**7),
-    Program("top", "The top 10 rows", ["sales.parquet"], "SELECT id, member, url, score FROM sales ORDER BY score DESC, id LIMIT 10"),
-    Program("top-per-key", "The top 2 rows of each key, with a key for every 100 rows", ["sales.parquet"],
-            "SELECT member, score FROM (SELECT member, score, row_number() OVER (PARTITION BY member ORDER BY score DESC) AS place"
-            " FROM sales) ranked WHERE place <= 2", max_rows=10**7),
-    Program("selective", "Nine columns of one row in 800", ["sales.parquet"],
-            "SELECT id, shop, member, product, quantity, price, score, day, url FROM sales WHERE shop = 'shop7' AND url LIKE '%/5%'",
-            max_rows=10**7),
-    Program("small-join", "A fifth of the rows joined with 10,000 rows; eight columns written", ["sales.parquet", "products.parquet"],
-            "SELECT id, shop, member, name, quantity, score, day, url FROM sales JOIN products USING (product) WHERE quantity <= 2",
-            max_rows=10**7),
-    Program("large-join", "All rows joined with a quarter as many; a fifth written", ["sales.parquet", "customers.parquet"],
-            "SELECT id, name, region, score FROM sales JOIN customers USING (customer) WHERE region + score < 45"),
-    Program("components", "Connected components of 3 million edges, in ten iterations", ["edges.csv"], _COMPONENTS,
-            {"Polars": None, "Spark": None}, max_rows=10**7),
-    Program("word-count", "The README's word count, of two words for each row", ["text.txt"], _WORDS.format("unnest(string_split(line, ' '))"),
-            {"Spark": _WORDS.format("explode(split(line, ' '))"), "Polars": _WORDS.format("unnest(string_to_array(line, ' '))")}, writes_text=True),
-    Program("sort", "The built-in sort, of a line of 100 bytes for every ten rows", ["lines.txt"], "SELECT line FROM lines ORDER BY line",
-            writes_text=True),
-    Program("ten-rows", "The first program on ten rows", ["sales.ten.csv"],
-            "SELECT shop, sum(quantity) AS quantity FROM sales GROUP BY shop", max_rows=10**7),
+    Program(
+        "few-groups",
+        "Sum for 100 text keys",
+        ["sales.csv"],
+        "SELECT shop, sum(quantity) AS quantity FROM sales GROUP BY shop",
+    ),
+    Program(
+        "two-keys",
+        "Decimal sum and average for 36,500 pairs of text and date",
+        ["sales.csv"],
+        "SELECT shop, day, sum(price) AS price, avg(score) AS score FROM sales GROUP BY shop, day",
+        max_rows=10**7,
+    ),
+    Program(
+        "stations",
+        "Minimum, average and maximum for 400 keys, from rows of two columns",
+        ["readings.csv"],
+        "SELECT station, min(degrees) AS low, avg(degrees) AS mean, max(degrees) AS high FROM readings GROUP BY station",
+    ),
+    Program(
+        "distinct",
+        "Distinct pairs of text and number; one row in ten is new",
+        ["sales.csv"],
+        "SELECT DISTINCT member, quantity FROM sales",
+        max_rows=10**7,
+    ),
+    Program(
+        "json",
+        "Count, latest date and average for 100 keys",
+        ["sales.json"],
+        "SELECT shop, count(*) AS n, max(day) AS day, avg(score) AS score FROM sales GROUP BY shop",
+    ),
+    Program(
+        "many-groups",
+        "Sum and average, with a text key for every 100 rows",
+        ["sales.parquet"],
+        "SELECT member, sum(quantity) AS quantity, avg(score) AS score FROM sales GROUP BY member",
+    ),
+    Program(
+        "unique-groups",
+        "Count and sum of a fifth of the rows; nearly every row is a group",
+        ["sales.parquet"],
+        "SELECT customer, product, count(*) AS n, sum(score) AS score FROM sales WHERE quantity <= 2 GROUP BY customer, product",
+        max_rows=10**7,
+    ),
+    Program(
+        "own-aggregate",
+        "A user-defined standard deviation for 10,000 keys",
+        ["sales.parquet"],
+        "SELECT product, sqrt(avg(score * score) - avg(score) * avg(score)) AS deviation FROM sales GROUP BY product",
+        max_rows=10**7,
+    ),
+    Program(
+        "top",
+        "The top 10 rows",
+        ["sales.parquet"],
+        "SELECT id, member, url, score FROM sales ORDER BY score DESC, id LIMIT 10",
+    ),
+    Program(
+        "top-per-key",
+        "The top 2 rows of each key, with a key for every 100 rows",
+        ["sales.parquet"],
+        "SELECT member, score FROM (SELECT member, score, row_number() OVER (PARTITION BY member ORDER BY score DESC) AS place"
+        " FROM sales) ranked WHERE place <= 2",
+        max_rows=10**7,
+    ),
+    Program(
+        "selective",
+        "Nine columns of one row in 800",
+        ["sales.parquet"],
+        "SELECT id, shop, member, product, quantity, price, score, day, url FROM sales WHERE shop = 'shop7' AND url LIKE '%/5%'",
+        max_rows=10**7,
+    ),
+    Program(
+        "small-join",
+        "A fifth of the rows joined with 10,000 rows; eight columns written",
+        ["sales.parquet", "products.parquet"],
+        "SELECT id, shop, member, name, quantity, score, day, url FROM sales JOIN products USING (product) WHERE quantity <= 2",
+        max_rows=10**7,
+    ),
+    Program(
+        "large-join",
+        "All rows joined with a quarter as many; a fifth written",
+        ["sales.parquet", "customers.parquet"],
+        "SELECT id, name, region, score FROM sales JOIN customers USING (customer) WHERE region + score < 45",
+    ),
+    Program(
+        "components",
+        "Connected components of 3 million edges, in ten iterations",
+        ["edges.csv"],
+        _COMPONENTS,
+        {"Polars": None, "Spark": None},
+        max_rows=10**7,
+    ),
+    Program(
+        "word-count",
+        "The README's word count, of two words for each row",
+        ["text.txt"],
+        _WORDS.format("unnest(string_split(line, ' '))"),
+        {
+            "Spark": _WORDS.format("explode(split(line, ' '))"),
+            "Polars": _WORDS.format("unnest(string_to_array(line, ' '))"),
+        },
+        writes_text=True,
+    ),
+    Program(
+        "sort",
+        "The built-in sort, of a line of 100 bytes for every ten rows",
+        ["lines.txt"],
+        "SELECT line FROM lines ORDER BY line",
+        writes_text=True,
+    ),
+    Program(
+        "ten-rows",
+        "The first program on ten rows",
+        ["sales.ten.csv"],
+        "SELECT shop, sum(quantity) AS quantity FROM sales GROUP BY shop",
+        max_rows=10**7,
+    ),
 ]

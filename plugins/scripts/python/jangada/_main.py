@@ -31,7 +31,9 @@ def _jangada_start():
             for name, value in json.load(file).items():
                 os.environ.setdefault(name, value)
     elif settings["environment"] and settings["reads_environment"]:
-        refuse("a function reads environment variables, but the script that had them has ended: repeat its command with --resume")
+        refuse(
+            "a function reads environment variables, but the script that had them has ended: repeat its command with --resume"
+        )
     version = "%d.%d" % sys.version_info[:2]
     if version != settings["python"]:
         refuse(

@@ -27,7 +27,9 @@ def check(library, error=ImportError):
     name, found = library.__name__, library.__version__
     oldest = OLDEST[name]
     if name == "cloudpickle":
-        oldest = max([oldest] + [version for python, version in _OLDEST_CLOUDPICKLE_SINCE.items() if sys.version_info >= python])
+        oldest = max(
+            [oldest] + [version for python, version in _OLDEST_CLOUDPICKLE_SINCE.items() if sys.version_info >= python]
+        )
     if tuple(int(each) for each in re.findall(r"\d+", found)[:3]) < oldest:
         wanted = ".".join(map(str, oldest))
         raise error(

@@ -185,18 +185,34 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
 
     with open(os.path.join(os.path.dirname(_PICKLE), "sources.json"), "rb") as file:
         for name, lines in json.load(file).items():
-            known = {**dict(enumerate(linecache.getlines(name), 1)), **{int(number): line for number, line in lines.items()}}
-            linecache.cache[name] = 0, None, [known.get(number + 1) or "\n" for number in range(max(known, default=0))], name
+            known = {
+                **dict(enumerate(linecache.getlines(name), 1)),
+                **{int(number): line for number, line in lines.items()},
+            }
+            linecache.cache[name] = (
+                0,
+                None,
+                [known.get(number + 1) or "\n" for number in range(max(known, default=0))],
+                name,
+            )
     report = traceback.TracebackException.from_exception(error)
     frames: list = []
     link: Any = report
     while link is not None:
-        own = [frame for frame in link.stack if not frame.filename.startswith("<frozen") and not _package.any_copy_contains(frame.filename)]
+        own = [
+            frame
+            for frame in link.stack
+            if not frame.filename.startswith("<frozen") and not _package.any_copy_contains(frame.filename)
+        ]
         link.stack = traceback.StackSummary.from_list(own)
         frames = frames or own
         link = link.__cause__ or link.__context__
-    sys.stderr.write("".join(report.format()).replace(f'File "{os.path.dirname(os.path.dirname(_PICKLE))}{os.sep}', 'File "'))
-    text = (str(error) if type(error) is DefinitionError else f"{type(error).__name__}: {error}")[:_MAX_MESSAGE_LENGTH] + _advice(error)
+    sys.stderr.write(
+        "".join(report.format()).replace(f'File "{os.path.dirname(os.path.dirname(_PICKLE))}{os.sep}', 'File "')
+    )
+    text = (str(error) if type(error) is DefinitionError else f"{type(error).__name__}: {error}")[
+        :_MAX_MESSAGE_LENGTH
+    ] + _advice(error)
     if isinstance(error, SystemExit):
         text = f"the job's code called sys.exit({error.code!r}), which would cut off the output"
     users = [frame for frame in frames if not frame.filename.startswith((sys.prefix, sys.base_prefix))]
@@ -205,7 +221,10 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
     if hasattr(error, "_jangada_subject"):
         text += f", on {error._jangada_subject}"
     elif type(error) is not DefinitionError:
-        text += "".join(f", on the {'key' if reads == 'groups' else 'record'} {describe(each)}{task.place()}" for each in task.record())
+        text += "".join(
+            f", on the {'key' if reads == 'groups' else 'record'} {describe(each)}{task.place()}"
+            for each in task.record()
+        )
     return {"error": text.encode("utf-8", "backslashreplace").decode(), "permanent": isinstance(error, DefinitionError)}
 
 

@@ -17,13 +17,42 @@ class Name:
 
 
 VALUES = [
-    None, True, 1, 1.0, -0.0, float("nan"), 10**30, "é\n\"\ud800", b"\x00\xff", (), (1, [2, (3,)]), {1: {2}}, Point(1, 2), Name("a"),
-    decimal.Decimal("9.50"), datetime.date(2026, 1, 2), collections.Counter("a"),
+    None,
+    True,
+    1,
+    1.0,
+    -0.0,
+    float("nan"),
+    10**30,
+    'é\n"\ud800',
+    b"\x00\xff",
+    (),
+    (1, [2, (3,)]),
+    {1: {2}},
+    Point(1, 2),
+    Name("a"),
+    decimal.Decimal("9.50"),
+    datetime.date(2026, 1, 2),
+    collections.Counter("a"),
 ]
 #: In the order of the engine. The keys in one list are equal.
 KEYS = [
-    [None], [-1.5], [False, 0], [1.0, True, 1, decimal.Decimal("1.00")], [decimal.Decimal("9.50")], [10], [2**63], [2**63 + 1], [1e300],
-    [b"\0"], [datetime.date(2026, 1, 2)], [Name("a")], ["1"], ["a"], [Point(1, "a"), (1, "a")], [((),)],
+    [None],
+    [-1.5],
+    [False, 0],
+    [1.0, True, 1, decimal.Decimal("1.00")],
+    [decimal.Decimal("9.50")],
+    [10],
+    [2**63],
+    [2**63 + 1],
+    [1e300],
+    [b"\0"],
+    [datetime.date(2026, 1, 2)],
+    [Name("a")],
+    ["1"],
+    ["a"],
+    [Point(1, "a"), (1, "a")],
+    [((),)],
 ]
 #: Functions are copied, but this module is not, so they can report their calls here.
 CALLS = []
@@ -36,15 +65,21 @@ def operators(job):
     counts = words.count_by_value()
     counts.write_text("count")
     words.distinct().order_by(lambda word: (len(word), word), reverse=True, limit=2).write_text("top")
-    words.filter(lambda word, stop: word not in stop, job.of(["to"]).broadcast_list().then(set)).count_by_value().write_json("side")
+    words.filter(
+        lambda word, stop: word not in stop, job.of(["to"]).broadcast_list().then(set)
+    ).count_by_value().write_json("side")
     lengths = words.key_by(len)
     lengths.reduce(lambda a, b: a + b).union(lengths.min()).union(lengths.max()).write_text("reduce")
     lengths.flat_map_groups(lambda length, same: [next(same)]).write_text("first")
     others = job.of([("be", 0.1), ("be", 0.2), ("be", 1), ("absent", 2)]).as_pairs().sum()
     counts.full_join(others).map(lambda *both: both).map(lambda key, both: repr((key, both))).write_text("full")
-    counts.left_join(others).map(lambda *both: both).filter(lambda key, both, table: key in table, others.broadcast_map()).write_text("left")
+    counts.left_join(others).map(lambda *both: both).filter(
+        lambda key, both, table: key in table, others.broadcast_map()
+    ).write_text("left")
     job.of(VALUES).key_by(lambda value: 0).map_groups(lambda key, values: repr(list(values))).write_text("values")
-    job.of(sum(KEYS, [])).map(lambda key: (key, 1)).as_pairs().reduce(int.__add__).map(lambda *pair: repr(pair)).write_text("keys")
+    job.of(sum(KEYS, [])).map(lambda key: (key, 1)).as_pairs().reduce(int.__add__).map(
+        lambda *pair: repr(pair)
+    ).write_text("keys")
     job.of(range(3)).flat_map(reused).map_partitions(lambda rows: rows).write_json("reused")
     large = job.of([0]).flat_map(lambda _: ((i % 2, i) for i in range(60_000))).as_pairs()
     large.map_groups(lambda key, values: sum(values) if key else next(values)).write_text("large")
@@ -67,12 +102,18 @@ def missing_values(job):
     right = job.of([(None, "w"), ((1, None), "x"), ((1, "null"), "y"), ((1, "null"), "z"), ((3, ""), "v")])
     key = operator.itemgetter(0)
     for name in ("join", "left_join", "full_join"):
-        getattr(left, name)(right, key, key).map(lambda own, other: (own and own[1], other and other[1])).write_text(name)
+        getattr(left, name)(right, key, key).map(lambda own, other: (own and own[1], other and other[1])).write_text(
+            name
+        )
     left.semi_join(right, key, key).map(lambda own: own[1]).write_text("semi_join")
     left.anti_join(right, key, key).map(lambda own: own[1]).write_text("anti_join")
-    numbers = job.of([(None, 1), (None, None), (None, 2), ("a", None), (("b", 1), 1e100), (("b", 1), 1.0), (("b", 1), -1e100)])
+    numbers = job.of(
+        [(None, 1), (None, None), (None, 2), ("a", None), (("b", 1), 1e100), (("b", 1), 1.0), (("b", 1), -1e100)]
+    )
     pairs = numbers.as_pairs()
-    pairs.sum().union(pairs.min()).union(pairs.max()).union(pairs.average()).map(lambda *pair: repr(pair)).write_text("single")
+    pairs.sum().union(pairs.min()).union(pairs.max()).union(pairs.average()).map(lambda *pair: repr(pair)).write_text(
+        "single"
+    )
 
     def summary(value):
         return lambda all: all.count().count(value).sum(value).average(value).min(value).max(value)
@@ -80,7 +121,11 @@ def missing_values(job):
     pairs.aggregate(summary(lambda number: number)).map(repr).write_text("keyed")
     nothing = numbers.filter(lambda pair: False)
     nothing.aggregate(summary(key)).union(nothing.count()).union(numbers.count()).map(repr).write_text("total")
-    swapped = job.of(["ab", "cb", "ca"]).flat_map_to_pairs(lambda text: [tuple(text)]).reduce_groups(lambda k, vs: [(v, k) for v in vs])
+    swapped = (
+        job.of(["ab", "cb", "ca"])
+        .flat_map_to_pairs(lambda text: [tuple(text)])
+        .reduce_groups(lambda k, vs: [(v, k) for v in vs])
+    )
     swapped.sort_by_key().keys().write_text("sorted")
 
 
@@ -102,7 +147,9 @@ COLUMNS = {"id": int, "name": str, "price": "decimal(19,2)", "day": datetime.dat
 
 
 def write_tables(job):
-    rows = job.of(range(2000)).map(lambda i: (i, None if i % 5 else f"a,\n\"{i}", decimal.Decimal(i) / 4, datetime.date(2026, 1, 1 + i % 2)))
+    rows = job.of(range(2000)).map(
+        lambda i: (i, None if i % 5 else f'a,\n"{i}', decimal.Decimal(i) / 4, datetime.date(2026, 1, 1 + i % 2))
+    )
     rows.write_csv("csv", schema=COLUMNS)
     rows.write_parquet("parquet", schema=COLUMNS, partition_by=["day"])
     rows.write_avro("avro", schema=COLUMNS)
@@ -110,7 +157,11 @@ def write_tables(job):
 
 
 def read_tables(job):
-    for name, rows in (("csv", job.read_csv("csv")), ("parquet", job.read_parquet("parquet")), ("any", job.read_table("any"))):
+    for name, rows in (
+        ("csv", job.read_csv("csv")),
+        ("parquet", job.read_parquet("parquet")),
+        ("any", job.read_table("any")),
+    ):
         rows.map(lambda row: (int(row["id"]), row["name"], float(row["price"]), row["day"])).write_json(name)
 
 
@@ -143,7 +194,9 @@ FAILURES = {
 
 
 def failing(job):
-    job.read_text().map(FAILURES[job.arg("kind")]).key_by(lambda value: 0).map_groups(lambda key, values: 1).write_text()
+    job.read_text().map(FAILURES[job.arg("kind")]).key_by(lambda value: 0).map_groups(
+        lambda key, values: 1
+    ).write_text()
 
 
 def silent_mistake(job):

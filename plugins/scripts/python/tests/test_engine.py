@@ -6,9 +6,10 @@ import pathlib
 import tempfile
 import unittest
 
-import jobs
 from jangada import JobFailed, submit
 from jangada.testing import run_local
+
+import jobs
 
 TEXT = "to be or\r\nnot to be\n"
 
@@ -65,11 +66,16 @@ class OperatorsTest(EngineTest):
 class FilesTest(EngineTest):
     def test_tables_come_back_from_every_format_even_in_small_splits(self):
         submit(jobs.write_tables, output=self.root / "tables")
-        inputs = [f"{name}={self.root}/tables/{kind}" for name, kind in (("csv",) * 2, ("parquet",) * 2, ("any", "avro"), ("any", "json"))]
+        inputs = [
+            f"{name}={self.root}/tables/{kind}"
+            for name, kind in (("csv",) * 2, ("parquet",) * 2, ("any", "avro"), ("any", "json"))
+        ]
         submit(jobs.read_tables, *inputs, output=self.root / "out", options=["--split-size", "20KiB"])
-        rows = [[i, None if i % 5 else f"a,\n\"{i}", i / 4, f"2026-01-0{1 + i % 2}"] for i in range(2000)]
+        rows = [[i, None if i % 5 else f'a,\n"{i}', i / 4, f"2026-01-0{1 + i % 2}"] for i in range(2000)]
         for name, copies in (("csv", 1), ("parquet", 1), ("any", 2)):
-            expected = [[i, text or ("" if name == "csv" else None), *rest] for i, text, *rest in rows for _ in range(copies)]
+            expected = [
+                [i, text or ("" if name == "csv" else None), *rest] for i, text, *rest in rows for _ in range(copies)
+            ]
             with self.subTest(name):
                 self.assertEqual(sorted(self.read(f"out/{name}"), key=lambda row: row[0]), expected)
 
@@ -83,7 +89,8 @@ class FilesTest(EngineTest):
         submit(jobs.append)
         submit(jobs.load, output=self.root / "out")
         self.assertCountEqual(
-            self.read("out"), [[1, {"name": "ana", "tags": ["x"]}], [2, {"name": "bo", "tags": []}], [3, {"name": "cy", "tags": []}]]
+            self.read("out"),
+            [[1, {"name": "ana", "tags": ["x"]}], [2, {"name": "bo", "tags": []}], [3, {"name": "cy", "tags": []}]],
         )
 
 

@@ -9,9 +9,10 @@ import os
 import tempfile
 import unittest
 
-import jobs
 from jangada import DefinitionError
 from jangada.testing import run_local
+
+import jobs
 
 
 def lines(function, text="a"):
@@ -20,7 +21,9 @@ def lines(function, text="a"):
 
 
 def shuffled(function):
-    return lines(lambda text: text.map(function).key_by(lambda value: 0).map_groups(lambda key, values: repr(list(values))))
+    return lines(
+        lambda text: text.map(function).key_by(lambda value: 0).map_groups(lambda key, values: repr(list(values)))
+    )
 
 
 class SilentMistakesTest(unittest.TestCase):
@@ -28,7 +31,9 @@ class SilentMistakesTest(unittest.TestCase):
         def define(job, binds=False):
             text = job.read_text()
             for level in ("a", "b"):
-                text.filter((lambda line, level=level: level in line) if binds else lambda line: level in line).write_text(level)
+                text.filter(
+                    (lambda line, level=level: level in line) if binds else lambda line: level in line
+                ).write_text(level)
 
         with self.assertRaisesRegex(DefinitionError, "level=level"):
             run_local(define, "a\nb")
@@ -53,7 +58,8 @@ class NamesTest(unittest.TestCase):
             return name(name(name(text).flat_map(str.split)).count_by_value())
 
         self.assertEqual(
-            lines(lambda text: counts(text, lambda data: data.named("mine")), "a b a"), lines(lambda text: counts(text, lambda data: data), "a b a")
+            lines(lambda text: counts(text, lambda data: data.named("mine")), "a b a"),
+            lines(lambda text: counts(text, lambda data: data), "a b a"),
         )
 
     def test_name_is_one_short_line(self):
@@ -72,7 +78,10 @@ class LostOrderTest(unittest.TestCase):
             "max": lambda ordered: ordered.key_by(len).max(),
             "order_by": lambda ordered: ordered.order_by(len),
         }.items():
-            with self.subTest(method), self.assertRaisesRegex(DefinitionError, f"order_by .* has no effect, because {method} "):
+            with (
+                self.subTest(method),
+                self.assertRaisesRegex(DefinitionError, f"order_by .* has no effect, because {method} "),
+            ):
                 lines(lambda text: rest(text.order_by(str)))
         with self.assertRaisesRegex(DefinitionError, "sort_by_key .* has no effect"):
             lines(lambda text: text.key_by(len).sort_by_key().count())
@@ -121,7 +130,10 @@ class MergeCheckTest(unittest.TestCase):
                 (lambda a, b: (max(a[0], b[0]), (a[1] + b[1]) / 2), [(10**12, n) for n in numbers]),
                 (lambda a, b: {"n": a["n"] - b["n"]}, [{"n": n} for n in numbers]),
             ]:
-                with self.subTest(values), self.assertRaisesRegex(DefinitionError, r"reduce \(test_local.py:\d+\) is not associative"):
+                with (
+                    self.subTest(values),
+                    self.assertRaisesRegex(DefinitionError, r"reduce \(test_local.py:\d+\) is not associative"),
+                ):
                     merged(merge, values)
 
     def test_correct_functions_pass(self):
@@ -134,7 +146,9 @@ class MergeCheckTest(unittest.TestCase):
         self.assertCountEqual(merged(lambda a, b: (*a[1:], a[0]), [(1, 2, 3, None)] * 3), [1, 2, 3, None])
         self.assertEqual(merged(operator.sub, [5, 3]), 2)
         self.assertEqual(merged(add_to_first, [{"n": n} for n in range(10)]), {"n": 45})
-        self.assertCountEqual(merged(lambda a, b: sorted(a + b)[:2][:: 1 if a < b else -1], [[n, 9 - n] for n in range(9)]), [0, 1])
+        self.assertCountEqual(
+            merged(lambda a, b: sorted(a + b)[:2][:: 1 if a < b else -1], [[n, 9 - n] for n in range(9)]), [0, 1]
+        )
 
     def test_counters_and_files_see_no_further_calls(self):
         def define(job, path=None):
@@ -179,15 +193,19 @@ class StateCheckTest(unittest.TestCase):
             total += len(line)
             return total
 
-        for index, function in enumerate([
-            lambda text: text.filter(lambda line: line not in seen and not seen.add(line)),
-            lambda text: text.filter(lambda line: line not in SEEN and not SEEN.append(line)),
-            lambda text: text.map(lambda line: (next(numbers), line)),
-            lambda text: text.map(running_total),
-            lambda text: text.flat_map(occurrence),
-            lambda text: text.key_by(len).map_values(lambda line: next(numbers)),
-            lambda text: text.key_by(len).filter(lambda key, line, keys=set(): key not in keys and not keys.add(key)),
-        ]):
+        for index, function in enumerate(
+            [
+                lambda text: text.filter(lambda line: line not in seen and not seen.add(line)),
+                lambda text: text.filter(lambda line: line not in SEEN and not SEEN.append(line)),
+                lambda text: text.map(lambda line: (next(numbers), line)),
+                lambda text: text.map(running_total),
+                lambda text: text.flat_map(occurrence),
+                lambda text: text.key_by(len).map_values(lambda line: next(numbers)),
+                lambda text: text.key_by(len).filter(
+                    lambda key, line, keys=set(): key not in keys and not keys.add(key)
+                ),
+            ]
+        ):
             with self.subTest(index), self.assertRaisesRegex(DefinitionError, "remembers earlier records"):
                 lines(function, [str(number) for number in range(9000)])
 
@@ -204,17 +222,19 @@ class StateCheckTest(unittest.TestCase):
             text: str
 
         numbers, large, named = itertools.count(), set(range(3000)), collections.namedtuple("Named", "text")
-        for index, function in enumerate([
-            lambda text: text.key_by(lambda line: next(numbers)),
-            lambda text: text.aggregate(lambda all: all.sum(lambda line: next(numbers))),
-            lambda text: text.key_by(len).map_groups(lambda key, values: next(numbers) + len(next(values))),
-            lambda text: text.key_by(len).flat_map_groups(lambda key, values: [next(numbers)]),
-            lambda text: text.join(text, str, str).flat_map(lambda left, right: [next(numbers)]),
-            lambda text: text.filter(Seen()),
-            lambda text: text.map(Line).filter(Seen()).map(lambda line: line.text),
-            lambda text: text.map(named).map(lambda line: named(line.text + str(next(numbers))).text),
-            lambda text: text.filter(lambda line: line not in large and not large.add(line)),
-        ]):
+        for index, function in enumerate(
+            [
+                lambda text: text.key_by(lambda line: next(numbers)),
+                lambda text: text.aggregate(lambda all: all.sum(lambda line: next(numbers))),
+                lambda text: text.key_by(len).map_groups(lambda key, values: next(numbers) + len(next(values))),
+                lambda text: text.key_by(len).flat_map_groups(lambda key, values: [next(numbers)]),
+                lambda text: text.join(text, str, str).flat_map(lambda left, right: [next(numbers)]),
+                lambda text: text.filter(Seen()),
+                lambda text: text.map(Line).filter(Seen()).map(lambda line: line.text),
+                lambda text: text.map(named).map(lambda line: named(line.text + str(next(numbers))).text),
+                lambda text: text.filter(lambda line: line not in large and not large.add(line)),
+            ]
+        ):
             with self.subTest(index), self.assertRaisesRegex(DefinitionError, "remembers earlier records"):
                 lines(function, "a\nb")
 
@@ -233,9 +253,13 @@ class StateCheckTest(unittest.TestCase):
                     return file.write(line)
 
         calls = []
-        self.assertEqual(lines(lambda text: text.map(lambda x: calls.append(x) or Box(x)).map(lambda box: box.text)), ["a"])
+        self.assertEqual(
+            lines(lambda text: text.map(lambda x: calls.append(x) or Box(x)).map(lambda box: box.text)), ["a"]
+        )
         self.assertEqual(len(lines(lambda text: text.map(lambda x: calls.append(x) or str(Box(x))))), 1)
-        self.assertEqual(lines(lambda text: text.key_by(len).map_groups(lambda k, all: calls.append(k) or list(all))), ["1\ta"])
+        self.assertEqual(
+            lines(lambda text: text.key_by(len).map_groups(lambda k, all: calls.append(k) or list(all))), ["1\ta"]
+        )
         with tempfile.TemporaryDirectory() as root:
             log = Log(os.path.join(root, "log"))
             lines(lambda text: text.map(log.write), "a\nb")
@@ -250,7 +274,9 @@ class StateCheckTest(unittest.TestCase):
             row[:] = [line, float("nan")]
             return row
 
-        self.assertEqual(lines(lambda text: text.map(lambda line: cache.setdefault(line, line * 2)), "a\nb\na"), ["aa", "bb", "aa"])
+        self.assertEqual(
+            lines(lambda text: text.map(lambda line: cache.setdefault(line, line * 2)), "a\nb\na"), ["aa", "bb", "aa"]
+        )
         self.assertEqual(lines(lambda text: text.map(reuse).map(len), "a\nb"), ["2", "2"])
 
     def test_function_that_opens_a_file_is_not_called_again(self):
@@ -271,20 +297,29 @@ class StateCheckTest(unittest.TestCase):
 class OperatorsTest(unittest.TestCase):
     def test_every_operator(self):
         result = run_local(jobs.operators, "to be or\r\nnot to be\n")
-        self.assertEqual(result.outputs, {
-            "count": ["be\t2", "not\t1", "or\t1", "to\t2"],
-            "top": ["not", "to"],
-            "side": [["be", 2], ["not", 1], ["or", 1]],
-            "reduce": ["2\ttobeortobe", "3\tnot", "2\tbe", "3\tnot", "2\tto", "3\tnot"],
-            "first": ["2\tto", "3\tnot"],
-            "full": ["('absent', (None, 2))", "('be', (2, 1.3))", "('not', (1, None))", "('or', (1, None))", "('to', (2, None))"],
-            "left": ["be\t2\t1.3"],
-            "values": [f"0\t{jobs.VALUES!r}"],
-            "keys": [repr((equal[0], len(equal))) for equal in jobs.KEYS],
-            "reused": [{"number": number, "seen": seen} for number in range(3) for seen in ([0], [0, 1])],
-            "large": ["0\t0", "1\t900000000"],
-            "loop": ["303", "503"],
-        })
+        self.assertEqual(
+            result.outputs,
+            {
+                "count": ["be\t2", "not\t1", "or\t1", "to\t2"],
+                "top": ["not", "to"],
+                "side": [["be", 2], ["not", 1], ["or", 1]],
+                "reduce": ["2\ttobeortobe", "3\tnot", "2\tbe", "3\tnot", "2\tto", "3\tnot"],
+                "first": ["2\tto", "3\tnot"],
+                "full": [
+                    "('absent', (None, 2))",
+                    "('be', (2, 1.3))",
+                    "('not', (1, None))",
+                    "('or', (1, None))",
+                    "('to', (2, None))",
+                ],
+                "left": ["be\t2\t1.3"],
+                "values": [f"0\t{jobs.VALUES!r}"],
+                "keys": [repr((equal[0], len(equal))) for equal in jobs.KEYS],
+                "reused": [{"number": number, "seen": seen} for number in range(3) for seen in ([0], [0, 1])],
+                "large": ["0\t0", "1\t900000000"],
+                "loop": ["303", "503"],
+            },
+        )
         self.assertEqual(result.counters, {"halved": 3})
 
     def test_none_works_like_null_in_sql(self):
@@ -295,8 +330,17 @@ class OperatorsTest(unittest.TestCase):
             "full_join": ["a\t", "b\t", "c\ty", "c\tz", "d\t", "\tv", "\tw", "\tx"],
             "semi_join": ["c"],
             "anti_join": ["a", "b", "d"],
-            "single": [repr((None, n)) for n in (3, 1, 2, 1.5)] + ["('a', None)"] * 4 + [repr((("b", 1), n)) for n in (1.0, -1e100, 1e100, 1 / 3)],
-            "keyed": [repr(row) for row in [(None, 3, 2, 3, 1.5, 1, 2), ("a", 1, 0, *[None] * 4), ("b", 1, 3, 3, 1.0, 1 / 3, -1e100, 1e100)]],
+            "single": [repr((None, n)) for n in (3, 1, 2, 1.5)]
+            + ["('a', None)"] * 4
+            + [repr((("b", 1), n)) for n in (1.0, -1e100, 1e100, 1 / 3)],
+            "keyed": [
+                repr(row)
+                for row in [
+                    (None, 3, 2, 3, 1.5, 1, 2),
+                    ("a", 1, 0, *[None] * 4),
+                    ("b", 1, 3, 3, 1.0, 1 / 3, -1e100, 1e100),
+                ]
+            ],
             "total": ["(0, 0, None, None, None, None)", "0", "7"],
         }.items():
             with self.subTest(name):
@@ -325,7 +369,10 @@ class OperatorsTest(unittest.TestCase):
             first.extend([*second, 1])
             return first
 
-        self.assertEqual(lines(lambda text: text.flat_map(lambda _: [("a", shared), ("b", shared)] * 2).as_pairs().reduce(merge)), ["a\t1", "b\t1"])
+        self.assertEqual(
+            lines(lambda text: text.flat_map(lambda _: [("a", shared), ("b", shared)] * 2).as_pairs().reduce(merge)),
+            ["a\t1", "b\t1"],
+        )
         self.assertEqual(shared, [])
 
 
@@ -389,7 +436,9 @@ class RefusalsTest(unittest.TestCase):
 
     def test_columns_are_matched_by_name_and_type(self):
         def write(record):
-            return run_local(lambda job: job.of([0]).map(lambda _: record).write_csv(schema={"user": int, "hits": int})).output
+            return run_local(
+                lambda job: job.of([0]).map(lambda _: record).write_csv(schema={"user": int, "hits": int})
+            ).output
 
         self.assertEqual(write(collections.namedtuple("Row", "hits user")(500, 7)), [{"user": 7, "hits": 500}])
         with self.assertRaisesRegex(TypeError, "'hits' is declared as int, but is the str"):

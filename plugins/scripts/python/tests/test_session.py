@@ -58,7 +58,10 @@ class ActionsTest(SessionTest):
             date: datetime.date
 
         keyed = session.of(range(5)).key_by(lambda number: Day(datetime.date(2026, 1, 1 + number % 2)))
-        self.assertCountEqual(keyed.map_values(Decimal).sum().collect(), [(Day(datetime.date(2026, 1, 1)), 6), (Day(datetime.date(2026, 1, 2)), 4)])
+        self.assertCountEqual(
+            keyed.map_values(Decimal).sum().collect(),
+            [(Day(datetime.date(2026, 1, 1)), 6), (Day(datetime.date(2026, 1, 2)), 4)],
+        )
 
     def test_existing_output_names_the_option_of_a_session(self):
         session.of([1]).write_text(self.root / "out")
@@ -77,7 +80,9 @@ class ActionsTest(SessionTest):
 
     def test_tasks_have_the_present_environment_and_one_thread(self):
         os.environ["LIMIT_OF_TEST"] = "0.9"
-        self.assertEqual(session.of(["LIMIT_OF_TEST", "OPENBLAS_NUM_THREADS"]).map(lambda name: os.environ[name]).first(), "0.9")
+        self.assertEqual(
+            session.of(["LIMIT_OF_TEST", "OPENBLAS_NUM_THREADS"]).map(lambda name: os.environ[name]).first(), "0.9"
+        )
         self.assertTrue(session.of([0]).map(lambda _: os.environ["OMP_NUM_THREADS"]).first())
 
     def test_tasks_have_the_present_time_zone(self):
@@ -118,8 +123,12 @@ class ActionsTest(SessionTest):
 
     def test_each_record_is_seen_once_wherever_the_function_stands(self):
         calls = self.root / "calls"
-        numbers = session.read_text(self.file("in", "\n".join(map(str, range(3000))))).map(lambda line: log(calls, line) or int(line))
-        ordered = numbers.semi_join(numbers.sample(0.5, 1), abs, abs).union(numbers).map(lambda n: n).order_by(lambda n: -n)
+        numbers = session.read_text(self.file("in", "\n".join(map(str, range(3000))))).map(
+            lambda line: log(calls, line) or int(line)
+        )
+        ordered = (
+            numbers.semi_join(numbers.sample(0.5, 1), abs, abs).union(numbers).map(lambda n: n).order_by(lambda n: -n)
+        )
         self.assertEqual(ordered.collect()[0], 2999)
         self.assertEqual(len(self.lines("calls")), 3000)
 
@@ -158,13 +167,18 @@ class BadDataTest(SessionTest):
         self.assertEqual(rows.write_text(self.root / "out").counters["rejected"], 3)
         self.assertEqual(self.lines("out/part-*"), ["6"])
         rejects = [json.loads(line) for line in self.lines("out/_rejects/part-*")]
-        self.assertCountEqual([(os.path.basename(each["file"]), each["offset"]) for each in rejects], [("a.json", 9), ("a.json", 16), ("b.json.gz", None)])
+        self.assertCountEqual(
+            [(os.path.basename(each["file"]), each["offset"]) for each in rejects],
+            [("a.json", 9), ("a.json", 16), ("b.json.gz", None)],
+        )
         self.assertEqual(rows.collect(), [6])
 
     def test_bad_csv_row_is_listed_and_directories_are_typed(self):
         path = self.file("in/year=2026/kind=01/a.csv", "n,price\n1,9.50\n2\n3,x\n")
         rows = session.read_csv(self.root / "in", types={"price": Decimal}, on_error="skip", file_column="file")
-        self.assertEqual(rows.collect(), [{"n": "1", "price": Decimal("9.50"), "year": 2026, "kind": "01", "file": str(path)}])
+        self.assertEqual(
+            rows.collect(), [{"n": "1", "price": Decimal("9.50"), "year": 2026, "kind": "01", "file": str(path)}]
+        )
 
     def test_paid_calls_are_not_repeated_after_a_bug(self):
         calls, path = self.root / "calls", self.file("in", "\n".join(map(str, range(400))))
@@ -188,14 +202,22 @@ class BadDataTest(SessionTest):
 
     def test_remembered_result_needs_the_same_record_and_version(self):
         def run(name, prompt, answer, version, divisor, **options):
-            answers = session.of(["a"]).map(lambda text: prompt + text).map(lambda text: text + answer, remember=version)
+            answers = (
+                session.of(["a"]).map(lambda text: prompt + text).map(lambda text: text + answer, remember=version)
+            )
             return answers.map(lambda text: text * (1 // divisor)).write_text(self.root / name, **options)
 
-        for name, *fixed, expected in [("code", "1", "!", "v1", "1a?"), ("record", "2", "?", "v1", "2a?"), ("version", "1", "!", "v2", "1a!")]:
+        for name, *fixed, expected in [
+            ("code", "1", "!", "v1", "1a?"),
+            ("record", "2", "?", "v1", "2a?"),
+            ("version", "1", "!", "v2", "1a!"),
+        ]:
             with self.assertRaises(JobFailed) as failure:
                 run(name, "1", "?", "v1", 0)
             counters = run(name, *fixed, 1, resume=failure.exception.job).counters
-            self.assertEqual((self.lines(f"{name}/part-*"), counters.get("remembered", 0)), ([expected], name == "code"))
+            self.assertEqual(
+                (self.lines(f"{name}/part-*"), counters.get("remembered", 0)), ([expected], name == "code")
+            )
 
     def test_resume_keeps_finished_steps_unless_their_function_has_changed(self):
         calls, path = self.root / "calls", self.file("in", "a\nb\na\n")
@@ -207,7 +229,9 @@ class BadDataTest(SessionTest):
             calls.write_text("")
             with self.assertRaises(JobFailed) as failure:
                 counts("").map(lambda word, count: 1 / 0).write_text(self.root / f"out{expected}")
-            counts(suffix).map(lambda word, count: word * count).write_text(self.root / f"out{expected}", resume=failure.exception.job)
+            counts(suffix).map(lambda word, count: word * count).write_text(
+                self.root / f"out{expected}", resume=failure.exception.job
+            )
             self.assertCountEqual(self.lines(f"out{expected}/part-*"), [f"a{suffix}" * 2, f"b{suffix}"])
             self.assertEqual(len(self.lines("calls")), expected)
 
@@ -219,16 +243,20 @@ class ArrowTest(SessionTest):
         import pyarrow.parquet as pq
 
         self.pa, self.pq = pa, pq
-        self.table = pa.table({
-            "id": pa.array([1, 2, None], pa.int32()),
-            "price": [Decimal("9.50"), Decimal("100.00"), None],
-            "score": pa.array([0.1, float("-inf"), float("nan")], pa.float32()),
-            "image": [b"\x89PNG", b"", None],
-            "day": [datetime.date(2024, 1, 2)] * 3,
-            "at": pa.array([datetime.datetime(2024, 1, 2, 3, tzinfo=datetime.timezone.utc)] * 3, pa.timestamp("ms", "UTC")),
-            "vector": pa.array([[1, 2], [3, 4], [5, 6]], pa.list_(pa.float32())),
-            "tags": pa.array([[("a", 1)], [], None], pa.map_(pa.string(), pa.int64())),
-        })
+        self.table = pa.table(
+            {
+                "id": pa.array([1, 2, None], pa.int32()),
+                "price": [Decimal("9.50"), Decimal("100.00"), None],
+                "score": pa.array([0.1, float("-inf"), float("nan")], pa.float32()),
+                "image": [b"\x89PNG", b"", None],
+                "day": [datetime.date(2024, 1, 2)] * 3,
+                "at": pa.array(
+                    [datetime.datetime(2024, 1, 2, 3, tzinfo=datetime.timezone.utc)] * 3, pa.timestamp("ms", "UTC")
+                ),
+                "vector": pa.array([[1, 2], [3, 4], [5, 6]], pa.list_(pa.float32())),
+                "tags": pa.array([[("a", 1)], [], None], pa.map_(pa.string(), pa.int64())),
+            }
+        )
         self.path = self.root / "in.parquet"
         pq.write_table(self.table, self.path)
         self.table = pq.read_table(self.path)
@@ -243,8 +271,12 @@ class ArrowTest(SessionTest):
             return repr([{**row, "at": row["at"].isoformat()} for row in rows])
 
         for use_pyarrow in (True, False):
-            self.assertEqual(shown(session.read_parquet(self.path, use_pyarrow=use_pyarrow).collect()), shown(self.table.to_pylist()))
-            self.assertEqual(session.read_parquet(self.path, columns=["id"], use_pyarrow=use_pyarrow).first(), {"id": 1})
+            self.assertEqual(
+                shown(session.read_parquet(self.path, use_pyarrow=use_pyarrow).collect()), shown(self.table.to_pylist())
+            )
+            self.assertEqual(
+                session.read_parquet(self.path, columns=["id"], use_pyarrow=use_pyarrow).first(), {"id": 1}
+            )
 
     def test_columns_keep_their_types_from_reading_to_writing(self):
         rows = session.read_parquet(self.path)
@@ -261,9 +293,13 @@ class ArrowTest(SessionTest):
 
     def test_batches_in_every_format(self):
         rows = session.read_parquet(self.path, columns=["vector"])
-        rows.map_batches(lambda batch: {"vector": batch["vector"] * 2}, format="numpy").write_parquet(self.root / "numpy")
+        rows.map_batches(lambda batch: {"vector": batch["vector"] * 2}, format="numpy").write_parquet(
+            self.root / "numpy"
+        )
         self.assertEqual(self.pq.read_table(self.root / "numpy")["vector"].to_pylist(), [[2, 4], [6, 8], [10, 12]])
-        frames = session.of([{"n": 1}, {"n": 2}]).map_batches(lambda frame: frame.assign(m=frame.n + 1), format="pandas")
+        frames = session.of([{"n": 1}, {"n": 2}]).map_batches(
+            lambda frame: frame.assign(m=frame.n + 1), format="pandas"
+        )
         self.assertEqual(frames.map_batches(lambda table: table.select(["m"])).collect(), [{"m": 2}, {"m": 3}])
 
     def test_partitions_and_rejects(self):
@@ -276,11 +312,18 @@ class ArrowTest(SessionTest):
 
     def test_value_that_would_change_is_refused(self):
         noon = datetime.datetime(2026, 1, 1, 12)
-        for value, kind in [(1.5, int), (noon, datetime.date), (noon.replace(tzinfo=datetime.timezone.utc), datetime.datetime), ("ab", [str])]:
+        for value, kind in [
+            (1.5, int),
+            (noon, datetime.date),
+            (noon.replace(tzinfo=datetime.timezone.utc), datetime.datetime),
+            ("ab", [str]),
+        ]:
             with self.subTest(value), self.assertRaisesRegex(JobFailed, "do not fit"):
                 session.of([(value,)]).write_parquet(self.root / "out", schema={"a": kind})
         with self.assertRaisesRegex(JobFailed, "two tasks have different columns"):
-            session.of([1, 2.5]).map(lambda n: {"n": n}).map_batches(lambda table: table).write_parquet(self.root / "out")
+            session.of([1, 2.5]).map(lambda n: {"n": n}).map_batches(lambda table: table).write_parquet(
+                self.root / "out"
+            )
         with self.assertRaisesRegex(JobFailed, "no column 'idd'"):
             session.read_parquet(self.path, columns=["idd"]).collect()
 
@@ -295,7 +338,9 @@ class ArrowTest(SessionTest):
         paths = self.file("cut.parquet", self.path.read_bytes()[:-20]), self.path
         with self.assertRaisesRegex(JobFailed, "cut.parquet"):
             session.read_parquet(paths).collect()
-        self.assertEqual(session.read_parquet(paths, on_error="skip").write_parquet(self.root / "out").counters["rejected"], 1)
+        self.assertEqual(
+            session.read_parquet(paths, on_error="skip").write_parquet(self.root / "out").counters["rejected"], 1
+        )
         self.assert_table("out", self.table)
 
 
@@ -309,7 +354,11 @@ class CorpusTest(SessionTest):
         for path in paths:
             try:
                 file = pq.ParquetFile(path, page_checksum_verification=True)
-                expected = repr(file.read().to_pylist()) if sum(file.metadata.row_group(0).total_byte_size for _ in range(file.num_row_groups)) < 1e8 else None
+                expected = (
+                    repr(file.read().to_pylist())
+                    if sum(file.metadata.row_group(0).total_byte_size for _ in range(file.num_row_groups)) < 1e8
+                    else None
+                )
             except Exception:
                 continue  # pyarrow cannot read it either.
             try:
@@ -318,7 +367,10 @@ class CorpusTest(SessionTest):
                     self.assertTrue(repr(rows.collect()) == expected, path)
                     rows.filter(lambda row: True).write_parquet(self.root / "out", overwrite=True)
                     parts = sorted((self.root / "out").glob("part-*"))
-                    self.assertTrue(repr([row for part in parts for row in pq.ParquetFile(part).read().to_pylist()]) == expected, path)
+                    self.assertTrue(
+                        repr([row for part in parts for row in pq.ParquetFile(part).read().to_pylist()]) == expected,
+                        path,
+                    )
             except (DefinitionError, JobFailed) as error:
                 refused.append(f"{os.path.basename(path)}: {str(error)[:300]}")
         print(len(paths), "files")
@@ -344,19 +396,30 @@ class SqlTest(SessionTest):
         none = session.of([{"n": 1}]).filter(lambda row: False)
         with self.assertRaisesRegex(JobFailed, "t.schema"):
             session.sql("FROM t", t=none).collect()
-        self.assertEqual(session.sql("SELECT sum(n) AS n FROM t", t=none, options={"t.schema": {"n": int}}).collect(), [{"n": None}])
+        self.assertEqual(
+            session.sql("SELECT sum(n) AS n FROM t", t=none, options={"t.schema": {"n": int}}).collect(), [{"n": None}]
+        )
 
     def test_frame_keeps_its_types_and_its_missing_values(self):
         import pandas as pd
 
-        frame = pd.DataFrame({"f": [1, None, 3], "s": ["a", None, "b"], "n": pd.Timestamp("2026-01-01 00:00:00.123456789")})
+        frame = pd.DataFrame(
+            {"f": [1, None, 3], "s": ["a", None, "b"], "n": pd.Timestamp("2026-01-01 00:00:00.123456789")}
+        )
         query = "SELECT sum(f) AS f, count(s) AS s, max(n)::VARCHAR AS n FROM (FROM t UNION ALL FROM empty)"
-        self.assertEqual(session.sql(query, t=frame, empty=frame[:0]).collect(), [{"f": 4.0, "s": 2, "n": "2026-01-01 00:00:00.123456789"}])
+        self.assertEqual(
+            session.sql(query, t=frame, empty=frame[:0]).collect(),
+            [{"f": 4.0, "s": 2, "n": "2026-01-01 00:00:00.123456789"}],
+        )
 
     def test_value_that_would_become_another_number_is_refused(self):
         import pandas as pd
 
-        for value, word in ([{"d": datetime.timedelta(1)}], "durations"), (pd.Period("2026-01"), "periods"), (Decimal("1" * 39), "decimals"):
+        for value, word in (
+            ([{"d": datetime.timedelta(1)}], "durations"),
+            (pd.Period("2026-01"), "periods"),
+            (Decimal("1" * 39), "decimals"),
+        ):
             frame = pd.DataFrame({"v": [value]})
             with self.assertRaisesRegex(DefinitionError, f"{word} in t.v"):
                 session.sql("FROM t", t=frame)

@@ -19,11 +19,12 @@ import unittest
 from decimal import Decimal
 from unittest import mock
 
-import jobs
 from jangada import DefinitionError, _package
 from jangada._operators import _calls
 from jangada._records import _keys, _values
 from jangada.testing import run_local
+
+import jobs
 
 
 def result(function, records=(0,)):
@@ -38,7 +39,21 @@ class KeysTest(unittest.TestCase):
 
     def test_numbers_compare_as_in_python(self):
         draws = random.Random(1)
-        plain = [0, -0.0, 1, True, 0.1, Decimal("0.1"), 2**53, 2**53 + 1, 10**400, 10**401, Decimal("1e-400"), 5e-324, float("inf")]
+        plain = [
+            0,
+            -0.0,
+            1,
+            True,
+            0.1,
+            Decimal("0.1"),
+            2**53,
+            2**53 + 1,
+            10**400,
+            10**401,
+            Decimal("1e-400"),
+            5e-324,
+            float("inf"),
+        ]
         plain += [Decimal(draws.getrandbits(draws.randrange(1, 70))).scaleb(-draws.randrange(20)) for _ in range(20)]
         plain += [2**64 + draws.randrange(5000) for _ in range(10)]
         numbers = plain + [-number for number in plain]
@@ -53,9 +68,18 @@ class KeysTest(unittest.TestCase):
 
     def test_times_compare_as_in_python(self):
         zones = [datetime.timezone(datetime.timedelta(hours=hours)) for hours in (-3, 0, 1)]
-        self.check([datetime.datetime(year, 1, 1, hour, tzinfo=zone) for year in (2, 2026) for hour in (0, 1, 3) for zone in zones])
+        self.check(
+            [
+                datetime.datetime(year, 1, 1, hour, tzinfo=zone)
+                for year in (2, 2026)
+                for hour in (0, 1, 3)
+                for zone in zones
+            ]
+        )
         self.check([datetime.date.min, datetime.date(1969, 12, 31), datetime.date.max])
-        self.check([datetime.timedelta.min, datetime.timedelta(0), datetime.timedelta(microseconds=1), datetime.timedelta.max])
+        self.check(
+            [datetime.timedelta.min, datetime.timedelta(0), datetime.timedelta(microseconds=1), datetime.timedelta.max]
+        )
 
     def test_key_with_its_own_equality_is_refused(self):
         @dataclasses.dataclass(frozen=True)
@@ -81,7 +105,24 @@ class KeysTest(unittest.TestCase):
         noted = look_alike("noted", "a", ("note", str, dataclasses.field(compare=False)))
         colors = [enum.Enum("Color", "RED GREEN", module=module) for module in ("one", "other")]
         pair = collections.namedtuple("pair", "a b")
-        keys = [None, 0, False, 1, 1.0, Decimal(1), "1", Text("1"), b"1", (1,), [1], (1, 2), pair(1, 2), {1}, frozenset([1]), {1: None}]
+        keys = [
+            None,
+            0,
+            False,
+            1,
+            1.0,
+            Decimal(1),
+            "1",
+            Text("1"),
+            b"1",
+            (1,),
+            [1],
+            (1, 2),
+            pair(1, 2),
+            {1},
+            frozenset([1]),
+            {1: None},
+        ]
         keys += [one(1), one(1.0), one(2), one(one(1)), other(1), noted(1, "x"), noted(1, "y"), *colors[0], *colors[1]]
         keys += [pathlib.PurePosixPath("a"), pathlib.PureWindowsPath("a"), pathlib.PureWindowsPath("A"), "a", ("a",)]
         keys += [datetime.date(1970, 1, 1), datetime.datetime(1970, 1, 1), datetime.time(0), datetime.timedelta(0)]
@@ -96,7 +137,9 @@ class KeysTest(unittest.TestCase):
                 with self.subTest(each), self.assertRaisesRegex(TypeError, "cannot be a key"):
                     _keys.encode(each)
         with self.assertRaisesRegex(TypeError, "its own __eq__ or __lt__"):
-            _keys.encode(type("Numeric", (str,), {"__lt__": lambda self, other: int(self) < int(other)})("10"), sorts=True)
+            _keys.encode(
+                type("Numeric", (str,), {"__lt__": lambda self, other: int(self) < int(other)})("10"), sorts=True
+            )
         with self.assertRaisesRegex(TypeError, r"use dict\(key\)"):
             _keys.encode(collections.OrderedDict(a=1, b=2))
 
@@ -108,7 +151,9 @@ class KeysTest(unittest.TestCase):
 
     def test_classes_with_one_name_are_different_keys(self):
         one, other = [dataclasses.make_dataclass("Key", ["a"], frozen=True) for _ in range(2)]
-        counts = result(lambda all: all.map(lambda number: (one if number else other)(1)).count_by_value().values(), [0, 1, 1])
+        counts = result(
+            lambda all: all.map(lambda number: (one if number else other)(1)).count_by_value().values(), [0, 1, 1]
+        )
         self.assertCountEqual(counts.output, ["1", "2"])
 
     def test_class_that_each_call_defines_is_refused(self):
@@ -119,18 +164,29 @@ class KeysTest(unittest.TestCase):
             result(lambda all: all.key_by(key).sum().values(), [1, 2])
 
     def test_rows_can_be_distinct(self):
-        self.assertEqual(len(result(lambda rows: rows.distinct(), [{"a": 1, "b": [2]}, {"b": [2], "a": 1.0}, {"a": 1}]).output), 2)
+        self.assertEqual(
+            len(result(lambda rows: rows.distinct(), [{"a": 1, "b": [2]}, {"b": [2], "a": 1.0}, {"a": 1}]).output), 2
+        )
 
 
 class ValuesTest(unittest.TestCase):
     def test_decimals_and_infinities_keep_their_order(self):
         prices = [Decimal("9.50"), Decimal("100.00"), Decimal("25.00")]
-        self.assertEqual(result(lambda all: all.aggregate(lambda a: a.max(abs).sum(abs)), prices).output, ["(Decimal('100.00'), Decimal('134.50'))"])
-        self.assertEqual(result(lambda all: all.order_by(float, reverse=True, limit=2), [1.0, -float("inf"), 3.0]).output, ["3.0", "1.0"])
+        self.assertEqual(
+            result(lambda all: all.aggregate(lambda a: a.max(abs).sum(abs)), prices).output,
+            ["(Decimal('100.00'), Decimal('134.50'))"],
+        )
+        self.assertEqual(
+            result(lambda all: all.order_by(float, reverse=True, limit=2), [1.0, -float("inf"), 3.0]).output,
+            ["3.0", "1.0"],
+        )
 
     def test_nan_is_the_largest_in_any_order(self):
         for numbers in itertools.permutations([1.0, float("nan"), 2.0]):
-            self.assertEqual(result(lambda all: all.aggregate(lambda a: a.min(abs).max(abs).sum(abs)), numbers).output, ["(1.0, nan, nan)"])
+            self.assertEqual(
+                result(lambda all: all.aggregate(lambda a: a.min(abs).max(abs).sum(abs)), numbers).output,
+                ["(1.0, nan, nan)"],
+            )
 
     def test_equal_values_have_equal_bytes_and_cycles_survive(self):
         text, cycle = "ab" * 3, []
@@ -143,12 +199,19 @@ class ValuesTest(unittest.TestCase):
         def keyed(all):
             return all.key_by(lambda number: number % 2)
 
-        self.assertEqual(result(lambda all: keyed(all).top(2).items(), range(7)).output, ["(0, 6)", "(0, 4)", "(1, 5)", "(1, 3)"])
+        self.assertEqual(
+            result(lambda all: keyed(all).top(2).items(), range(7)).output, ["(0, 6)", "(0, 4)", "(1, 5)", "(1, 3)"]
+        )
         self.assertEqual(result(lambda all: keyed(all).first().values(), range(3, 9)).output, ["4", "3"])
-        self.assertEqual(result(lambda all: keyed(all).cogroup(keyed(all.limit(1))).values(), [1, 2]).output, ["([2], [])", "([1], [1])"])
+        self.assertEqual(
+            result(lambda all: keyed(all).cogroup(keyed(all.limit(1))).values(), [1, 2]).output,
+            ["([2], [])", "([1], [1])"],
+        )
 
     def test_json_keeps_half_a_character_and_the_digits_of_a_decimal(self):
-        self.assertEqual(run_local(lambda job: job.read_json().write_json(), '{"t":"cut \\ud83d"}').output, [{"t": "cut \ud83d"}])
+        self.assertEqual(
+            run_local(lambda job: job.read_json().write_json(), '{"t":"cut \\ud83d"}').output, [{"t": "cut \ud83d"}]
+        )
         from jangada._records import _text
 
         self.assertEqual(_text.dumps([Decimal("12345678901234567.80")]), b"[12345678901234567.80]")
@@ -158,8 +221,14 @@ class ValuesTest(unittest.TestCase):
             path = pathlib.Path(root, "year=2026", "a.csv.gz")
             path.parent.mkdir()
             path.write_bytes(gzip.compress(b"price,paid\n9.50,false\n,true\n"))
-            rows = run_local(lambda job: job.read_csv(types={"price": Decimal, "paid": bool}).map(repr).write_text(), pathlib.Path(root))
-        self.assertEqual(rows.output, ["{'price': Decimal('9.50'), 'paid': False, 'year': 2026}", "{'price': None, 'paid': True, 'year': 2026}"])
+            rows = run_local(
+                lambda job: job.read_csv(types={"price": Decimal, "paid": bool}).map(repr).write_text(),
+                pathlib.Path(root),
+            )
+        self.assertEqual(
+            rows.output,
+            ["{'price': Decimal('9.50'), 'paid': False, 'year': 2026}", "{'price': None, 'paid': True, 'year': 2026}"],
+        )
 
 
 @mock.patch.object(_calls, "_FIRST_PAUSE_SECONDS", 0.001)
@@ -178,8 +247,13 @@ class CallsTest(unittest.TestCase):
         for function in (flaky, later):
             jobs.CALLS.clear()
             found = result(lambda all: all.map(function, retries=2, on_error="skip"), [1, 0, 2])
-            self.assertEqual((found.output, sorted(jobs.CALLS), found.counters), (["6", "6"], [0, 0, 0, 1, 1, 2, 2], {"rejected": 1}))
-            self.assertEqual([(each["record"], each["reason"][:17]) for each in found.outputs["_rejects"]], [(0, "ZeroDivisionError")])
+            self.assertEqual(
+                (found.output, sorted(jobs.CALLS), found.counters), (["6", "6"], [0, 0, 0, 1, 1, 2, 2], {"rejected": 1})
+            )
+            self.assertEqual(
+                [(each["record"], each["reason"][:17]) for each in found.outputs["_rejects"]],
+                [(0, "ZeroDivisionError")],
+            )
 
     def test_limit_counts_the_whole_job(self):
         with self.assertRaisesRegex(DefinitionError, "more than 2 records, the last because of ZeroDivisionError"):
@@ -187,7 +261,9 @@ class CallsTest(unittest.TestCase):
 
     def test_failing_batch_is_divided(self):
         def define(all):
-            return all.flat_map(range).map_batches(lambda batch: [60 // (n - 3) for n in batch], format="list", on_error="skip")
+            return all.flat_map(range).map_batches(
+                lambda batch: [60 // (n - 3) for n in batch], format="list", on_error="skip"
+            )
 
         self.assertEqual(result(define, [7]).output, ["-20", "-30", "-60", "60", "30", "20"])
 
@@ -198,7 +274,9 @@ class CallsTest(unittest.TestCase):
             jobs.CALLS.append(-1)
             return number
 
-        self.assertEqual(result(lambda all: all.flat_map(range).map(call, concurrency=5), [40]).output, [str(n) for n in range(40)])
+        self.assertEqual(
+            result(lambda all: all.flat_map(range).map(call, concurrency=5), [40]).output, [str(n) for n in range(40)]
+        )
         self.assertEqual(max(itertools.accumulate(jobs.CALLS)), 5)
 
     def test_async_function_shares_nothing_with_the_other_functions_of_its_task(self):
@@ -217,7 +295,9 @@ class CallsTest(unittest.TestCase):
                 seen.add()
                 return record
 
-            job.of(range(600)).map(Slow).map(same, retries=1).map(lambda each: seen.add() or each).repartition(1).map(vars).write_json()
+            job.of(range(600)).map(Slow).map(same, retries=1).map(lambda each: seen.add() or each).repartition(1).map(
+                vars
+            ).write_json()
 
         outcome = run_local(define)
         self.assertEqual((outcome.output, outcome.counters), ([{"number": n} for n in range(600)], {"seen": 1200}))
@@ -243,12 +323,24 @@ class HabitsTest(unittest.TestCase):
         for function, message in [
             (lambda all: all.map(lambda n: (n, 2)).aggregate(sums), "index=index"),
             (lambda all: all.filter(lambda n: holds(n, 2)), "returned a coroutine"),
-            (lambda all: all.key_by(abs).map_groups(lambda key, values: 0 in values and 1 in values).values(), "only once"),
+            (
+                lambda all: all.key_by(abs).map_groups(lambda key, values: 0 in values and 1 in values).values(),
+                "only once",
+            ),
             (lambda all: all.key_by(abs).map(lambda pair: pair[1]), "two arguments"),
             (lambda all: all.count() == all.count(), "only describes records"),
             (lambda all: all.join(all), "call as_pairs"),
             (lambda all: all.join(all, abs, abs).map(lambda pair: pair[1]), "lambda left, right"),
-            (lambda all: all.key_by(abs).join(all.key_by(abs)).flat_map(lambda *both: [both] * 2).reduce(tuple.__add__).values(), "keep its key"),
+            (
+                lambda all: (
+                    all.key_by(abs)
+                    .join(all.key_by(abs))
+                    .flat_map(lambda *both: [both] * 2)
+                    .reduce(tuple.__add__)
+                    .values()
+                ),
+                "keep its key",
+            ),
             (lambda all: all.write_parquet(partition_cols=["a"], schema={"a": int}), "use partition_by"),
             (lambda all: all.count_by_value().sort_by_key().top(1), "only one value"),
             (lambda all: all.map(abs, remember=lambda number: number % 2), "by the whole record"),
@@ -258,8 +350,20 @@ class HabitsTest(unittest.TestCase):
 
     def test_join_of_keys_that_can_never_be_equal_is_refused(self):
         day, noon = datetime.date(2026, 1, 1), datetime.datetime(2026, 1, 1, 12)
-        different = [("1", 1), (Decimal("0.1"), 0.1), ((1, 0.1), (1, Decimal("0.1"))), ("a", b"a"), (day, noon), (day, str(day)), (noon, noon.astimezone()), ((1, "a"), (1, 2)), ((1,), [1]), ((1,), 1)]
+        different = [
+            ("1", 1),
+            (Decimal("0.1"), 0.1),
+            ((1, 0.1), (1, Decimal("0.1"))),
+            ("a", b"a"),
+            (day, noon),
+            (day, str(day)),
+            (noon, noon.astimezone()),
+            ((1, "a"), (1, 2)),
+            ((1,), [1]),
+            ((1,), 1),
+        ]
         for method in ("join", "left_join", "full_join", "semi_join", "anti_join"):
+
             def joined(left, right):
                 def define(job):
                     first = job.of([(None, 0), (left, 0)]).as_pairs()
@@ -269,7 +373,10 @@ class HabitsTest(unittest.TestCase):
                 return run_local(define).output
 
             for keys in different:
-                with self.subTest((method, keys)), self.assertRaisesRegex(DefinitionError, f"^{method} .* of different types"):
+                with (
+                    self.subTest((method, keys)),
+                    self.assertRaisesRegex(DefinitionError, f"^{method} .* of different types"),
+                ):
                     joined(*keys)
             for keys in [(1, 1.0), (-1, Decimal(1)), ((1, None), (1, "a")), (("a",), ("a", "b")), ("a", float("nan"))]:
                 joined(*keys)
@@ -284,7 +391,13 @@ class HabitsTest(unittest.TestCase):
         from jangada._operators import _arrow
 
         noon = datetime.datetime(2026, 1, 1, 12)
-        for values in ([noon, noon.replace(tzinfo=datetime.timezone.utc)], [[noon.date()], [noon]], [["a"], "bc"], [noon, 0], ["a", b"b"]):
+        for values in (
+            [noon, noon.replace(tzinfo=datetime.timezone.utc)],
+            [[noon.date()], [noon]],
+            [["a"], "bc"],
+            [noon, 0],
+            ["a", b"b"],
+        ):
             with self.subTest(values), self.assertRaisesRegex(ValueError, "it has both"):
                 _arrow.table_of([{"a": value} for value in values])
 
@@ -294,7 +407,10 @@ class ShippingTest(unittest.TestCase):
         lock, draws = threading.Lock(), random.Random(1)
         for function, message in [
             (lambda all: all.map(lambda number: lock.locked()), "the variable 'lock' of <lambda> .* holds a lock"),
-            (lambda all: all.map(lambda number: draws.random()), "generator 'draws', of which each task would get an equal copy"),
+            (
+                lambda all: all.map(lambda number: draws.random()),
+                "generator 'draws', of which each task would get an equal copy",
+            ),
             (lambda all: all.map(lambda number: all), "the variable 'all' .* no records inside a function"),
             (lambda all: all.map(str, retry=1), "no option 'retry'"),
             (lambda all: all.count() == 1, "only describes records"),
@@ -320,21 +436,42 @@ def keep(line, default=1):
     return line in WORDS and line in {"x", "y"} and helpers.size(line) > CONFIG.limit and PATTERN and lazy.ON and vars(settings)["RATE"]
 print(_reach.Reach().digest(keep))
 """
-        files = {"job.py": script, "helpers.py": "EXTRA = 1\ndef size(line): return len(line) + EXTRA\ndef other(): return 1", "lazy.py": "ON = 1"}
+        files = {
+            "job.py": script,
+            "helpers.py": "EXTRA = 1\ndef size(line): return len(line) + EXTRA\ndef other(): return 1",
+            "lazy.py": "ON = 1",
+        }
         files["settings.py"] = "RATE = 3"
 
         def digest(old="", new="", seed=1):
             with tempfile.TemporaryDirectory() as root:
                 for name, text in files.items():
                     pathlib.Path(root, name).write_text(text.replace(old, new))
-                environment = {**os.environ, "PYTHONHASHSEED": str(seed), "PYTHONPATH": os.path.dirname(_package.DIRECTORY)}
-                return subprocess.run([sys.executable, "job.py"], cwd=root, env=environment, check=True, capture_output=True).stdout
+                environment = {
+                    **os.environ,
+                    "PYTHONHASHSEED": str(seed),
+                    "PYTHONPATH": os.path.dirname(_package.DIRECTORY),
+                }
+                return subprocess.run(
+                    [sys.executable, "job.py"], cwd=root, env=environment, check=True, capture_output=True
+                ).stdout
 
         first = digest()
-        for change in [("def keep", "# A comment.\n\ndef keep"), ('"x"), 1', '"x"), 2'), ("Text.", "Other."), ("other(): return 1", "other(): 2")]:
+        for change in [
+            ("def keep", "# A comment.\n\ndef keep"),
+            ('"x"), 1', '"x"), 2'),
+            ("Text.", "Other."),
+            ("other(): return 1", "other(): 2"),
+        ]:
             self.assertEqual(digest(*change, seed=2), first, change)
         for change in [('"old"', '"renewed"'), ("unread", "changed")]:
             self.assertEqual(digest(*change), first, change)
         self.assertNotEqual(digest("small", "large"), first)
-        for change in [("Config(),", "Config(2),"), ("EXTRA = 1", "EXTRA = 2"), ("default=1", "default=2"), ("ON = 1", "ON = 0"), ("RATE = 3", "RATE = 4")]:
+        for change in [
+            ("Config(),", "Config(2),"),
+            ("EXTRA = 1", "EXTRA = 2"),
+            ("default=1", "default=2"),
+            ("ON = 1", "ON = 0"),
+            ("RATE = 3", "RATE = 4"),
+        ]:
             self.assertNotEqual(digest(*change), first, change)

@@ -68,7 +68,9 @@ class ProgramTest(unittest.TestCase):
 
     def python(self, program, **variables):
         (self.root / "job.py").write_text(program)
-        return subprocess.run([sys.executable, "job.py"], cwd=self.root, env={**os.environ, **variables}, capture_output=True, text=True)
+        return subprocess.run(
+            [sys.executable, "job.py"], cwd=self.root, env={**os.environ, **variables}, capture_output=True, text=True
+        )
 
     def lines(self, program):
         ran = self.python(program)
@@ -78,11 +80,19 @@ class ProgramTest(unittest.TestCase):
 
 class CopiesTest(ProgramTest):
     def test_class_behaves_the_same_in_another_process(self):
-        self.lines(CLASSES + "from jangada._code import _restore\nopen('job.pickle', 'wb').write(_restore.dumps([describe], {}, [])[0])")
-        self.assertEqual(self.lines("import pickle\nprint(pickle.load(open('job.pickle', 'rb')).chains[0](0))"), [DESCRIPTION])
+        self.lines(
+            CLASSES
+            + "from jangada._code import _restore\nopen('job.pickle', 'wb').write(_restore.dumps([describe], {}, [])[0])"
+        )
+        self.assertEqual(
+            self.lines("import pickle\nprint(pickle.load(open('job.pickle', 'rb')).chains[0](0))"), [DESCRIPTION]
+        )
 
     def test_record_that_comes_back_leaves_its_class_intact(self):
-        program = CLASSES + "from jangada._records import _values\n_values.unpack(_values.pack(Row(Key(1))))\nprint(describe(0))"
+        program = (
+            CLASSES
+            + "from jangada._records import _values\n_values.unpack(_values.pack(Row(Key(1))))\nprint(describe(0))"
+        )
         self.assertEqual(self.lines(program), [DESCRIPTION])
 
     def test_class_that_each_task_defines_once_is_one_key(self):
@@ -93,13 +103,17 @@ for fields in (["user"], ["order"]):
     print(_values.pack(dataclasses.make_dataclass("Row", fields, frozen=True)(1)).hex())
 """
         records = self.lines(program) + self.lines(program)
-        keys = self.lines(f"from jangada._records import _keys, _values\nfor each in {records}: print(_keys.encode(_values.unpack(bytes.fromhex(each))))")
+        keys = self.lines(
+            f"from jangada._records import _keys, _values\nfor each in {records}: print(_keys.encode(_values.unpack(bytes.fromhex(each))))"
+        )
         self.assertEqual([keys.index(each) for each in keys], [0, 1, 0, 1])
 
 
 class ScriptTest(ProgramTest):
     def test_dataclass_keeps_its_fields_as_a_key_and_in_each_output(self):
-        printed = self.lines(CLASSES + """
+        printed = self.lines(
+            CLASSES
+            + """
 import glob, jangada, pyarrow.parquet
 with jangada.connect() as session:
     numbers = session.of(range(5))
@@ -112,33 +126,52 @@ with jangada.connect() as session:
 for name in ("json", "csv"):
     print(sorted({line for part in glob.glob(name + "/part-*") for line in open(part).read().split()}))
 print(sorted(pyarrow.parquet.read_table("parquet").to_pylist(), key=repr))
-""")
-        self.assertEqual(printed, [
-            "[(Key(odd=0), 6), (Key(odd=1), 4)]",
-            DESCRIPTION,
-            """['{"odd":0}', '{"odd":1}']""",
-            "['0', '1', 'odd']",
-            "[{'odd': 0}, {'odd': 1}]",
-        ])
+"""
+        )
+        self.assertEqual(
+            printed,
+            [
+                "[(Key(odd=0), 6), (Key(odd=1), 4)]",
+                DESCRIPTION,
+                """['{"odd":0}', '{"odd":1}']""",
+                "['0', '1', 'odd']",
+                "[{'odd': 0}, {'odd': 1}]",
+            ],
+        )
 
 
 class RefusalsTest(ProgramTest):
     def test_older_cloudpickle_is_refused_at_the_import(self):
         (self.root / "cloudpickle.py").write_text("__version__ = '1.6.0'")
-        self.assertRegex(self.python("import jangada").stderr, r"has 1\.6\.0: upgrade it with pip install 'cloudpickle>=")
+        self.assertRegex(
+            self.python("import jangada").stderr, r"has 1\.6\.0: upgrade it with pip install 'cloudpickle>="
+        )
 
     def test_older_library_is_refused_with_the_command_that_upgrades_it(self):
-        for name, version, wanted in [("pyarrow", "14.0.2", "15.0"), ("pandas", "1.4.4", "1.5"), ("numpy", "1.9.0rc1", "1.23")]:
-            with self.subTest(name), self.assertRaisesRegex(ImportError, f"has {version}: upgrade it with pip install '{name}>={wanted}'"):
+        for name, version, wanted in [
+            ("pyarrow", "14.0.2", "15.0"),
+            ("pandas", "1.4.4", "1.5"),
+            ("numpy", "1.9.0rc1", "1.23"),
+        ]:
+            with (
+                self.subTest(name),
+                self.assertRaisesRegex(ImportError, f"has {version}: upgrade it with pip install '{name}>={wanted}'"),
+            ):
                 _versions.check(types.SimpleNamespace(__name__=name, __version__=version))
 
     def test_newer_python_needs_a_newer_cloudpickle(self):
         for python, version, wanted in [((3, 11, 0), "2.0.0", "2.1"), ((3, 14, 0), "3.1.1", "3.1.2")]:
-            with mock.patch.object(sys, "version_info", python), self.assertRaisesRegex(ImportError, f"'cloudpickle>={wanted}'"):
+            with (
+                mock.patch.object(sys, "version_info", python),
+                self.assertRaisesRegex(ImportError, f"'cloudpickle>={wanted}'"),
+            ):
                 _versions.check(types.SimpleNamespace(__name__="cloudpickle", __version__=version))
 
     def test_older_python_is_refused(self):
-        with mock.patch.object(sys, "version_info", (3, 8, 10)), self.assertRaisesRegex(ImportError, "needs Python 3.9 or later"):
+        with (
+            mock.patch.object(sys, "version_info", (3, 8, 10)),
+            self.assertRaisesRegex(ImportError, "needs Python 3.9 or later"),
+        ):
             _versions.check_python()
 
     def test_packages_declare_the_versions_that_are_checked(self):

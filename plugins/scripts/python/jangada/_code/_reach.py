@@ -34,9 +34,13 @@ _SHIPPED_APART = ("jangada", "cloudpickle")
 _NEED_PYARROW = ("jangada._operators._arrow", "jangada._records._ipc")
 _STANDARD = tuple({os.path.join(os.path.realpath(sysconfig.get_path(name)), "") for name in ("stdlib", "platstdlib")})
 #: Environment variables that describe a machine, so that a task should see its own.
-OF_THE_MACHINE = re.compile(r"HOME|PATH|USER|LOGNAME|HOSTNAME|PWD|TMPDIR|TZ|LANG|LC_.*|CUDA_VISIBLE_DEVICES|.*_THREADS|PYTHON.*")
+OF_THE_MACHINE = re.compile(
+    r"HOME|PATH|USER|LOGNAME|HOSTNAME|PWD|TMPDIR|TZ|LANG|LC_.*|CUDA_VISIBLE_DEVICES|.*_THREADS|PYTHON.*"
+)
 #: The renewal of a credential must not repeat finished work, and its hash must not be stored.
-_CREDENTIAL = re.compile(r"(.*_)?((API|ACCESS|SECRET|PRIVATE)_?KEY(_ID)?|TOKEN|SECRET|PASSWORD|PASSWD|CREDENTIALS)", re.IGNORECASE)
+_CREDENTIAL = re.compile(
+    r"(.*_)?((API|ACCESS|SECRET|PRIVATE)_?KEY(_ID)?|TOKEN|SECRET|PASSWORD|PASSWD|CREDENTIALS)", re.IGNORECASE
+)
 #: The members of a class that do not affect what it computes.
 _DESCRIPTIONS = frozenset(
     "__dict__ __weakref__ __doc__ __firstlineno__ __static_attributes__ __annotations__ __annotate_func__ __annotations_cache__"
@@ -66,7 +70,14 @@ def read(code: types.CodeType) -> Code:
     inner = [read(each) for each in code.co_consts if isinstance(each, types.CodeType)]
     steps = [each for each in dis.get_instructions(code) if each.opname not in ("EXTENDED_ARG", "NOP")]
     text = [(step.opname, _constant(step.argval) if step.opcode in dis.hasconst else step.arg) for step in steps]
-    shape = code.co_argcount, code.co_kwonlyargcount, code.co_flags & 0x2AC, code.co_names, code.co_varnames, code.co_freevars
+    shape = (
+        code.co_argcount,
+        code.co_kwonlyargcount,
+        code.co_flags & 0x2AC,
+        code.co_names,
+        code.co_varnames,
+        code.co_freevars,
+    )
     imports = [
         (step.argval, steps[index - 2].argval, tuple(steps[index - 1].argval or ()))
         for index, step in enumerate(steps)
@@ -74,14 +85,21 @@ def read(code: types.CodeType) -> Code:
     ]
     return Code(
         hashlib.sha256(repr((text, shape, getattr(code, "co_exceptiontable", b""))).encode()).digest(),
-        tuple(sorted({step.argval for step in steps if step.opname in ("LOAD_GLOBAL", "LOAD_NAME")}.union(*(each.globals for each in inner)))),
+        tuple(
+            sorted(
+                {step.argval for step in steps if step.opname in ("LOAD_GLOBAL", "LOAD_NAME")}.union(
+                    *(each.globals for each in inner)
+                )
+            )
+        ),
         tuple(sorted(set(code.co_names).union(*(each.names for each in inner)))),
         frozenset(each for each in code.co_consts if type(each) is str).union(*(each.strings for each in inner)),
         tuple(imports) + sum((each.imports for each in inner), ()),
         frozenset(
             name
             for step, following in zip(steps, steps[1:])
-            if step.opname.startswith("LOAD_") and step.opname not in ("LOAD_CONST", "LOAD_CLOSURE")
+            if step.opname.startswith("LOAD_")
+            and step.opname not in ("LOAD_CONST", "LOAD_CLOSURE")
             and following.opname not in ("LOAD_ATTR", "LOAD_METHOD")
             for name in (step.argval if type(step.argval) is tuple else (step.argval,))
         ).union(*(each.passed for each in inner)),
@@ -97,7 +115,9 @@ def _constant(value: Any) -> Any:
 @functools.lru_cache(maxsize=None)
 def _is_library(path: str) -> bool:
     real = os.path.realpath(path)
-    return os.path.join(real, "").startswith(_STANDARD) or bool({"site-packages", "dist-packages"} & set(real.split(os.sep)))
+    return os.path.join(real, "").startswith(_STANDARD) or bool(
+        {"site-packages", "dist-packages"} & set(real.split(os.sep))
+    )
 
 
 def library_paths() -> list[str]:
@@ -134,7 +154,9 @@ def check_unedited(name: str, path: str) -> None:
     """Refuses an imported module whose file now has other functions, because tasks would import those."""
     module = sys.modules.get(name)
     loader = getattr(module, "__loader__", None)
-    if type(loader) is not importlib.machinery.SourceFileLoader:  # Other loaders, such as that of pytest, change the code.
+    if (
+        type(loader) is not importlib.machinery.SourceFileLoader
+    ):  # Other loaders, such as that of pytest, change the code.
         return
     try:
         present = set(_nested(loader.source_to_code(loader.get_data(path), path)))
@@ -142,10 +164,17 @@ def check_unedited(name: str, path: str) -> None:
         present = set()
     values = list(vars(module).values())
     for value in values + [member for each in values if isinstance(each, type) for member in vars(each).values()]:
-        while type(value) in (staticmethod, classmethod, _CACHED) or (type(value) is types.FunctionType and "__wrapped__" in vars(value)):
+        while type(value) in (staticmethod, classmethod, _CACHED) or (
+            type(value) is types.FunctionType and "__wrapped__" in vars(value)
+        ):
             value = value.__func__ if type(value) in (staticmethod, classmethod) else value.__wrapped__
         code = value.__code__ if type(value) is types.FunctionType else None
-        if code and code.co_filename == path and code not in present and read(code).digest not in {read(each).digest for each in present}:
+        if (
+            code
+            and code.co_filename == path
+            and code not in present
+            and read(code).digest not in {read(each).digest for each in present}
+        ):
             raise DefinitionError(
                 f"the function {code.co_name} in {path} has been edited since the module was imported, so tasks would run other"
                 f" code than this program: call importlib.reload({name}) and import its names again, or restart the program"
@@ -247,7 +276,9 @@ class Reach:
         """Returns the hash of the files other than Python code in the package of an own module."""
         _, directory = self.package(name) or ("", "")
         if directory and directory not in self._data:
-            self._data[directory] = b"".join(file_digest(file) for file in package_files(directory) if not file.endswith(".py"))
+            self._data[directory] = b"".join(
+                file_digest(file) for file in package_files(directory) if not file.endswith(".py")
+            )
         return self._data.get(directory, b"")
 
     def define(self, value: Any) -> None:
@@ -326,7 +357,9 @@ class _Walk:
         elif isinstance(value, type):
             self._class(value)
         elif kind is _calls.Caller:
-            self.visit((value.function, value.is_class, value.rejects, value.remember))  # Retries and needs change no result.
+            self.visit(
+                (value.function, value.is_class, value.rejects, value.remember)
+            )  # Retries and needs change no result.
         elif kind is types.MappingProxyType:
             self.visit(dict(value))
         elif kind is property:
@@ -400,8 +433,16 @@ class _Walk:
         self._note(code.digest)
         file = function.__code__.co_filename
         is_ours = _package.contains(file)
-        owner = "" if is_ours or _is_library(file) else f"{function.__name__} ({os.path.basename(file)}:{function.__code__.co_firstlineno})"
-        values = {name: function.__globals__[name] for name in code.globals if name in function.__globals__ and name != "__file__"}
+        owner = (
+            ""
+            if is_ours or _is_library(file)
+            else f"{function.__name__} ({os.path.basename(file)}:{function.__code__.co_firstlineno})"
+        )
+        values = {
+            name: function.__globals__[name]
+            for name in code.globals
+            if name in function.__globals__ and name != "__file__"
+        }
         for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
             try:
                 values[name] = cell.cell_contents
@@ -419,9 +460,18 @@ class _Walk:
         if owner and {"globals", "eval", "query"} & set(code.names) and function.__module__ not in (None, "__main__"):
             self._module(function.__module__, None)
         if owner and "argv" in code.names:
-            self._note([word for word in sys.argv[1:] if not re.fullmatch(r"--(resume|from-step|keep-results).*|job-\d+", word)])
+            self._note(
+                [
+                    word
+                    for word in sys.argv[1:]
+                    if not re.fullmatch(r"--(resume|from-step|keep-results).*|job-\d+", word)
+                ]
+            )
         self._variable("defaults", owner, (function.__defaults__, function.__kwdefaults__, vars(function)))
-        imports = [(_absolute(name, level, function.__globals__.get("__package__")), members) for name, level, members in code.imports]
+        imports = [
+            (_absolute(name, level, function.__globals__.get("__package__")), members)
+            for name, level, members in code.imports
+        ]
         if "import_module" in code.names or "__import__" in code.names:
             imports += [(name, ()) for name in sorted(sys.modules) if own_path(name)]
         for name, members in imports:
@@ -456,4 +506,6 @@ class _Walk:
 
 def _is_random(value: Any) -> bool:
     kind = type(value)
-    return kind is random.Random or (kind.__module__.startswith("numpy.random") and kind.__name__ in ("Generator", "RandomState"))
+    return kind is random.Random or (
+        kind.__module__.startswith("numpy.random") and kind.__name__ in ("Generator", "RandomState")
+    )

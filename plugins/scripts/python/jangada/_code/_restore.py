@@ -67,8 +67,13 @@ class _Pickler(BasePickler):
             self.codes.append(value)
         if id(value) in self._singletons:
             return _member, self._singletons[id(value)]
-        if type(value).__name__ == "_lru_cache_wrapper" and (value.__module__ == "__main__" or "<" in value.__qualname__):
-            return _cached, (value.__wrapped__, value.cache_parameters())  # Its own pickle is a name that a task cannot import.
+        if type(value).__name__ == "_lru_cache_wrapper" and (
+            value.__module__ == "__main__" or "<" in value.__qualname__
+        ):
+            return _cached, (
+                value.__wrapped__,
+                value.cache_parameters(),
+            )  # Its own pickle is a name that a task cannot import.
         return super().reducer_override(value)
 
 
@@ -94,10 +99,15 @@ def _variables(module: types.ModuleType) -> Iterator[tuple[tuple, Any]]:
 
 def _members(module: str, path: tuple, value: Any) -> Iterator[tuple[tuple, Any]]:
     """Yields what a program may have changed in a function or class that is defined at a path of a module."""
-    if not isinstance(value, (type, types.FunctionType)) or (value.__module__, value.__qualname__) != (module, ".".join(path)):
+    if not isinstance(value, (type, types.FunctionType)) or (value.__module__, value.__qualname__) != (
+        module,
+        ".".join(path),
+    ):
         return
     if isinstance(value, types.FunctionType):
-        yield from (((*path, each), getattr(value, each)) for each in ("__defaults__", "__kwdefaults__") if getattr(value, each))
+        yield from (
+            ((*path, each), getattr(value, each)) for each in ("__defaults__", "__kwdefaults__") if getattr(value, each)
+        )
         if "dispatch" in vars(value) and "registry" in vars(value):  # From functools.singledispatch.
             yield (*path, _REGISTRY), {kind: each for kind, each in vars(value)["registry"].items() if _is_patch(each)}
             return
@@ -113,12 +123,23 @@ def _members(module: str, path: tuple, value: Any) -> Iterator[tuple[tuple, Any]
 
 def state(job: Job) -> list:
     """Returns a value that changes when a task changes a variable of the user's modules, or imports a further one of them."""
-    return [(path, _digest(value)) for name in job.modules if name in sys.modules for path, value in _variables(sys.modules[name])]
+    return [
+        (path, _digest(value))
+        for name in job.modules
+        if name in sys.modules
+        for path, value in _variables(sys.modules[name])
+    ]
 
 
 def _is_patch(member: Any) -> bool:
     """Returns whether the script has put a function of its own into the class of a module."""
-    function = member.fget if type(member) is property else member.__func__ if type(member) in (staticmethod, classmethod) else member
+    function = (
+        member.fget
+        if type(member) is property
+        else member.__func__
+        if type(member) in (staticmethod, classmethod)
+        else member
+    )
     return type(function) is types.FunctionType and function.__globals__.get("__name__") == "__main__"
 
 
@@ -134,10 +155,14 @@ def dumps(chains: list, definitions: dict, modules: Iterable[str]) -> tuple[byte
     log = sys.modules["logging"].root
     file = io.BytesIO()
     pickler = _Pickler(file, singletons)
-    pickler.dump(Job(chains, definitions, list(modules), variables, decimal.getcontext(), log.level if log.handlers else None))
+    pickler.dump(
+        Job(chains, definitions, list(modules), variables, decimal.getcontext(), log.level if log.handlers else None)
+    )
     sources: dict[str, dict[int, str]] = {}
     for code in pickler.codes:
-        lines = {number: linecache.getline(code.co_filename, number) for _, number in dis.findlinestarts(code) if number}
+        lines = {
+            number: linecache.getline(code.co_filename, number) for _, number in dis.findlinestarts(code) if number
+        }
         sources.setdefault(code.co_filename, {}).update(lines)
     return file.getvalue(), sources
 
@@ -156,11 +181,21 @@ class _Unavailable:
 
 def _is_shipped_path(own: Any, submitted: Any) -> bool:
     """Returns whether a variable names a shipped file or directory, which has another path here."""
-    if not isinstance(own, (str, pathlib.PurePath)) or type(own) is not type(submitted) or "\0" in str(own) or not os.path.isabs(own):
+    if (
+        not isinstance(own, (str, pathlib.PurePath))
+        or type(own) is not type(submitted)
+        or "\0" in str(own)
+        or not os.path.isabs(own)
+    ):
         return False
     shipped = os.path.dirname(os.path.realpath(".jangada"))
     relative = os.path.relpath(os.path.realpath(own), shipped)
-    return not relative.startswith("..") and relative != "." and os.path.exists(own) and os.path.normpath(submitted).endswith(os.sep + relative)
+    return (
+        not relative.startswith("..")
+        and relative != "."
+        and os.path.exists(own)
+        and os.path.normpath(submitted).endswith(os.sep + relative)
+    )
 
 
 def _restore(module: str, path: tuple, digest: bytes | None, value: Any) -> None:
@@ -171,10 +206,14 @@ def _restore(module: str, path: tuple, digest: bytes | None, value: Any) -> None
             owner.register(kind, function)
     elif digest is None:
         if type(own).__name__ != value or (isinstance(own, (dict, list)) and _digest(own)):
-            setattr(owner, path[-1], _Unavailable(
-                f"the variable {module}.{'.'.join(path)} was set to a {value} that cannot be pickled:"
-                " create it in the function, or in __init__ of a class for map_batches"
-            ))
+            setattr(
+                owner,
+                path[-1],
+                _Unavailable(
+                    f"the variable {module}.{'.'.join(path)} was set to a {value} that cannot be pickled:"
+                    " create it in the function, or in __init__ of a class for map_batches"
+                ),
+            )
     elif own is absent or (_digest(own) != digest and not _is_shipped_path(own, value)):
         setattr(owner, path[-1], value)
 

@@ -46,14 +46,18 @@ class Aggregates(Generic[T]):
     def _with(self, kind: str, function: Any) -> Aggregates[T]:
         if not callable(function):
             raise DefinitionError(f"{kind} needs a function of a record, but got {describe(function)}")
-        return Aggregates((*self._kinds, kind), (*self._functions, function), (*self._variables, *_plan.variables(function)))
+        return Aggregates(
+            (*self._kinds, kind), (*self._functions, function), (*self._variables, *_plan.variables(function))
+        )
 
 
 def listed(describe: Callable[[Aggregates[Any]], Any]) -> tuple[tuple, tuple]:
     """Returns the kinds of the aggregates that a function lists, and the functions that compute their values."""
     result = describe(Aggregates()) if callable(describe) else None
     if not isinstance(result, Aggregates) or not result._kinds:
-        raise DefinitionError("aggregate needs a function that lists aggregates, such as lambda all: all.count().sum(amount)")
+        raise DefinitionError(
+            "aggregate needs a function that lists aggregates, such as lambda all: all.count().sum(amount)"
+        )
     _plan.check_variables(result._variables, _plan.caller()[1])
     return result._kinds, result._functions
 
@@ -69,7 +73,9 @@ def _addend(kind: str, value: Any) -> Any:
     if isinstance(value, float):
         return [*value.as_integer_ratio(), 0.0] if math.isfinite(value) else [0, 1, value]
     if not isinstance(value, (int, decimal.Decimal)):
-        raise TypeError(f"{kind} needs ints, floats or decimals, but a value is {describe(value)}: convert it, or use reduce")
+        raise TypeError(
+            f"{kind} needs ints, floats or decimals, but a value is {describe(value)}: convert it, or use reduce"
+        )
     return int(value) if isinstance(value, int) else value
 
 

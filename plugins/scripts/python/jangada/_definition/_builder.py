@@ -93,22 +93,36 @@ class Sources:
         node.variables = list(_plan.variables(function.stage))
         return node
 
-    def _read(self, kind: str, inputs: Sequence[Any], options: Mapping[str, Any], allowed: Any, **members: Any) -> tuple[Node, Any]:
+    def _read(
+        self, kind: str, inputs: Sequence[Any], options: Mapping[str, Any], allowed: Any, **members: Any
+    ) -> tuple[Node, Any]:
         for name in options.keys() - allowed.__annotations__:
-            raise DefinitionError(f"{_plan.label()} has no option '{name}': see help(jangada.Session.{_plan.caller()[0]})")
+            raise DefinitionError(
+                f"{_plan.label()} has no option '{name}': see help(jangada.Session.{_plan.caller()[0]})"
+            )
         rejects = _calls.Rejects.of(_plan.label(), options)
-        return self._add("read", form="bytes", format=kind, skips=bool(rejects), **self._inputs(inputs), **members), rejects
+        return self._add(
+            "read", form="bytes", format=kind, skips=bool(rejects), **self._inputs(inputs), **members
+        ), rejects
 
-    def _parsed(self, kind: str, inputs: Sequence[Any], parse: Callable, options: Mapping[str, Any], **members: Any) -> DataSet[Any]:
-        source, rejects = self._read(kind, inputs, options, ReadOptions if kind in ("text", "documents") else TableOptions, **members)
+    def _parsed(
+        self, kind: str, inputs: Sequence[Any], parse: Callable, options: Mapping[str, Any], **members: Any
+    ) -> DataSet[Any]:
+        source, rejects = self._read(
+            kind, inputs, options, ReadOptions if kind in ("text", "documents") else TableOptions, **members
+        )
         stage = _functions.rows(parse, rejects, options.get("file_column"))
         return DataSet(self, self._call(source, Function(stage, _values.pack, skips=bool(rejects))))
 
     @overload
-    def read_text(self, *inputs: Input, with_file: Literal[False] = False, **options: Unpack[ReadOptions]) -> DataSet[str]: ...
+    def read_text(
+        self, *inputs: Input, with_file: Literal[False] = False, **options: Unpack[ReadOptions]
+    ) -> DataSet[str]: ...
 
     @overload
-    def read_text(self, *inputs: Input, with_file: Literal[True], **options: Unpack[ReadOptions]) -> DataSet[tuple[str, str]]: ...
+    def read_text(
+        self, *inputs: Input, with_file: Literal[True], **options: Unpack[ReadOptions]
+    ) -> DataSet[tuple[str, str]]: ...
 
     def read_text(self, *inputs: Input, with_file: bool = False, **options: Unpack[ReadOptions]) -> DataSet[Any]:
         """Reads lines without their LF or CRLF. Bytes that are not UTF-8 become surrogate escapes, as in PEP 383.
@@ -144,7 +158,13 @@ class Sources:
         """
         parse = _functions.csv_row({name: _tables.parser_of(kind) for name, kind in (types or {}).items()})
         return self._parsed(
-            "csv", inputs, parse, options, separator=separator, columns=names_of(columns), encoding=encoding,
+            "csv",
+            inputs,
+            parse,
+            options,
+            separator=separator,
+            columns=names_of(columns),
+            encoding=encoding,
             backslash_escapes=backslash_escapes,
         )
 
@@ -153,7 +173,11 @@ class Sources:
         return self._parsed("json", inputs, _functions.json_row, options)
 
     def read_parquet(
-        self, *inputs: Input, columns: Sequence[str] | None = None, use_pyarrow: bool | None = None, **options: Unpack[TableOptions]
+        self,
+        *inputs: Input,
+        columns: Sequence[str] | None = None,
+        use_pyarrow: bool | None = None,
+        **options: Unpack[TableOptions],
     ) -> DataSet[dict[str, Any]]:
         """Reads each row of Parquet files as a dict, with the values that pyarrow gives.
 
@@ -169,7 +193,9 @@ class Sources:
         from .._operators import _arrow
 
         def tables(footers: bool) -> Node:
-            source, rejects = self._read("parquet-pieces", inputs, options, TableOptions, columns=wanted, footers=footers)
+            source, rejects = self._read(
+                "parquet-pieces", inputs, options, TableOptions, columns=wanted, footers=footers
+            )
             stage = functools.partial(_arrow.read, wanted, rejects, options.get("file_column"), footers)
             source.is_optional = footers
             return self._call(source, Function(stage, _values.pack, skips=bool(rejects) and not footers))
@@ -197,9 +223,14 @@ class Sources:
                 options.setdefault(f"{name}.schema", whole.schema)
                 table = self.of(whole)
             if isinstance(table, DataSet) and table._job is self:
-                rows = self._call(*_tables.conformed(table, _arrow.query_schema(name, options.pop(f"{name}.schema", None))))
+                rows = self._call(
+                    *_tables.conformed(table, _arrow.query_schema(name, options.pop(f"{name}.schema", None)))
+                )
                 pieces[name] = self._call(rows, Function(functools.partial(_arrow.query_input, name), bytes), "bytes")
-            elif all(isinstance(path, (str, os.PathLike)) for path in (table if isinstance(table, (list, tuple)) else [table])):
+            elif all(
+                isinstance(path, (str, os.PathLike))
+                for path in (table if isinstance(table, (list, tuple)) else [table])
+            ):
                 files[name] = self._inputs([table])
             else:
                 raise DefinitionError(
@@ -207,10 +238,17 @@ class Sources:
                     " dicts from the same session, such as of(rows)"
                 )
         result = self._add(
-            "query", *pieces.values(), form="bytes", language="sql", text=query, tables=list(pieces),
+            "query",
+            *pieces.values(),
+            form="bytes",
+            language="sql",
+            text=query,
+            tables=list(pieces),
             files={name: given["names"][0] for name, given in files.items()},
             paths=[path for given in files.values() for path in given.get("paths", ())],
-            options={name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in options.items()},
+            options={
+                name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in options.items()
+            },
         )
         batches = self._call(result, Function(_arrow.query_result, _values.pack))
         schemas = self._call(batches, Function(_arrow.schemas, _values.pack))
@@ -282,8 +320,12 @@ def _is_table(value: Any) -> bool:
 
 def check_write_options(options: Mapping[str, Any]) -> None:
     for name in options.keys() - WriteOptions.__annotations__:
-        advice = "use partition_by" if name.startswith("partition") else f"see help(jangada.DataSet.{_plan.caller()[0]})"
-        raise DefinitionError(f"{_plan.label()} has no option '{name}': {'use overwrite=True' if name == 'mode' else advice}")
+        advice = (
+            "use partition_by" if name.startswith("partition") else f"see help(jangada.DataSet.{_plan.caller()[0]})"
+        )
+        raise DefinitionError(
+            f"{_plan.label()} has no option '{name}': {'use overwrite=True' if name == 'mode' else advice}"
+        )
 
 
 def _decoded(text: bytes) -> str:
@@ -344,7 +386,9 @@ class JobBuilder(Sources):
                 return {"true": True, "false": False}[text.lower()]
             return type(default)(text) if type(default) in (int, float) else text
         except (KeyError, ValueError):
-            raise DefinitionError(f"argument '{name}' is '{text}', but must be of type {type(default).__name__}") from None
+            raise DefinitionError(
+                f"argument '{name}' is '{text}', but must be of type {type(default).__name__}"
+            ) from None
 
     def _add(self, op: str, *inputs: Node, form: str = "records", **members: Any) -> Node:
         self._nodes.append(super()._add(op, *inputs, form=form, **members))
@@ -356,9 +400,13 @@ class JobBuilder(Sources):
     def _finish(self, sink: Callable[[str | None], Node], output: Any, options: Mapping[str, Any]) -> None:
         check_write_options(options)
         for name in options:
-            raise DefinitionError(f"{_plan.label()} takes '{name}' only in a session: with run(define), use the command line")
+            raise DefinitionError(
+                f"{_plan.label()} takes '{name}' only in a session: with run(define), use the command line"
+            )
         if output is not NotImplemented and not isinstance(output, (str, type(None))):
-            raise DefinitionError(f"{_plan.label()} takes the name of an output, not {describe(output)}: pass columns as schema=...")
+            raise DefinitionError(
+                f"{_plan.label()} takes the name of an output, not {describe(output)}: pass columns as schema=..."
+            )
         self._sinks.append(sink(output))
 
 

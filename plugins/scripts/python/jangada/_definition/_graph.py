@@ -60,20 +60,48 @@ Output = Union[str, "os.PathLike[str]", None]
 
 #: What users of PySpark, Dask and Ray Data try first.
 _EQUIVALENTS = {
-    "reduce_by_key": "as_pairs().reduce(f)", "group_by_key": "as_pairs().map_groups(lambda key, values: ...)",
-    "groupby": "key_by(f), and then aggregate, reduce or map_groups", "group_by": "key_by(f), and then aggregate, reduce or map_groups",
-    "count_by_key": "as_pairs().count()", "sort_by": "order_by(key)", "sort": "order_by(key)", "sort_by_key": "as_pairs().sort_by_key()",
-    "map_values": "as_pairs().map_values(f)", "top": "order_by(key, reverse=True, limit=n)", "topk": "order_by(key, reverse=True, limit=n)",
-    "take_ordered": "order_by(key, limit=n).collect()", "frequencies": "count_by_value()", "compute": "collect()",
-    "take_all": "collect()", "collect_as_map": "dict(pairs.collect())", "save_as_text_file": "write_text(path)", "flatten": "flat_map(list)",
-    "sum": "aggregate(lambda all: all.sum(f))", "mean": "aggregate(lambda all: all.average(f))", "max": "aggregate(lambda all: all.max(f))",
-    "min": "aggregate(lambda all: all.min(f))", "reduce": "key_by(lambda record: 0).reduce(f)", "coalesce": "repartition(n)",
-    "drop_duplicates": "key_by(f).first().values()", "subtract": "anti_join", "left_outer_join": "left_join", "full_outer_join": "full_join",
-    "take_sample": "sample(fraction, seed).take(n)", "random_sample": "sample(fraction, seed)", "pluck": "map(lambda record: record[name])",
-    "foldby": "key_by(f).reduce(merge)", "show": "limit(20).to_pandas()", "head": "limit(n).to_pandas()", "take_batch": "limit(n).to_arrow()",
-    "schema": "limit(1).to_arrow().schema", "to_textfiles": "write_text(path)", "to_dataframe": "to_pandas()", "foreach": "map(f).discard()",
+    "reduce_by_key": "as_pairs().reduce(f)",
+    "group_by_key": "as_pairs().map_groups(lambda key, values: ...)",
+    "groupby": "key_by(f), and then aggregate, reduce or map_groups",
+    "group_by": "key_by(f), and then aggregate, reduce or map_groups",
+    "count_by_key": "as_pairs().count()",
+    "sort_by": "order_by(key)",
+    "sort": "order_by(key)",
+    "sort_by_key": "as_pairs().sort_by_key()",
+    "map_values": "as_pairs().map_values(f)",
+    "top": "order_by(key, reverse=True, limit=n)",
+    "topk": "order_by(key, reverse=True, limit=n)",
+    "take_ordered": "order_by(key, limit=n).collect()",
+    "frequencies": "count_by_value()",
+    "compute": "collect()",
+    "take_all": "collect()",
+    "collect_as_map": "dict(pairs.collect())",
+    "save_as_text_file": "write_text(path)",
+    "flatten": "flat_map(list)",
+    "sum": "aggregate(lambda all: all.sum(f))",
+    "mean": "aggregate(lambda all: all.average(f))",
+    "max": "aggregate(lambda all: all.max(f))",
+    "min": "aggregate(lambda all: all.min(f))",
+    "reduce": "key_by(lambda record: 0).reduce(f)",
+    "coalesce": "repartition(n)",
+    "drop_duplicates": "key_by(f).first().values()",
+    "subtract": "anti_join",
+    "left_outer_join": "left_join",
+    "full_outer_join": "full_join",
+    "take_sample": "sample(fraction, seed).take(n)",
+    "random_sample": "sample(fraction, seed)",
+    "pluck": "map(lambda record: record[name])",
+    "foldby": "key_by(f).reduce(merge)",
+    "show": "limit(20).to_pandas()",
+    "head": "limit(n).to_pandas()",
+    "take_batch": "limit(n).to_arrow()",
+    "schema": "limit(1).to_arrow().schema",
+    "to_textfiles": "write_text(path)",
+    "to_dataframe": "to_pandas()",
+    "foreach": "map(f).discard()",
     **dict.fromkeys(
-        ("fold_by_key", "aggregate_by_key", "combine_by_key"), "as_pairs().map_values(start).reduce(merge), where start makes a total of one value"
+        ("fold_by_key", "aggregate_by_key", "combine_by_key"),
+        "as_pairs().map_values(start).reduce(merge), where start makes a total of one value",
     ),
     **dict.fromkeys(
         ("cache", "persist", "materialize"),
@@ -133,10 +161,14 @@ class Broadcast(_Value, Generic[T]):
         return Broadcast(self._node, lambda records: function(convert(records)))
 
     def __bool__(self) -> bool:
-        raise DefinitionError("a broadcast variable has no value here: pass it after the function, as in map(function, broadcast)")
+        raise DefinitionError(
+            "a broadcast variable has no value here: pass it after the function, as in map(function, broadcast)"
+        )
 
     def __reduce__(self) -> tuple:
-        raise DefinitionError("a function captures a broadcast variable: pass it after the function, as in map(function, broadcast)")
+        raise DefinitionError(
+            "a function captures a broadcast variable: pass it after the function, as in map(function, broadcast)"
+        )
 
 
 def _number(records: list) -> int:
@@ -177,7 +209,9 @@ class Iteration:
         side = Broadcast(self._job._add("counter", name=value._name), _number) if isinstance(value, Counter) else value
         node = self._job._add("until")
         node.sides = [side._node]
-        node.function = Function(lambda once, tested: [bool(condition(tested)) for _ in once], _text.dumps, (side._convert,))
+        node.function = Function(
+            lambda once, tested: [bool(condition(tested)) for _ in once], _text.dumps, (side._convert,)
+        )
         self._conditions.append(node)
 
 
@@ -200,7 +234,13 @@ class _Elements:
         return self
 
     def _call(
-        self, stage: Stage, pack: Callable[[Any], bytes], form: str, sides: Sequence[Any] = (), caller: Any = None, source: Any = None
+        self,
+        stage: Stage,
+        pack: Callable[[Any], bytes],
+        form: str,
+        sides: Sequence[Any] = (),
+        caller: Any = None,
+        source: Any = None,
     ) -> Node:
         for side in sides:
             if not isinstance(side, Broadcast):
@@ -209,7 +249,13 @@ class _Elements:
                     " data set, and a closure for any other value"
                 )
         function = Function(
-            stage, pack, tuple(side._convert for side in sides), None, caller, bool(caller and caller.rejects), bool(caller and caller.remember)
+            stage,
+            pack,
+            tuple(side._convert for side in sides),
+            None,
+            caller,
+            bool(caller and caller.rejects),
+            bool(caller and caller.remember),
         )
         node = self._job._call(source or self._node, function, form, [side._node for side in sides])
         node.is_located &= not (caller and caller.is_async)
@@ -220,12 +266,18 @@ class _Elements:
         return DataSet(self._job, self._call(stage, _values.pack, "records", sides, caller), self._origin.changed())
 
     def _pairs(self, stage: Stage, sides: Sequence[Any] = (), caller: Any = None) -> KeyedDataSet[Any, Any]:
-        return KeyedDataSet(self._job, self._call(stage, _values.pack_pair, "pairs", sides, caller), self._origin.changed())
+        return KeyedDataSet(
+            self._job, self._call(stage, _values.pack_pair, "pairs", sides, caller), self._origin.changed()
+        )
 
     def _caller(self, function: Any, options: Mapping[str, Any], is_class: bool = False) -> _calls.Caller:
         if not is_class and isinstance(function, type) and any("__call__" in vars(each) for each in function.__mro__):
-            raise DefinitionError(f"{_plan.label()} got the class {function.__name__}: pass an object of it, or use map_batches")
-        return _calls.Caller(check(function, may_be_async=True), _plan.label(), options, self._node.is_located, is_class)
+            raise DefinitionError(
+                f"{_plan.label()} got the class {function.__name__}: pass an object of it, or use map_batches"
+            )
+        return _calls.Caller(
+            check(function, may_be_async=True), _plan.label(), options, self._node.is_located, is_class
+        )
 
     def _plain(self) -> Node:
         """Returns a node whose records have the usual form of this class."""
@@ -238,8 +290,14 @@ class _Elements:
 
     def _same(self, other: Any, method: str) -> Any:
         if type(other) is not type(self) or other._job is not self._job:
-            advice = ": as_pairs() takes tuples as pairs, and items() or values() gives records" if isinstance(other, _Elements) else ""
-            raise DefinitionError(f"{method} needs a {type(self).__name__} of this job, not a {type(other).__name__}{advice}")
+            advice = (
+                ": as_pairs() takes tuples as pairs, and items() or values() gives records"
+                if isinstance(other, _Elements)
+                else ""
+            )
+            raise DefinitionError(
+                f"{method} needs a {type(self).__name__} of this job, not a {type(other).__name__}{advice}"
+            )
         return other
 
     def _union(self: E, other: Any) -> E:
@@ -250,11 +308,15 @@ class _Elements:
     def _iterate(self, limit: int, body: Callable[[Any, Iteration], Any]) -> Any:
         job = self._job
         if type(limit) is not int or limit < 1 or job._loop:
-            raise DefinitionError(f"iterate needs a limit of at least 1, unlike {describe(limit)}, and cannot be inside another loop")
+            raise DefinitionError(
+                f"iterate needs a limit of at least 1, unlike {describe(limit)}, and cannot be inside another loop"
+            )
         loop, start = Iteration(job), job._add("iterate", self._plain(), form=self._FORM, limit=limit)
         job._loop = start
         try:
-            result = self._same(body(type(self)(job, start, self._origin.changed()), loop), "the result of the body of iterate")._plain()
+            result = self._same(
+                body(type(self)(job, start, self._origin.changed()), loop), "the result of the body of iterate"
+            )._plain()
         finally:
             job._loop = None
         end = job._add("end", result, form=self._FORM)
@@ -262,7 +324,9 @@ class _Elements:
         return type(self)(job, end, self._origin.changed())
 
     def _sink(self, kind: str, pack: Callable[[Any], bytes], **members: Any) -> Callable[[str | None], Node]:
-        return lambda output: self._job._add("write", self._call(iter, pack, "bytes"), format=kind, output=output, **members)
+        return lambda output: self._job._add(
+            "write", self._call(iter, pack, "bytes"), format=kind, output=output, **members
+        )
 
     def repartition(self: E, tasks: int) -> E:
         """Spreads the records evenly over a number of tasks, in which the next functions run. Their order is lost."""
@@ -275,8 +339,15 @@ class _Elements:
 
         The name of a reader's result is shown for its table. Any other name is shown for the step that computes the data set.
         """
-        if type(name) is not str or not name.strip() or len(name.encode("utf-16-le", "replace")) > 120 or not name.isprintable():
-            raise DefinitionError(f"{_plan.label()} needs a name of 1 to 60 characters on one line, not {describe(name)}")
+        if (
+            type(name) is not str
+            or not name.strip()
+            or len(name.encode("utf-16-le", "replace")) > 120
+            or not name.isprintable()
+        ):
+            raise DefinitionError(
+                f"{_plan.label()} needs a name of 1 to 60 characters on one line, not {describe(name)}"
+            )
         for node in filter(None, (self._node, self._batches)):
             source = node
             while source.op == "call" and source.method.startswith("read_"):
@@ -293,7 +364,9 @@ class _Elements:
         return self._job._finish(lambda _: self._job._add("discard", self._node), NotImplemented, options)
 
     def _refuse(self, *others: Any) -> Any:
-        raise DefinitionError("a data set only describes records: in a session, get them with collect(), or one of them with first()")
+        raise DefinitionError(
+            "a data set only describes records: in a session, get them with collect(), or one of them with first()"
+        )
 
     __iter__ = __bool__ = __int__ = __float__ = __lt__ = __gt__ = __le__ = __ge__ = __getitem__ = _refuse
 
@@ -320,7 +393,9 @@ class _Elements:
                 advice = f"items().{snake}"
             elif not advice and hasattr(KeyedDataSet, snake):
                 advice = f"key_by(f).{snake} or as_pairs().{snake}"
-            raise AttributeError(f"a {type(self).__name__} has no method {name}" + (f": use {advice}" if advice else ""))
+            raise AttributeError(
+                f"a {type(self).__name__} has no method {name}" + (f": use {advice}" if advice else "")
+            )
 
 
 def _same(result: Any) -> Any:
@@ -351,10 +426,17 @@ class DataSet(_Elements, Generic[T]):
         return result
 
     @overload
-    def map(self, function: Callable[[T, Unpack[Sides]], Coroutine[Any, Any, R]], *broadcasts: Unpack[Sides], **options: Unpack[Options]) -> DataSet[R]: ...
+    def map(
+        self,
+        function: Callable[[T, Unpack[Sides]], Coroutine[Any, Any, R]],
+        *broadcasts: Unpack[Sides],
+        **options: Unpack[Options],
+    ) -> DataSet[R]: ...
 
     @overload
-    def map(self, function: Callable[[T, Unpack[Sides]], R], *broadcasts: Unpack[Sides], **options: Unpack[Options]) -> DataSet[R]: ...
+    def map(
+        self, function: Callable[[T, Unpack[Sides]], R], *broadcasts: Unpack[Sides], **options: Unpack[Options]
+    ) -> DataSet[R]: ...
 
     def map(self, function: Any, *broadcasts: Any, **options: Any) -> DataSet[Any]:  # type: ignore[misc]
         """Transforms each record into one record."""
@@ -372,10 +454,16 @@ class DataSet(_Elements, Generic[T]):
     ) -> DataSet[R]:
         """Transforms each record into any number of records, which the function returns or yields."""
         caller = self._caller(function, options)
-        stage = _functions.flat_map(function) if caller.is_plain() else functools.partial(_functions.flat_map_calls, caller, None)
+        stage = (
+            _functions.flat_map(function)
+            if caller.is_plain()
+            else functools.partial(_functions.flat_map_calls, caller, None)
+        )
         return self._records(stage, broadcasts, caller)._watched(_checks.state(function, outcome=_checks.several))
 
-    def filter(self, condition: Callable[[T, Unpack[Sides]], object], *broadcasts: Unpack[Sides], **options: Unpack[Options]) -> DataSet[T]:
+    def filter(
+        self, condition: Callable[[T, Unpack[Sides]], object], *broadcasts: Unpack[Sides], **options: Unpack[Options]
+    ) -> DataSet[T]:
         """Keeps the records that satisfy a condition."""
         check_condition(condition)
         caller = self._caller(condition, options)
@@ -385,7 +473,11 @@ class DataSet(_Elements, Generic[T]):
                 return (record for record in records if finished(condition(record, *sides)))
             return (record for record, holds in caller.results(records, sides, bool) if holds)
 
-        return self._records(stage, broadcasts, caller)._watched(_checks.state(condition, outcome=bool))._with(self._origin)
+        return (
+            self._records(stage, broadcasts, caller)
+            ._watched(_checks.state(condition, outcome=bool))
+            ._with(self._origin)
+        )
 
     def _with(self, origin: Origin) -> DataSet[T]:
         self._origin = origin
@@ -413,7 +505,9 @@ class DataSet(_Elements, Generic[T]):
                 dicts. ``list`` gives a list of records of any kind, and takes such a list.
         """
         if type(size) is not int or size < 1 or format not in ("arrow", "pandas", "numpy", "list"):
-            raise DefinitionError(f"map_batches needs a size of at least 1, and the format arrow, pandas, numpy or list, not {format!r}")
+            raise DefinitionError(
+                f"map_batches needs a size of at least 1, and the format arrow, pandas, numpy or list, not {format!r}"
+            )
         caller = self._caller(function, options, isinstance(_calls.callee(function), type))
         caller.is_located = False
         if format == "list":
@@ -421,7 +515,9 @@ class DataSet(_Elements, Generic[T]):
             result._node.is_located = False
             return result
         if not _tables.uses_pyarrow(None):
-            raise DefinitionError(f'the format {format!r} of map_batches needs pyarrow: install it, or use format="list"')
+            raise DefinitionError(
+                f'the format {format!r} of map_batches needs pyarrow: install it, or use format="list"'
+            )
         from .._operators import _arrow
 
         stage = functools.partial(_arrow.map_batches, caller, size, format, self._batches is None)
@@ -430,7 +526,10 @@ class DataSet(_Elements, Generic[T]):
         return DataSet._of_batches(self._job, tables, self._origin.changed())
 
     def map_partitions(
-        self, function: Callable[[Iterator[T], Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides], **needs: Unpack[Needs]
+        self,
+        function: Callable[[Iterator[T], Unpack[Sides]], Iterable[R]],
+        *broadcasts: Unpack[Sides],
+        **needs: Unpack[Needs],
     ) -> DataSet[R]:
         """Passes an iterator over the records of each task to a function, which returns or yields the output records.
 
@@ -439,7 +538,9 @@ class DataSet(_Elements, Generic[T]):
         """
         caller = self._caller(check(function), needs)
         if not caller.is_plain():
-            raise DefinitionError("map_partitions cannot retry, skip or remember single records: use map or map_batches")
+            raise DefinitionError(
+                "map_partitions cannot retry, skip or remember single records: use map or map_batches"
+            )
 
         def stage(records: Iterator[Any], *sides: Any) -> Iterator[Any]:
             task = _task.current()
@@ -456,11 +557,15 @@ class DataSet(_Elements, Generic[T]):
     def key_by(self, key: Callable[[T, Unpack[Sides]], K], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, T]:
         """Gives each record a key, and keeps the record as the value."""
         check(key)
-        return self._pairs(lambda records, *sides: ((key(r, *sides), r) for r in records), broadcasts)._watched(_checks.state(key))
+        return self._pairs(lambda records, *sides: ((key(r, *sides), r) for r in records), broadcasts)._watched(
+            _checks.state(key)
+        )
 
     def as_pairs(self: DataSet[tuple[K, V]]) -> KeyedDataSet[K, V]:
         """Takes each record, which must be a tuple of two elements, as a key and a value."""
-        return self._pairs(lambda records: (r if type(r) is tuple and len(r) == 2 else _functions.as_pair(r) for r in records))
+        return self._pairs(
+            lambda records: (r if type(r) is tuple and len(r) == 2 else _functions.as_pair(r) for r in records)
+        )
 
     def flat_map_to_pairs(
         self, function: Callable[[T, Unpack[Sides]], Iterable[tuple[K, V]]], *broadcasts: Unpack[Sides]
@@ -471,7 +576,9 @@ class DataSet(_Elements, Generic[T]):
     def count(self) -> DataSet[int]:
         """Counts all records. The result has one record, even if there are none. In a session, ``count().first()`` gives it."""
         measure = len if self._batches else lambda record: 1
-        counts = self._call(lambda records: [((), sum(map(measure, records)))], _values.pack_pair, "pairs", source=self._batches)
+        counts = self._call(
+            lambda records: [((), sum(map(measure, records)))], _values.pack_pair, "pairs", source=self._batches
+        )
         return KeyedDataSet[Any, int](self._job, counts).union(self._job.of([((), 0)]).as_pairs()).sum().values()
 
     def aggregate(self, aggregates: Callable[[Aggregates[T]], Aggregates[T]]) -> DataSet[tuple]:
@@ -490,39 +597,62 @@ class DataSet(_Elements, Generic[T]):
             fraction: The probability that a record is kept, from 0 to 1.
             seed: An int of 64 bits. Another seed gives an independent sample.
         """
-        if type(fraction) not in (int, float) or not 0 <= fraction <= 1 or type(seed) is not int or seed.bit_length() > 63:
-            raise DefinitionError(f"sample({fraction!r}, {seed!r}) needs a fraction from 0 to 1, and an int of 64 bits as its seed")
+        if (
+            type(fraction) not in (int, float)
+            or not 0 <= fraction <= 1
+            or type(seed) is not int
+            or seed.bit_length() > 63
+        ):
+            raise DefinitionError(
+                f"sample({fraction!r}, {seed!r}) needs a fraction from 0 to 1, and an int of 64 bits as its seed"
+            )
         return self._then("sample", fraction=fraction, seed=seed)
 
-    def join(self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key) -> Joined[T, U]:
+    def join(
+        self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key
+    ) -> Joined[T, U]:
         """Matches each record with each record of `other` that has the same key; see `KeyedDataSet.join`."""
         return Joined(self.key_by(key).join(self._keyed(other, other_key)))
 
-    def left_join(self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key) -> Joined[T, U | None]:
+    def left_join(
+        self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key
+    ) -> Joined[T, U | None]:
         """Like `join`, but a record without a match is kept once, with None."""
         return Joined(self.key_by(key).left_join(self._keyed(other, other_key)))
 
-    def full_join(self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key) -> Joined[T | None, U | None]:
+    def full_join(
+        self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key
+    ) -> Joined[T | None, U | None]:
         """Like `join`, but a record of either side without a match is kept once, with None."""
         return Joined(self.key_by(key).full_join(self._keyed(other, other_key)))
 
-    def semi_join(self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key) -> DataSet[T]:
+    def semi_join(
+        self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key
+    ) -> DataSet[T]:
         """Keeps the records that have a match in `other`, each once."""
         return self.key_by(key).semi_join(self._keyed(other, other_key)).values()._with(self._origin)
 
-    def anti_join(self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key) -> DataSet[T]:
+    def anti_join(
+        self, other: DataSet[U], key: Callable[[T], Any] = _no_key, other_key: Callable[[U], Any] = _no_key
+    ) -> DataSet[T]:
         """Keeps the records that have no match in `other`."""
         return self.key_by(key).anti_join(self._keyed(other, other_key)).values()._with(self._origin)
 
     def _keyed(self, other: DataSet[U], key: Callable[[U], Any]) -> KeyedDataSet[Any, U]:
         if key is _no_key:
-            raise DefinitionError("a join of records needs a key function for each side: to join tuples of a key and a value, call as_pairs() on both")
+            raise DefinitionError(
+                "a join of records needs a key function for each side: to join tuples of a key and a value, call as_pairs() on both"
+            )
         self._same(other, "a join")
         return other.key_by(key)
 
     def count_by_value(self) -> KeyedDataSet[T, int]:
         """Counts the occurrences of each distinct record. The records must be valid keys."""
-        return self._pairs(_functions.count_early)._grouped(lambda groups: ((key, sum(counts)) for key, counts in groups), ())._marked()
+        return (
+            self._pairs(_functions.count_early)
+            ._grouped(lambda groups: ((key, sum(counts)) for key, counts in groups), ())
+            ._marked()
+        )
 
     def distinct(self) -> DataSet[T]:
         """Removes duplicates. The records must be valid keys."""
@@ -624,12 +754,22 @@ class DataSet(_Elements, Generic[T]):
         return self._job._finish(self._sink("text", _text.line), output, options)
 
     def write_csv(
-        self, output: Output = None, *, schema: Any, separator: str = ",", partition_by: Sequence[str] = (), **options: Unpack[WriteOptions]
+        self,
+        output: Output = None,
+        *,
+        schema: Any,
+        separator: str = ",",
+        partition_by: Sequence[str] = (),
+        **options: Unpack[WriteOptions],
     ) -> Any:
         """Writes CSV files with a header; see `write_parquet`."""
-        return self._job._finish(_tables.write_rows(self, "csv", schema, names_of(partition_by), separator=separator), output, options)
+        return self._job._finish(
+            _tables.write_rows(self, "csv", schema, names_of(partition_by), separator=separator), output, options
+        )
 
-    def write_avro(self, output: Output = None, *, schema: Any, partition_by: Sequence[str] = (), **options: Unpack[WriteOptions]) -> Any:
+    def write_avro(
+        self, output: Output = None, *, schema: Any, partition_by: Sequence[str] = (), **options: Unpack[WriteOptions]
+    ) -> Any:
         """Writes Avro files; see `write_parquet`."""
         return self._job._finish(_tables.write_rows(self, "avro", schema, names_of(partition_by)), output, options)
 
@@ -658,7 +798,9 @@ class DataSet(_Elements, Generic[T]):
 
             converted = schema if schema is None else _arrow.schema_of(schema)
             if schema is None or converted is not None:
-                return self._job._finish(_tables.write_with_pyarrow(self, converted, names_of(partition_by), compression), output, options)
+                return self._job._finish(
+                    _tables.write_with_pyarrow(self, converted, names_of(partition_by), compression), output, options
+                )
         if compression != "zstd":
             raise DefinitionError("without pyarrow, Parquet is compressed with zstd: remove compression")
         return self._job._finish(_tables.write_rows(self, "parquet", schema, names_of(partition_by)), output, options)
@@ -709,13 +851,19 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         result = self._pairs(stage, broadcasts, caller)
         return result._watched(_checks.state(function, lambda pair: (pair[1],)))._marked(self._has_one_value_per_key)
 
-    def filter(self, condition: Callable[[K, V, Unpack[Sides]], object], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, V]:
+    def filter(
+        self, condition: Callable[[K, V, Unpack[Sides]], object], *broadcasts: Unpack[Sides]
+    ) -> KeyedDataSet[K, V]:
         """Keeps the pairs for which ``condition(key, value)`` holds."""
         check_condition(check(_functions.check_for_pairs(condition)))
-        result = self._pairs(lambda pairs, *sides: ((k, v) for k, v in pairs if finished(condition(k, v, *sides))), broadcasts)
+        result = self._pairs(
+            lambda pairs, *sides: ((k, v) for k, v in pairs if finished(condition(k, v, *sides))), broadcasts
+        )
         return result._watched(_checks.state(condition, tuple, outcome=bool))._marked(self._has_one_value_per_key)
 
-    def map(self, function: Callable[[K, V, Unpack[Sides]], R], *broadcasts: Unpack[Sides], **options: Unpack[Options]) -> DataSet[R]:
+    def map(
+        self, function: Callable[[K, V, Unpack[Sides]], R], *broadcasts: Unpack[Sides], **options: Unpack[Options]
+    ) -> DataSet[R]:
         """Transforms each pair into the record ``function(key, value)``."""
         caller = self._caller(_functions.check_for_pairs(function), options)
 
@@ -727,14 +875,19 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return self._records(stage, broadcasts, caller)._watched(_checks.state(function, tuple))
 
     def flat_map(
-        self, function: Callable[[K, V, Unpack[Sides]], Several[R]], *broadcasts: Unpack[Sides], **options: Unpack[Options]
+        self,
+        function: Callable[[K, V, Unpack[Sides]], Several[R]],
+        *broadcasts: Unpack[Sides],
+        **options: Unpack[Options],
     ) -> DataSet[R]:
         """Transforms each pair into the records that ``function(key, value)`` returns or yields."""
         caller = self._caller(_functions.check_for_pairs(function), options)
         stage = _functions.flat_map(lambda pair, *sides: caller.function(*pair, *sides))
         if not caller.is_plain():
             stage = functools.partial(_functions.flat_map_calls, caller, _calls.Pairs)
-        return self._records(stage, broadcasts, caller)._watched(_checks.state(function, tuple, outcome=_checks.several))
+        return self._records(stage, broadcasts, caller)._watched(
+            _checks.state(function, tuple, outcome=_checks.several)
+        )
 
     def keys(self) -> DataSet[K]:
         """Returns the key of each pair."""
@@ -772,13 +925,19 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         if type(count) is not int or count < 1:
             raise DefinitionError(f"top needs a number of at least 1, not {describe(count)}")
         check(key)
-        ranked = self.map_values(lambda value: [(_keys.encode(rank, True), value) for rank in [key(value)] if rank is not None])
-        best = ranked._reduce(lambda first, second: sorted(first + second, key=lambda each: each[0], reverse=not reverse)[:count])
+        ranked = self.map_values(
+            lambda value: [(_keys.encode(rank, True), value) for rank in [key(value)] if rank is not None]
+        )
+        best = ranked._reduce(
+            lambda first, second: sorted(first + second, key=lambda each: each[0], reverse=not reverse)[:count]
+        )
         return best._pairs(lambda pairs: ((k, value) for k, values in pairs for _, value in values))
 
     def cogroup(self, other: KeyedDataSet[K, W]) -> KeyedDataSet[K, tuple[list[V], list[W]]]:
         """Gives each key of either data set the lists of its values in both. The values of one key must fit in memory."""
-        sides = self.map_values(lambda value: (0, value)).union(self._same(other, "cogroup").map_values(lambda value: (1, value)))
+        sides = self.map_values(lambda value: (0, value)).union(
+            self._same(other, "cogroup").map_values(lambda value: (1, value))
+        )
         return sides._grouped(_functions.cogroup, ())._marked()
 
     def min(self) -> KeyedDataSet[K, V]:
@@ -815,7 +974,10 @@ class KeyedDataSet(_Elements, Generic[K, V]):
             return [_aggregates.merge(*each) for each in zip(kinds, first, second)]
 
         def finish(key: Any, totals: list) -> tuple:
-            return (*(key if isinstance(key, tuple) else (key,)), *[_aggregates.finish(*each) for each in zip(kinds, totals)])
+            return (
+                *(key if isinstance(key, tuple) else (key,)),
+                *[_aggregates.finish(*each) for each in zip(kinds, totals)],
+            )
 
         starts = self.map_values(lambda value: [_aggregates.start(kind, f(value)) for kind, f in zip(kinds, functions)])
         starts._watched(_checks.state(lambda value: [f(value) for f in functions], lambda pair: (pair[1],)))
@@ -834,7 +996,9 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         """Like `reduce`, for a function that needs no check."""
         return self._pairs(_functions.merge_early(merge))._grouped(_functions.merge_groups(merge), ())._marked()
 
-    def map_groups(self, function: Callable[[K, Iterator[V], Unpack[Sides]], R], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, R]:
+    def map_groups(
+        self, function: Callable[[K, Iterator[V], Unpack[Sides]], R], *broadcasts: Unpack[Sides]
+    ) -> KeyedDataSet[K, R]:
         """Computes ``function(key, values)`` for each key. This is the reduce function of classic MapReduce.
 
         The values are an iterator, so they need not fit in memory. They can be read once, during the call.
@@ -867,7 +1031,9 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return self.items().order_by(lambda pair: pair[0]).as_pairs()._marked(self._has_one_value_per_key)
 
     def _grouped(self, stage: Stage, sides: Sequence[Any]) -> KeyedDataSet[Any, Any]:
-        return _Elements(self._job, self._job._add("group", self._plain(), form="groups"), self._origin)._pairs(stage, sides)
+        return _Elements(self._job, self._job._add("group", self._plain(), form="groups"), self._origin)._pairs(
+            stage, sides
+        )
 
     def join(self, other: KeyedDataSet[K, W]) -> KeyedJoined[K, V, W]:
         """Matches each value with each value of `other` that has the same key. Call ``map`` or ``flat_map`` on the result.
@@ -897,7 +1063,9 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         """Pairs of `other` whose key has None stay out of the join, so they match nothing."""
         self._same(other, "a join")
         left = self._plain()
-        right = other._call(lambda pairs: (pair for pair in pairs if not _keys.has_none(pair[0])), _values.pack_pair, "bytes")
+        right = other._call(
+            lambda pairs: (pair for pair in pairs if not _keys.has_none(pair[0])), _values.pack_pair, "bytes"
+        )
         node = self._job._add("join", left, right, form="pairs" if kind in ("semi", "anti") else "matches", kind=kind)
         joined: KeyedDataSet[Any, Any] = KeyedDataSet(self._job, node, self._origin.changed(other._origin))
         if kind == "full":
@@ -908,7 +1076,9 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         """Combines the pairs of two data sets, in no particular order."""
         return self._union(other)
 
-    def iterate(self, limit: int, body: Callable[[KeyedDataSet[K, V], Iteration], KeyedDataSet[K, V]]) -> KeyedDataSet[K, V]:
+    def iterate(
+        self, limit: int, body: Callable[[KeyedDataSet[K, V], Iteration], KeyedDataSet[K, V]]
+    ) -> KeyedDataSet[K, V]:
         """Applies a loop body repeatedly; see `DataSet.iterate`."""
         return self._iterate(limit, body)
 
@@ -949,16 +1119,22 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def _save(self, name: str, key: Any, value: Any, appends: bool, options: Mapping[str, Any]) -> Any:
         key, value = _columns.declared(key), _columns.declared(value)
-        schemas = {f"{part}_schema": kind and _columns.schema_of(kind) for part, kind in (("key", key), ("value", value))}
+        schemas = {
+            f"{part}_schema": kind and _columns.schema_of(kind) for part, kind in (("key", key), ("value", value))
+        }
         objects = self._call(iter, _tables.saver(key, value), "bytes")
-        return self._job._finish(lambda _: self._job._add("save", objects, name=name, append=appends, **schemas), NotImplemented, options)
+        return self._job._finish(
+            lambda _: self._job._add("save", objects, name=name, append=appends, **schemas), NotImplemented, options
+        )
 
 
 class _Matches:
     if not TYPE_CHECKING:
 
         def __getattr__(self, name: str) -> Any:
-            raise AttributeError(f"the matches of a join have no method {name}: first call map(lambda left, right: ...)")
+            raise AttributeError(
+                f"the matches of a join have no method {name}: first call map(lambda left, right: ...)"
+            )
 
 
 class KeyedJoined(_Matches, Generic[K, V, W]):
@@ -970,9 +1146,13 @@ class KeyedJoined(_Matches, Generic[K, V, W]):
     def map(self, function: Callable[[V, W, Unpack[Sides]], R], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, R]:
         """Transforms each match into the value ``function(left, right)``."""
         check(_functions.check_for_pairs(function, "a join", "left, right: ..."))
-        return self._matches.map_values(lambda match, *sides: function(match[0], match[1], *sides), *broadcasts)._joined()
+        return self._matches.map_values(
+            lambda match, *sides: function(match[0], match[1], *sides), *broadcasts
+        )._joined()
 
-    def flat_map(self, function: Callable[[V, W, Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides]) -> KeyedDataSet[K, R]:
+    def flat_map(
+        self, function: Callable[[V, W, Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides]
+    ) -> KeyedDataSet[K, R]:
         """Transforms each match into the values that ``function(left, right)`` returns or yields."""
         check(_functions.check_for_pairs(function, "a join", "left, right: ..."))
 
@@ -981,7 +1161,11 @@ class KeyedJoined(_Matches, Generic[K, V, W]):
                 for result in _functions.several("flat_map", function(match[0], match[1], *sides)):
                     yield key, result
 
-        return self._matches._pairs(stage, broadcasts)._watched(_checks.state(function, lambda match: tuple(match[1]), _checks.several))._joined()
+        return (
+            self._matches._pairs(stage, broadcasts)
+            ._watched(_checks.state(function, lambda match: tuple(match[1]), _checks.several))
+            ._joined()
+        )
 
 
 class Joined(_Matches, Generic[T, U]):
@@ -994,7 +1178,9 @@ class Joined(_Matches, Generic[T, U]):
         """Transforms each match into the record ``function(left, right)``."""
         return self._matches.map(function, *broadcasts).values()
 
-    def flat_map(self, function: Callable[[T, U, Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides]) -> DataSet[R]:
+    def flat_map(
+        self, function: Callable[[T, U, Unpack[Sides]], Iterable[R]], *broadcasts: Unpack[Sides]
+    ) -> DataSet[R]:
         """Transforms each match into the records that ``function(left, right)`` returns or yields."""
         return self._matches.flat_map(function, *broadcasts).values()
 

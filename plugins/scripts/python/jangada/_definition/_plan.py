@@ -51,7 +51,9 @@ class Node:
         return Label(f"{self.method} ({self.line})")
 
     def __reduce__(self) -> tuple:
-        raise DefinitionError("a data set has no records inside a function: use a join, or pass its broadcast_list() after the function")
+        raise DefinitionError(
+            "a data set has no records inside a function: use a join, or pass its broadcast_list() after the function"
+        )
 
 
 def caller(method: str = "") -> tuple[str, str]:
@@ -79,7 +81,9 @@ class _Variable(NamedTuple):
             now = self.holder[self.name] if type(self.holder) is dict else self.holder.cell_contents
         except (KeyError, ValueError):
             return False
-        return now is not self.value and not (type(now) is type(self.value) and type(now) in (str, int, float) and now == self.value)
+        return now is not self.value and not (
+            type(now) is type(self.value) and type(now) in (str, int, float) and now == self.value
+        )
 
 
 def variables(function: Any, depth: int = 5) -> Iterator[_Variable]:
@@ -144,7 +148,9 @@ class Plan:
                 self._check_keys(join)
         else:
             for node in (node for node in order if node.function and node.function.uses_store):
-                raise DefinitionError(f"{node.label} remembers results with the job's output, but discard leaves none: write the results")
+                raise DefinitionError(
+                    f"{node.label} remembers results with the job's output, but discard leaves none: write the results"
+                )
         waiting: dict[Node, list[Node]] = {}
         for node in order:
             if node.function is None:
@@ -163,7 +169,9 @@ class Plan:
         name = Label(f"keys-{os.urandom(8).hex()}")
         for node in dict.fromkeys(_producers(join.inputs)):
             function = self._functions[node]
-            self._functions[node] = function._replace(stage=functools.partial(join_keys, function.stage, join.label, name), uses_store=True)
+            self._functions[node] = function._replace(
+                stage=functools.partial(join_keys, function.stage, join.label, name), uses_store=True
+            )
 
     def _add(self, op: str, origin: Node, inputs: list[int], **members: Any) -> int:
         self.nodes.append({"op": op, "inputs": inputs, "method": origin.method, "line": origin.line, **members})
@@ -176,9 +184,17 @@ class Plan:
     def _add_chain(self, nodes: list[Node]) -> int:
         first = nodes[0]
         functions = tuple(self._functions[node] for node in nodes)
-        chain = Chain(first.inputs[0].form if first.inputs else "bytes", functions, tuple(node.label for node in nodes), self._is_checked)
+        chain = Chain(
+            first.inputs[0].form if first.inputs else "bytes",
+            functions,
+            tuple(node.label for node in nodes),
+            self._is_checked,
+        )
         call = self._add_call(
-            first.op, first, [self._ids[each] for each in first.inputs], chain,
+            first.op,
+            first,
+            [self._ids[each] for each in first.inputs],
+            chain,
             method=", ".join(list(dict.fromkeys(node.method for node in nodes))[:_MAX_LABEL_METHODS]),
             side_inputs=[self._ids[side] for node in nodes for side in node.sides],
             store=any(function.uses_store for function in functions),
@@ -188,19 +204,25 @@ class Plan:
         if not any(function.skips for function in functions):
             return call
         if first.loop:
-            raise DefinitionError(f'{first.label} is in a loop, where on_error="skip" is not possible: catch the exception in the function')
+            raise DefinitionError(
+                f'{first.label} is in a loop, where on_error="skip" is not possible: catch the exception in the function'
+            )
         self._rejects.append(call)
         return self._add("select", first, [call], tag=0)
 
     def _add_rejects(self, sinks: Sequence[Node]) -> None:
         origin = sinks[-1]
         if any(sink.op != "write" for sink in sinks):
-            raise DefinitionError(f'{origin.label} leaves no place for the records that on_error="skip" lists: write files instead')
+            raise DefinitionError(
+                f'{origin.label} leaves no place for the records that on_error="skip" lists: write files instead'
+            )
         rejects, *others = [self._add("select", origin, [call], tag=1, method="rejects") for call in self._rejects]
         for other in others:
             rejects = self._add("union", origin, [rejects, other], method="rejects")
         chain = Chain("groups", (Function(_calls.list_rejects, _text.dumps),), (Label("rejects"),), False)
-        lines = self._add_call("call", origin, [self._add("group", origin, [rejects], method="rejects")], chain, method="rejects")
+        lines = self._add_call(
+            "call", origin, [self._add("group", origin, [rejects], method="rejects")], chain, method="rejects"
+        )
         self._add("write", origin, [lines], format="json", output=REJECTS, method="rejects")
 
 

@@ -76,8 +76,12 @@ def _check_json(value: Any) -> Any:
     if isinstance(value, (list, tuple, dict)):
         for item in value.items() if isinstance(value, dict) else value:
             _check_json(item)
-    if not isinstance(value, (list, tuple, dict, *_values.SCALARS)) or (isinstance(value, dict) and set(map(type, value)) - {str}):
-        raise TypeError(f"JSON would change the {type(value).__name__} {describe(value)}: give its type to save, or convert it")
+    if not isinstance(value, (list, tuple, dict, *_values.SCALARS)) or (
+        isinstance(value, dict) and set(map(type, value)) - {str}
+    ):
+        raise TypeError(
+            f"JSON would change the {type(value).__name__} {describe(value)}: give its type to save, or convert it"
+        )
     return value
 
 
@@ -90,12 +94,16 @@ def saver(key: Any, value: Any) -> Callable[[tuple], bytes]:
     return pack
 
 
-def write_rows(rows: Any, kind: str, schema: Any, partition_by: list[str], **options: Any) -> Callable[[str | None], Node]:
+def write_rows(
+    rows: Any, kind: str, schema: Any, partition_by: list[str], **options: Any
+) -> Callable[[str | None], Node]:
     """Prepares a table that the engine encodes, and returns the function that adds its sink."""
     columns = _columns.declared(schema)
     if not isinstance(columns, Mapping) or not columns:
         alternative = ", or pyarrow to find them" if kind == "parquet" else ""
-        raise DefinitionError(f'write_{kind} needs the type of each column, as in schema={{"word": str, "count": int}}{alternative}')
+        raise DefinitionError(
+            f'write_{kind} needs the type of each column, as in schema={{"word": str, "count": int}}{alternative}'
+        )
     decimals = []
     for name, column in columns.items():
         sizes = set(_columns.DECIMAL.findall(f"({_columns.schema_of(column)})"))
@@ -107,11 +115,18 @@ def write_rows(rows: Any, kind: str, schema: Any, partition_by: list[str], **opt
         decimals += [[name, int(precision), int(scale)] for precision, scale in sizes if precision]
     text = _columns.DECIMAL.sub("decimal", _columns.record_schema(columns, "optional({})"))
     return rows._sink(
-        kind, lambda record: _text.dumps(_columns.typed(record, columns)), schema=text, partition_by=partition_by, decimals=decimals, **options
+        kind,
+        lambda record: _text.dumps(_columns.typed(record, columns)),
+        schema=text,
+        partition_by=partition_by,
+        decimals=decimals,
+        **options,
     )
 
 
-def write_with_pyarrow(rows: Any, schema: Any, partition_by: list[str], compression: str) -> Callable[[str | None], Node]:
+def write_with_pyarrow(
+    rows: Any, schema: Any, partition_by: list[str], compression: str
+) -> Callable[[str | None], Node]:
     """Prepares Parquet files that pyarrow encodes in the tasks, and returns the function that adds their sink."""
     from .._operators import _arrow
 
@@ -119,11 +134,15 @@ def write_with_pyarrow(rows: Any, schema: Any, partition_by: list[str], compress
     write = functools.partial(_arrow.write_groups if partition_by else _arrow.write, _arrow.codec(compression))
     tables = job._call(*conformed(rows, schema))
     if partition_by:
-        parts = job._call(tables, Function(functools.partial(_arrow.partition, partition_by), _values.pack_pair), "pairs")
+        parts = job._call(
+            tables, Function(functools.partial(_arrow.partition, partition_by), _values.pack_pair), "pairs"
+        )
         tables = job._add("group", parts, form="groups")
     pieces = job._call(tables, Function(write, bytes), "bytes")
     empty = base64.b64encode(_arrow.empty_file(schema)).decode()
-    return lambda output: job._add("write", pieces, format="parquet-pieces", output=output, empty=empty, directories=bool(partition_by))
+    return lambda output: job._add(
+        "write", pieces, format="parquet-pieces", output=output, empty=empty, directories=bool(partition_by)
+    )
 
 
 def conformed(rows: Any, schema: Any) -> tuple[Node, Function, str, Sequence[Node]]:
@@ -133,13 +152,24 @@ def conformed(rows: Any, schema: Any) -> tuple[Node, Function, str, Sequence[Nod
     job, origin = rows._job, rows._origin
     source = rows._batches or rows._node
     if schema is not None:
-        return source, Function(functools.partial(_arrow.conform, rows._batches is None, True, schema), _values.pack), "records", ()
+        return (
+            source,
+            Function(functools.partial(_arrow.conform, rows._batches is None, True, schema), _values.pack),
+            "records",
+            (),
+        )
     if rows._batches and not origin.is_unchanged:
         return source, Function(_arrow.agree, _values.pack, uses_store=True), "records", ()
-    stored = [job._add("collect", functools.reduce(lambda *both: job._add("union", *both), origin.schemas))] if origin.schemas else []
+    stored = (
+        [job._add("collect", functools.reduce(lambda *both: job._add("union", *both), origin.schemas))]
+        if origin.schemas
+        else []
+    )
     found = stored
     if not origin.is_unchanged:
-        inferred = job._call(source, Function(_arrow.infer, _values.pack, (_arrow.unpacked,) * len(stored)), sides=stored)
+        inferred = job._call(
+            source, Function(_arrow.infer, _values.pack, (_arrow.unpacked,) * len(stored)), sides=stored
+        )
         found = [job._add("collect", inferred)]
     stage = functools.partial(_arrow.conform_to_side, rows._batches is None)
     return source, Function(stage, _values.pack, (_arrow.unified,)), "records", found

@@ -65,8 +65,16 @@ def _directories(paths: list[str]) -> list[dict]:
     names = [[name.split("=", 1) for name in path.split(os.sep)[:-1] if "=" in name[1:]] for path in paths]
     found = [{unquote(key): unquote(text) for key, text in each} for each in names]
     missing = ("__HIVE_DEFAULT_PARTITION__", "NULL")
-    texts = {key for each in found for key, text in each.items() if text not in missing and not re.fullmatch("0|-?[1-9][0-9]{0,17}", text)}
-    return [{key: None if text in missing else text if key in texts else int(text) for key, text in each.items()} for each in found]
+    texts = {
+        key
+        for each in found
+        for key, text in each.items()
+        if text not in missing and not re.fullmatch("0|-?[1-9][0-9]{0,17}", text)
+    }
+    return [
+        {key: None if text in missing else text if key in texts else int(text) for key, text in each.items()}
+        for each in found
+    ]
 
 
 def _lines(content: bytes) -> list[bytes]:
@@ -96,11 +104,18 @@ def _records(node: dict, path: str, content: bytes) -> list[bytes]:
     if kind in ("text", "json"):
         return _lines(content)
     if kind != "csv":
-        raise DefinitionError(f"run_local cannot read files for {node['method']}: pass the rows as a list of dicts, or use a session")
+        raise DefinitionError(
+            f"run_local cannot read files for {node['method']}: pass the rows as a list of dicts, or use a session"
+        )
     text = io.StringIO(content.decode(node["encoding"]).removeprefix("\ufeff"), newline="")
-    rows = filter(None, csv.reader(text, delimiter=node["separator"], escapechar="\\" if node["backslash_escapes"] else None))
+    rows = filter(
+        None, csv.reader(text, delimiter=node["separator"], escapechar="\\" if node["backslash_escapes"] else None)
+    )
     names = node["columns"] or next(rows, [])
-    records = [_text.dumps(dict(zip(names, row))) if len(row) == len(names) else f"\nRthe row has {len(row)} fields".encode() for row in rows]
+    records = [
+        _text.dumps(dict(zip(names, row))) if len(row) == len(names) else f"\nRthe row has {len(row)} fields".encode()
+        for row in rows
+    ]
     if not node["skips"] and any(record[:1] == b"\n" for record in records):
         raise ValueError(f"a row of {path} does not have {len(names)} fields")
     return records
@@ -175,7 +190,11 @@ def written(node: dict, records: list[bytes]) -> list:
             files += [(directory + os.sep, [])] if position == "0" else []
             files[-1][1].append(piece)
         tables = [pq.ParquetFile(io.BytesIO(b"".join(pieces))).read() for _, pieces in files]
-        return [{**row, **added} for table, added in zip(tables, _directories([name for name, _ in files])) for row in table.to_pylist()]
+        return [
+            {**row, **added}
+            for table, added in zip(tables, _directories([name for name, _ in files]))
+            for row in table.to_pylist()
+        ]
     if node["format"] != "text":
         return [json.loads(record) for record in records]
     for line in records:

@@ -113,7 +113,10 @@ class _Interpreter:
 
     def __init__(self, plan: _plan.Plan, sources: Mapping[str, Any], data: Mapping[str, Mapping]) -> None:
         self._plan = plan
-        self._sources = {name: each if isinstance(each, (str, Mapping, os.PathLike)) else list(each) for name, each in sources.items()}
+        self._sources = {
+            name: each if isinstance(each, (str, Mapping, os.PathLike)) else list(each)
+            for name, each in sources.items()
+        }
         self._data = data
         self._parts: dict[int, list[list]] = {}
         self._entries: dict[str, bytes] = {}
@@ -157,7 +160,9 @@ class _Interpreter:
                 break
         else:
             if conditions and not any(node["op"] == "allow_unconverged" for node in nodes[start:end]):
-                raise RuntimeError("the loop has not converged: raise its limit, or accept such a result with allow_unconverged")
+                raise RuntimeError(
+                    "the loop has not converged: raise its limit, or accept such a result with allow_unconverged"
+                )
         self._parts[end] = current
         return end
 
@@ -189,13 +194,18 @@ class _Interpreter:
         if op == "read":
             return [part for name in node["names"] or [""] for part in self._read(name, node)]
         if op == "query":
-            raise DefinitionError(f"{node['method']} ({node['line']}) needs the engine: test this job with jangada.connect()")
+            raise DefinitionError(
+                f"{node['method']} ({node['line']}) needs the engine: test this job with jangada.connect()"
+            )
         if op == "load":
             return _divide(self._load(node["name"], node["keys"]))
         if op == "generate":
             return _divide([b"%d" % task for task in range(node["tasks"])])
         if op == "group":
-            groups = [[_values.joined(b"" if i else key, v) for i, v in enumerate(values)] for key, values in _groups(records).items()]
+            groups = [
+                [_values.joined(b"" if i else key, v) for i, v in enumerate(values)]
+                for key, values in _groups(records).items()
+            ]
             return [list(itertools.chain.from_iterable(part)) for part in _divide(groups)]
         if op == "join":
             return _divide(_join(records, [record for part in second for record in part], node["kind"]))
@@ -207,7 +217,11 @@ class _Interpreter:
             return [records[task :: node["tasks"]] for task in range(node["tasks"])]
         if op == "sort":
             by_value = sorted(map(_values.split, records), key=lambda pair: pair[1])
-            return _divide([value for _, value in sorted(by_value, key=lambda pair: pair[0], reverse=node["descending"])][: node["limit"]])
+            return _divide(
+                [value for _, value in sorted(by_value, key=lambda pair: pair[0], reverse=node["descending"])][
+                    : node["limit"]
+                ]
+            )
         if op == "sample":
             draws = random.Random(f"{node['seed']} {node['inputs']}")
             return _divide([record for record in records if draws.random() < node["fraction"]])
@@ -224,14 +238,21 @@ class _Interpreter:
 
     def _read(self, name: str, node: dict) -> list[list]:
         if name not in self._sources:
-            raise DefinitionError(f"the job reads the input '{name}': pass it in inputs" if name else "the job needs an input")
+            raise DefinitionError(
+                f"the job reads the input '{name}': pass it in inputs" if name else "the job needs an input"
+            )
         return _files.read(node, self._sources[name], _TASKS)
 
     def _load(self, name: str, keys: list | None) -> list:
         if name not in self._data:
             raise DefinitionError(f"the job loads the data set '{name}': pass it in data")
-        objects = {_text.dumps(_tables.stored_key(key)): _files.tagged(value) for key, value in self._data[name].items()}
-        return [_values.joined(key, objects[key]) for key in (objects if keys is None else dict.fromkeys(map(_text.dumps, keys)))]
+        objects = {
+            _text.dumps(_tables.stored_key(key)): _files.tagged(value) for key, value in self._data[name].items()
+        }
+        return [
+            _values.joined(key, objects[key])
+            for key in (objects if keys is None else dict.fromkeys(map(_text.dumps, keys)))
+        ]
 
     def _save(self, node: dict, pairs: list) -> None:
         objects = dict(self._data.get(node["name"], {})) if node["append"] else {}

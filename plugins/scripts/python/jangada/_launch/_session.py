@@ -98,7 +98,9 @@ class _Request:
         """Waits for the end, and returns what the command has printed."""
         self.has_ended.wait()
         if self.exit_code != 0:
-            message = "\n".join(self.messages).removeprefix("jangada: ").replace("give --overwrite", "pass overwrite=True")
+            message = (
+                "\n".join(self.messages).removeprefix("jangada: ").replace("give --overwrite", "pass overwrite=True")
+            )
             raise JobFailed(message or "the job has failed", self.exit_code, self.job)
         return self.output
 
@@ -146,7 +148,10 @@ class JobHandle:
             self._is_reported = True
             sys.stderr.writelines(f"{line}\n" for line in self._request.messages if "warning" in line)
             if counters.get("rejected"):
-                print(f"jangada: {self.id} has skipped {counters['rejected']:,} records; a written output lists them in _rejects", file=sys.stderr)
+                print(
+                    f"jangada: {self.id} has skipped {counters['rejected']:,} records; a written output lists them in _rejects",
+                    file=sys.stderr,
+                )
         return Result(self.id, counters)
 
     @property
@@ -229,8 +234,13 @@ class Session(Sources):
         self._directory = tempfile.TemporaryDirectory(prefix="jangada-python-")
         pipe = subprocess.PIPE
         self._process: Any = subprocess.Popen(
-            [_submit.launcher(), "session", *own_options], stdin=pipe, stdout=pipe, stderr=pipe, start_new_session=True,
-            encoding="utf-8", errors="replace",
+            [_submit.launcher(), "session", *own_options],
+            stdin=pipe,
+            stdout=pipe,
+            stderr=pipe,
+            start_new_session=True,
+            encoding="utf-8",
+            errors="replace",
         )
         self._echo = threading.Thread(target=self._copy_errors, daemon=True)
         self._echo.start()
@@ -318,14 +328,20 @@ class Session(Sources):
         from ._shipping import Shipment, take
 
         if self._loop:
-            raise DefinitionError(f"{sink.label} runs a job, so it cannot be in the body of iterate: call it on the result of the loop")
+            raise DefinitionError(
+                f"{sink.label} runs a job, so it cannot be in the body of iterate: call it on the result of the loop"
+            )
         plan = _plan.Plan([sink], not self._options.get("non_deterministic"))
         inputs = dict.fromkeys(path for node in plan.nodes for path in node.pop("paths", ()))
         words = [*self._job_options, *words]
         shipment = Shipment(plan, take(words, "--file", removes=False))
         directory = tempfile.mkdtemp(dir=self._directory.name)
-        words = shipment.write(directory, f"{_submit.name_of(None)}-{sink.method}", self._options, words, self._is_remote)
-        request = self._command("run", "--json", *words, "--", *inputs, clean_up=lambda: shutil.rmtree(directory, ignore_errors=True))
+        words = shipment.write(
+            directory, f"{_submit.name_of(None)}-{sink.method}", self._options, words, self._is_remote
+        )
+        request = self._command(
+            "run", "--json", *words, "--", *inputs, clean_up=lambda: shutil.rmtree(directory, ignore_errors=True)
+        )
         return JobHandle(self, request), shipment.definitions
 
     @staticmethod
@@ -342,7 +358,9 @@ class Session(Sources):
         if output is not NotImplemented and not isinstance(output, (str, os.PathLike)):
             raise DefinitionError(f"{_plan.label()} needs the path of its output directory, not {describe(output)}")
         if output is not NotImplemented and "*" in os.fspath(output):
-            raise DefinitionError(f"{_plan.label()} names its files itself: pass a directory without *, not {os.fspath(output)!r}")
+            raise DefinitionError(
+                f"{_plan.label()} names its files itself: pass a directory without *, not {os.fspath(output)!r}"
+            )
         words = [] if output is NotImplemented else [f"--output={_absolute(output)}"]
         words += ["--overwrite"] if options.get("overwrite") else []
         words += [f"--resume={options['resume']}"] if options.get("resume") else []
@@ -358,7 +376,9 @@ class Session(Sources):
         sink = self._add("write", self._call(records, Function(iter, _line), "bytes"), format="text")
         with tempfile.TemporaryDirectory(dir=self._directory.name) as directory:
             result = os.path.join(directory, "result")
-            handle, definitions = self._start(sink, [f"--collect={result}"] if self._is_remote else [f"--output={result}", "--hold-for=0s"])
+            handle, definitions = self._start(
+                sink, [f"--collect={result}"] if self._is_remote else [f"--output={result}", "--hold-for=0s"]
+            )
             try:
                 self._await(handle)
             except JobFailed as failure:  # The user knows nothing of this directory.
@@ -367,7 +387,9 @@ class Session(Sources):
             collected: list = []
             with self._lock:
                 _values.register(definitions)
-                for part in [result] if self._is_remote else sorted(glob.glob(os.path.join(glob.escape(result), "part-*"))):
+                for part in (
+                    [result] if self._is_remote else sorted(glob.glob(os.path.join(glob.escape(result), "part-*")))
+                ):
                     with open(part, "rb") as lines:
                         collected += (_values.unpack(base64.b64decode(line)) for line in lines)
             return collected

@@ -20,7 +20,6 @@ from .._records._values import cloudpickle
 PROTOCOL = 2
 
 
-
 def take(words: list[str], option: str, removes: bool = True) -> list[str]:
     """Returns the values of an option in a command line, and removes them from it."""
     rest = words if removes else list(words)
@@ -57,9 +56,13 @@ class Shipment:
         for node in plan.nodes:
             if "functions" in node:
                 chain = plan.chains[node["functions"]]
-                for caller in (function.caller for function in chain.functions if function.caller and function.caller.remember):
+                for caller in (
+                    function.caller for function in chain.functions if function.caller and function.caller.remember
+                ):
                     identities.append(_identity(caller, reach, (shipped, settings)))
-                    caller.identity = f"{identities[-1]}-{identities.count(identities[-1])}"  # Two operators may have equal keys.
+                    caller.identity = (
+                        f"{identities[-1]}-{identities.count(identities[-1])}"  # Two operators may have equal keys.
+                    )
                 node["code"] = reach.digest((chain.reads, chain.functions, shipped, settings))
         for name, path in reach.modules.items():
             _reach.check_unedited(name, path)
@@ -69,11 +72,19 @@ class Shipment:
         except Exception as error:
             if isinstance(error, DefinitionError) and not reach.problems:
                 raise
-            problem = next((each for each in reach.problems if str(error) in each), f"a function cannot be pickled ({error})")
-            advice = "" if isinstance(error, DefinitionError) else ": create it in the function, or in __init__ of a class for map_batches"
+            problem = next(
+                (each for each in reach.problems if str(error) in each), f"a function cannot be pickled ({error})"
+            )
+            advice = (
+                ""
+                if isinstance(error, DefinitionError)
+                else ": create it in the function, or in __init__ of a class for map_batches"
+            )
             raise DefinitionError(problem + advice) from None
 
-    def write(self, directory: str, name: str, options: Mapping[str, bool], words: list[str], is_remote: bool) -> list[str]:
+    def write(
+        self, directory: str, name: str, options: Mapping[str, bool], words: list[str], is_remote: bool
+    ) -> list[str]:
         """Writes the files into a private directory, and returns the options of ``jangada run`` with those for the files."""
         words = list(words)
         is_elsewhere = is_remote or bool(take(words, "--environment", removes=False))
@@ -96,14 +107,23 @@ class Shipment:
             "path": _reach.library_paths() if is_same else [],
             "reads_environment": bool(self._reach.variables),
             "ships_package": not is_same,
-            "environment": None if is_remote else _write(directory, "environment.json", json.dumps(_environment()).encode()),
+            "environment": None
+            if is_remote
+            else _write(directory, "environment.json", json.dumps(_environment()).encode()),
         }
         _write(own, "settings.json", json.dumps(settings).encode())
         _write(own, "job.pickle", self.pickle)
         _write(own, "sources.json", json.dumps(self._sources).encode())
         main = os.path.join(_package.DIRECTORY if is_same else ".jangada/jangada", "_main.py")
         command = [os.path.abspath(python) if os.sep in python else python or _finder(own, words), main]
-        plan = {"protocol": PROTOCOL, "name": name, "command": command, "context": {}, "nodes": self._plan.nodes, **options}
+        plan = {
+            "protocol": PROTOCOL,
+            "name": name,
+            "command": command,
+            "context": {},
+            "nodes": self._plan.nodes,
+            **options,
+        }
         shipped = [f"--file={os.path.join(files, each)}#{each}" for each in sorted(os.listdir(files))]
         return ["--plan", _write(directory, "plan.json", _text.dumps(plan)), *shipped, *words]
 
@@ -132,12 +152,16 @@ def _finder(directory: str, words: list[str]) -> str:
     if take(words, "--environment", removes=False):
         return "python3"
     candidates = shlex.join([sys.executable, "python{}.{}".format(*sys.version_info)])
-    _write(directory, "python", f"""#!/bin/sh
+    _write(
+        directory,
+        "python",
+        f"""#!/bin/sh
 for python in {candidates}; do
   if command -v "$python" >/dev/null && "$python" -S -c '' 2>/dev/null; then exec "$python" "$@"; fi
 done
 exec python3 "$@"
-""".encode())
+""".encode(),
+    )
     return ".jangada/python"
 
 
@@ -152,12 +176,18 @@ def _identity(caller: Any, reach: _reach.Reach, shipped: tuple) -> str:
 def _is_installed(name: str) -> bool:
     """Returns whether a module is a library that is not part of Python or of this package."""
     path = getattr(sys.modules[name], "__file__", None) or ""
-    return name not in ("jangada", "cloudpickle", "__main__") and bool({"site-packages", "dist-packages"} & set(path.split(os.sep)))
+    return name not in ("jangada", "cloudpickle", "__main__") and bool(
+        {"site-packages", "dist-packages"} & set(path.split(os.sep))
+    )
 
 
 def _environment() -> dict[str, str]:
     """Returns the variables that tasks on this machine inherit. They are not shipped, so no stored job contains them."""
-    return {name: value for name, value in os.environ.items() if not name.startswith(("JANGADA_", "PYTHON")) and name != "PWD"}
+    return {
+        name: value
+        for name, value in os.environ.items()
+        if not name.startswith(("JANGADA_", "PYTHON")) and name != "PWD"
+    }
 
 
 def _write(directory: str, name: str, content: bytes) -> str:

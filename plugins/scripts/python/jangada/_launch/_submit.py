@@ -99,16 +99,24 @@ def submit(
     words += [] if token is None else [f"--token={token}"]
     words += [] if client_timeout is None else [f"--client-timeout={round(client_timeout * 1000)}ms"]
     words += [] if priority is None else [f"--priority={priority}"]
-    code, printed = _launch(define, [*words, "--json", "--", *(os.fspath(path) for path in inputs)], captures_output=True)
+    code, printed = _launch(
+        define, [*words, "--json", "--", *(os.fspath(path) for path in inputs)], captures_output=True
+    )
     status = json.loads(printed) if printed.startswith(b"{") else {}
     if code != 0:
-        raise JobFailed(status.get("reason") or f"jangada run exited with code {code}; see its message above", code, status.get("id"))
+        raise JobFailed(
+            status.get("reason") or f"jangada run exited with code {code}; see its message above",
+            code,
+            status.get("id"),
+        )
     return Result(status["id"], {name: int(count) for name, count in status.get("counters", {}).items()})
 
 
 def check_not_in_task() -> None:
     if _worker.is_in_task:
-        raise DefinitionError('a task cannot submit a job, and a module must not do so when it is imported: put the call under if __name__ == "__main__":')
+        raise DefinitionError(
+            'a task cannot submit a job, and a module must not do so when it is imported: put the call under if __name__ == "__main__":'
+        )
 
 
 def _place(error: BaseException) -> str:
@@ -163,7 +171,9 @@ def _launch(define: Any, words: list[str], captures_output: bool) -> tuple[int, 
 
     plan, options = _builder.build(define, _arguments(words))
     if take(words, "--skip-records"):
-        raise DefinitionError('--skip-records cannot skip records of Python functions: pass on_error="skip" to the operator or the reader')
+        raise DefinitionError(
+            '--skip-records cannot skip records of Python functions: pass on_error="skip" to the operator or the reader'
+        )
     shipment = Shipment(plan, take(words, "--file", removes=False))
     is_remote = bool(os.environ.get("JANGADA_MASTERS") or take(words, "--masters", removes=False))
     action = "plan" if "--explain" in words else "run"
@@ -172,7 +182,10 @@ def _launch(define: Any, words: list[str], captures_output: bool) -> tuple[int, 
         take(words, "--output")
         take(words, "--token")
     with tempfile.TemporaryDirectory(prefix="jangada-python-") as directory:
-        return _wait([launcher(), action, *shipment.write(directory, name_of(define), options, words, is_remote)], captures_output)
+        return _wait(
+            [launcher(), action, *shipment.write(directory, name_of(define), options, words, is_remote)],
+            captures_output,
+        )
 
 
 def launcher() -> str:
@@ -182,12 +195,17 @@ def launcher() -> str:
     if os.name == "nt":
         raise DefinitionError("a Python job needs Linux or macOS: on Windows, use WSL or a container")
     named = os.environ.get("JANGADA_LAUNCHER")
-    nearby = (str(directory / "bin" / "jangada") for directory in list(pathlib.Path(_package.DIRECTORY).resolve().parents)[1:4])
+    nearby = (
+        str(directory / "bin" / "jangada")
+        for directory in list(pathlib.Path(_package.DIRECTORY).resolve().parents)[1:4]
+    )
     for candidate in [named] if named else [*nearby, "jangada"]:
         found = shutil.which(candidate)
         if found:
             return found
-    raise DefinitionError("the command jangada was not found: add its directory to PATH, or set JANGADA_LAUNCHER to its path")
+    raise DefinitionError(
+        "the command jangada was not found: add its directory to PATH, or set JANGADA_LAUNCHER to its path"
+    )
 
 
 def _wait(command: list[str], captures_output: bool) -> tuple[int, bytes]:

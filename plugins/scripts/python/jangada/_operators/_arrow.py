@@ -34,8 +34,16 @@ _ROW_GROUP_ROWS = 1 << 20
 _PIECE_BYTES = 1 << 20
 _ERRORS = (pa.ArrowException, TypeError, ValueError, OverflowError)
 _PLAIN_TYPES = {
-    "string": pa.string(), "long": pa.int64(), "int": pa.int32(), "double": pa.float64(), "float": pa.float32(), "boolean": pa.bool_(),
-    "bytes": pa.binary(), "date": pa.date32(), "date_time": pa.timestamp("us"), "instant": pa.timestamp("us", "UTC"),
+    "string": pa.string(),
+    "long": pa.int64(),
+    "int": pa.int32(),
+    "double": pa.float64(),
+    "float": pa.float32(),
+    "boolean": pa.bool_(),
+    "bytes": pa.binary(),
+    "date": pa.date32(),
+    "date_time": pa.timestamp("us"),
+    "instant": pa.timestamp("us", "UTC"),
 }
 
 
@@ -63,7 +71,9 @@ class _SentBytes:
         return b"".join(parts)
 
 
-def read(columns: list | None, rejects: Any, file_column: str | None, footers: bool, pieces: Iterator[bytes]) -> Iterator[Any]:
+def read(
+    columns: list | None, rejects: Any, file_column: str | None, footers: bool, pieces: Iterator[bytes]
+) -> Iterator[Any]:
     """Decodes the pieces of Parquet files. It yields a table without rows for each file, and then tables of a few megabytes."""
     notices = _functions.Notices(None if footers else rejects, file_column)
     task, sent = notices.task, _SentBytes()
@@ -89,7 +99,9 @@ def read(columns: list | None, rejects: Any, file_column: str | None, footers: b
                 schema = file.schema_arrow
                 added = notices.columns(schema.names)
                 for name in set(columns or ()) - {*schema.names, *added}:
-                    raise DefinitionError(f"the file {task.file} has no column '{name}': its columns are {describe(schema.names)}")
+                    raise DefinitionError(
+                        f"the file {task.file} has no column '{name}': its columns are {describe(schema.names)}"
+                    )
                 names = None if columns is None else [name for name in columns if name in schema.names]
                 yield completed(pa.Table.from_batches([], schema))
             elif file is not None:
@@ -100,7 +112,9 @@ def read(columns: list | None, rejects: Any, file_column: str | None, footers: b
         except (pa.ArrowException, OSError) as error:
             file = None
             if isinstance(error, MemoryError) or not rejects:
-                raise DefinitionError(f'the file {task.file} cannot be read ({error}): restore it, or read with on_error="skip"') from None
+                raise DefinitionError(
+                    f'the file {task.file} cannot be read ({error}): restore it, or read with on_error="skip"'
+                ) from None
             elif notices.reject:
                 notices.reject(error, None, _task.Place(task.file))
         if letter == b"G":
@@ -131,7 +145,9 @@ def rows(is_located: bool, tables: Iterator[Any]) -> Iterator[dict]:
     task = _task.current()
     for table in tables:
         if len(set(table.schema.names)) < table.num_columns:
-            raise DefinitionError(f"a row cannot be a dict, because two columns have the same name: {describe(table.schema.names)}")
+            raise DefinitionError(
+                f"a row cannot be a dict, because two columns have the same name: {describe(table.schema.names)}"
+            )
         for start in range(0, len(table), _ROWS_AT_ONCE):
             offsets = range(task.first_row + start, task.first_row + len(table)) if is_located else ()
             yield from task.follow(table.slice(start, _ROWS_AT_ONCE).to_pylist(), offsets)
@@ -152,7 +168,10 @@ def _fits(found: Any, wanted: Any, is_declared: bool) -> bool:
         return found == wanted or _fits(found, wanted.storage_type, is_declared)
     kinds = _kind(found), _kind(wanted)
     if kinds == ("struct", "struct"):
-        return all(wanted.get_field_index(each.name) >= 0 and _fits(each.type, wanted[each.name].type, is_declared) for each in found)
+        return all(
+            wanted.get_field_index(each.name) >= 0 and _fits(each.type, wanted[each.name].type, is_declared)
+            for each in found
+        )
     if kinds == ("list", "list"):
         return _fits(found.value_type, wanted.value_type, is_declared)
     if kinds[0] in (kinds[1], "null") or kinds in (("list", "map"), ("struct", "map")):
@@ -165,10 +184,18 @@ def _leaf_kind(value: Any) -> str:
         if getattr(value, "nanosecond", 0):
             raise pa.ArrowInvalid("a time has nanoseconds, so its column needs that unit")
         return "times without a zone" if value.utcoffset() is None else "times with a zone"
-    if isinstance(value, (int, float, decimal.Decimal)) or (type(value).__module__ == "numpy" and value.shape == () and value.dtype.kind in "iuf"):
+    if isinstance(value, (int, float, decimal.Decimal)) or (
+        type(value).__module__ == "numpy" and value.shape == () and value.dtype.kind in "iuf"
+    ):
         return "numbers"
     shape = getattr(value, "shape", ())
-    return "lists" if isinstance(value, (list, tuple, set)) or shape else "str" if isinstance(value, str) else type(value).__name__
+    return (
+        "lists"
+        if isinstance(value, (list, tuple, set)) or shape
+        else "str"
+        if isinstance(value, str)
+        else type(value).__name__
+    )
 
 
 def _check_alike(values: list) -> None:
@@ -211,12 +238,19 @@ def _column(name: str, values: list, wanted: Any, is_declared: bool) -> Any:
             values = [decimal.Decimal(str(each)) if isinstance(each, (str, float)) else each for each in values]
         try:
             found = _infer(values)
-        except (pa.ArrowException, OverflowError):  # Maps, nanoseconds and large unsigned integers have no inferred type.
+        except (
+            pa.ArrowException,
+            OverflowError,
+        ):  # Maps, nanoseconds and large unsigned integers have no inferred type.
             found = None
         if found is None or "map<" in str(wanted):
             if not re.search("float|double", str(wanted)) and _has_fraction(values):
                 raise TypeError("they have floats")
-            if found is None and "map<" not in str(wanted) and not re.search(r"uint64|\[ns|extension|decimal", str(wanted)):
+            if (
+                found is None
+                and "map<" not in str(wanted)
+                and not re.search(r"uint64|\[ns|extension|decimal", str(wanted))
+            ):
                 _infer(values)
             return pa.array(values, wanted)
         if found.type == wanted:
@@ -310,12 +344,16 @@ def _cast(table: Any, schema: Any, is_declared: bool) -> Any:
         return table.replace_schema_metadata(schema.metadata)
     names = set(table.schema.names)
     if names - set(schema.names) or (is_declared and set(schema.names) - names):
-        raise DefinitionError(f"a batch has the columns {table.schema.names} instead of {schema.names}: give all batches the same columns")
+        raise DefinitionError(
+            f"a batch has the columns {table.schema.names} instead of {schema.names}: give all batches the same columns"
+        )
     columns = []
     for field in schema:
         column = table[field.name] if field.name in names else pa.nulls(len(table), field.type)
         if not _fits(column.type, field.type, True) and (_kind(column.type), _kind(field.type)) != ("float", "int"):
-            raise DefinitionError(f"the column '{field.name}' has the type {column.type} instead of {field.type}: convert it")
+            raise DefinitionError(
+                f"the column '{field.name}' has the type {column.type} instead of {field.type}: convert it"
+            )
         columns.append(column.cast(field.type))
     return pa.Table.from_arrays(columns, schema=schema)
 
@@ -351,8 +389,13 @@ def agree(tables: Iterator[Any]) -> Iterator[Any]:
     task, schema = _task.current(), _unify([table.schema for table in first]).remove_metadata()
     other = pa.ipc.read_schema(pa.py_buffer(task.store(f"schema-{task.code}", schema.serialize().to_pybytes())))
     if not schema.equals(other):
-        one, two = [sorted(f"{each.name}: {each.type}" for each in a if each not in list(b)) for a, b in ((schema, other), (other, schema))]
-        raise DefinitionError(f"the batches of two tasks have different columns, {one} and {two}: pass a schema to write_parquet")
+        one, two = [
+            sorted(f"{each.name}: {each.type}" for each in a if each not in list(b))
+            for a, b in ((schema, other), (other, schema))
+        ]
+        raise DefinitionError(
+            f"the batches of two tasks have different columns, {one} and {two}: pass a schema to write_parquet"
+        )
     yield from conform(False, False, schema, itertools.chain(first, tables))
 
 
@@ -388,14 +431,21 @@ def write(compression: str, tables: Iterator[Any], directory: str = "") -> Itera
                 size += len(parts[-1])
                 is_last = index == len(written) - 1 and start + _PIECE_BYTES >= len(content)
                 if size >= _PIECE_BYTES // 2 or is_last:
-                    yield b"".join([_values.joined(f"{position} {last_rows if is_last else 0} {directory}".encode(), b""), *parts])
+                    yield b"".join(
+                        [_values.joined(f"{position} {last_rows if is_last else 0} {directory}".encode(), b""), *parts]
+                    )
                     position, parts, size = position + size, [], 0
         written.clear()
 
     for group in iter(lambda: _gather(tables), []):
         table = pa.concat_tables(group)
         if writer is None:
-            sink = pa.PythonFile(types.SimpleNamespace(write=lambda content: written.extend(filter(None, [content])), closed=False, close=int, flush=int), "w")
+            sink = pa.PythonFile(
+                types.SimpleNamespace(
+                    write=lambda content: written.extend(filter(None, [content])), closed=False, close=int, flush=int
+                ),
+                "w",
+            )
             writer = pq.ParquetWriter(sink, table.schema, compression=compression, write_page_checksum=True)
         if len(table):
             writer.write_table(table, len(table))
@@ -412,7 +462,9 @@ def query_schema(name: str, declared: Any) -> Any:
         return None
     schema = schema_of(declared)
     if schema is None:
-        raise DefinitionError(f'the option {name}.schema needs an Arrow schema, or types such as {{"word": str, "price": "decimal(18,2)"}}')
+        raise DefinitionError(
+            f'the option {name}.schema needs an Arrow schema, or types such as {{"word": str, "price": "decimal(18,2)"}}'
+        )
     _check_query_columns(name, schema)
     return schema
 
@@ -424,9 +476,13 @@ def _check_query_columns(name: str, fields: Iterable[Any]) -> None:
         if pa.types.is_duration(kind):
             raise DefinitionError(f"a query cannot read the durations in {path}: convert them with total_seconds()")
         if "pandas.period" in f"{kind} {field.metadata}":  # The type is only in the metadata until pandas registers it.
-            raise DefinitionError(f"a query cannot read the periods in {path}: convert them with to_timestamp(), or to text")
+            raise DefinitionError(
+                f"a query cannot read the periods in {path}: convert them with to_timestamp(), or to text"
+            )
         if pa.types.is_decimal(kind) and kind.precision > 38:
-            raise DefinitionError(f"a query cannot read the decimals in {path}, which need more than 38 digits: round them")
+            raise DefinitionError(
+                f"a query cannot read the decimals in {path}, which need more than 38 digits: round them"
+            )
         _check_query_columns(path, [kind.field(index) for index in range(kind.num_fields)])
 
 
@@ -453,9 +509,15 @@ def write_groups(compression: str, groups: Iterator[tuple]) -> Iterator[bytes]:
 def _directory(name: str, value: Any) -> str:
     """Names a directory as Hive and Spark do."""
     text = "__HIVE_DEFAULT_PARTITION__" if value is None else str(value).lower() if type(value) is bool else str(value)
-    if isinstance(value, (bytes, list, dict)) or (value is not None and text in ("", "NULL", "__HIVE_DEFAULT_PARTITION__")):
-        raise DefinitionError(f"the value {describe(value)} of the column '{name}' cannot name a directory: replace it, or use None")
-    escape = functools.partial(re.sub, r"""[\0-\x1f\x7f"#%'*/:=?\\{[\]^]""", lambda match: urllib.parse.quote(match[0], safe=""))
+    if isinstance(value, (bytes, list, dict)) or (
+        value is not None and text in ("", "NULL", "__HIVE_DEFAULT_PARTITION__")
+    ):
+        raise DefinitionError(
+            f"the value {describe(value)} of the column '{name}' cannot name a directory: replace it, or use None"
+        )
+    escape = functools.partial(
+        re.sub, r"""[\0-\x1f\x7f"#%'*/:=?\\{[\]^]""", lambda match: urllib.parse.quote(match[0], safe="")
+    )
     return f"{escape(name)}={escape(text)}"
 
 
@@ -463,7 +525,9 @@ def partition(names: list[str], tables: Iterator[Any]) -> Iterator[tuple]:
     """Yields the rows for each directory, without the columns that name it."""
     for table in (table for table in tables if len(table)):
         if not set(names) < set(table.schema.names):
-            raise DefinitionError(f"partition_by needs some, but not all, of the columns {table.schema.names}, and not {names}")
+            raise DefinitionError(
+                f"partition_by needs some, but not all, of the columns {table.schema.names}, and not {names}"
+            )
         indexes: dict[tuple, list] = {}
         for index, key in enumerate(zip(*[table[name].to_pylist() for name in names])):
             indexes.setdefault(key, []).append(index)
@@ -489,7 +553,11 @@ def schema_of(declared: Any) -> Any:
         if isinstance(kind, pa.DataType):
             return kind
         size = re.fullmatch(r"decimal\((\d+), ?(\d+)\)", _columns.schema_of(kind))
-        return pa.decimal128(int(size[1]), int(size[2])) if size and int(size[1]) <= 38 else _PLAIN_TYPES[_columns.schema_of(kind)]
+        return (
+            pa.decimal128(int(size[1]), int(size[2]))
+            if size and int(size[1]) <= 38
+            else _PLAIN_TYPES[_columns.schema_of(kind)]
+        )
 
     if isinstance(declared, pa.Schema):
         return declared
@@ -527,7 +595,12 @@ def _to_numpy(column: Any) -> Any:
     if _kind(column.type) == "list" and not column.null_count and len(set(column.value_lengths().to_pylist())) == 1:
         flat = _to_numpy(column.flatten())
         return flat.reshape(len(column), len(flat) // len(column), *flat.shape[1:])
-    if (column.null_count and pa.types.is_integer(column.type)) or _kind(column.type) in ("instant", "list", "struct", "map"):
+    if (column.null_count and pa.types.is_integer(column.type)) or _kind(column.type) in (
+        "instant",
+        "list",
+        "struct",
+        "map",
+    ):
         return np.fromiter(column.to_pylist(), object, len(column))
     return np.array(column.to_numpy(zero_copy_only=False))
 
@@ -538,7 +611,9 @@ def _from_column(name: str, values: Any) -> Any:
     if type(values).__name__ == "Series":
         return pa.Array.from_pandas(values)
     if type(values).__name__ != "ndarray" and not isinstance(values, (list, tuple)):
-        raise TypeError(f"the column '{name}' of a batch must be a list or a NumPy array, not a {type(values).__name__}")
+        raise TypeError(
+            f"the column '{name}' of a batch must be a list or a NumPy array, not a {type(values).__name__}"
+        )
     if isinstance(values, (list, tuple)) or values.dtype == object:
         return _column(name, list(values), None, False)
     if values.ndim == 1:
@@ -555,12 +630,18 @@ def as_table(batch: Any) -> Any:
         return batch if isinstance(batch, pa.Table) else pa.Table.from_batches([batch])
     if type(batch).__module__.split(".")[0] == "pandas" and type(batch).__name__ == "DataFrame":
         if not any(batch.index.names) and batch.index.dtype.kind not in "iu" and len(batch):
-            raise TypeError("a DataFrame has an index without a name, which would be lost: call reset_index(), or name it")
+            raise TypeError(
+                "a DataFrame has an index without a name, which would be lost: call reset_index(), or name it"
+            )
         named = batch.reset_index() if any(batch.index.names) else batch.copy()
         try:
             return pa.Table.from_pandas(named, preserve_index=False, nthreads=1).replace_schema_metadata()
         except pa.ArrowException as error:
-            setattr(error, "_jangada_advice", 'a column of a DataFrame needs values of one type, and no maps: convert it, or use format="arrow"')
+            setattr(
+                error,
+                "_jangada_advice",
+                'a column of a DataFrame needs values of one type, and no maps: convert it, or use format="arrow"',
+            )
             raise
     if isinstance(batch, Mapping):
         return pa.table({name: _from_column(name, values) for name, values in batch.items()})
@@ -587,7 +668,9 @@ def to_pandas(table: Any) -> Any:
     frame = table.to_pandas(integer_object_nulls=True, ignore_metadata=True, use_threads=False)
     for index, column in enumerate(table.columns):
         if column.null_count and pa.types.is_integer(column.type):
-            frame.isetitem(index, pd.array(column.to_pylist(), str(column.type).replace("ui", "UI").replace("in", "In")))
+            frame.isetitem(
+                index, pd.array(column.to_pylist(), str(column.type).replace("ui", "UI").replace("in", "In"))
+            )
     return frame
 
 
@@ -595,7 +678,9 @@ class Tables(_calls.Lists):
     """Describes batches that are Arrow tables."""
 
     record: Any = staticmethod(lambda table: table.to_pylist()[0])
-    describe: Any = staticmethod(lambda table: f"a batch of {len(table):,} rows that starts with {describe(table[:1].to_pylist()[0])}")
+    describe: Any = staticmethod(
+        lambda table: f"a batch of {len(table):,} rows that starts with {describe(table[:1].to_pylist()[0])}"
+    )
 
 
 class Frames(Tables):
@@ -606,7 +691,9 @@ class Arrays(Tables):
     arguments = staticmethod(lambda table: ({name: _to_numpy(table[name]) for name in table.schema.names},))
 
 
-def map_batches(caller: _calls.Caller, size: int, form: str, are_records: bool, items: Iterator[Any], *sides: Any) -> Iterator[Any]:
+def map_batches(
+    caller: _calls.Caller, size: int, form: str, are_records: bool, items: Iterator[Any], *sides: Any
+) -> Iterator[Any]:
     kind = {"arrow": Tables, "pandas": Frames, "numpy": Arrays}[form]
     for _, tables in caller.results(batches(size, are_records, items), sides, as_tables, kind):
         for table in tables:

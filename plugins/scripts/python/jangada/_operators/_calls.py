@@ -34,8 +34,13 @@ _ASYNC_FLAGS = 0x80 | 0x200
 _UNITS = {"": 1, "k": 10**3, "m": 10**6, "g": 10**9, "t": 10**12, "ki": 2**10, "mi": 2**20, "gi": 2**30, "ti": 2**40}
 #: What users of Ray Data try first.
 _EQUIVALENTS = {
-    "batch_size": "use size", "batch_format": "use format", "num_gpus": "use gpus",
-    **dict.fromkeys(("fn_args", "fn_kwargs", "fn_constructor_args", "fn_constructor_kwargs"), "pass functools.partial(function, arguments)"),
+    "batch_size": "use size",
+    "batch_format": "use format",
+    "num_gpus": "use gpus",
+    **dict.fromkeys(
+        ("fn_args", "fn_kwargs", "fn_constructor_args", "fn_constructor_kwargs"),
+        "pass functools.partial(function, arguments)",
+    ),
 }
 
 
@@ -91,7 +96,9 @@ def finished(result: Any) -> Any:
     """Refuses a coroutine, which a plain function has returned without awaiting it."""
     if type(result) is types.CoroutineType:
         result.close()
-        raise DefinitionError("a plain function has returned a coroutine: pass the async function itself, or functools.partial of it")
+        raise DefinitionError(
+            "a plain function has returned a coroutine: pass the async function itself, or functools.partial of it"
+        )
     return result
 
 
@@ -136,7 +143,12 @@ class Rejects:
             count += 1
             reason = error if isinstance(error, str) else f"{type(error).__name__}: {error}"
             check_limit(self.label, count, self.limit, reason)
-            entry = {"operator": str(self.label), "file": place.file, "offset": place.offset, "reason": reason[:_MAX_REJECT_LENGTH]}
+            entry = {
+                "operator": str(self.label),
+                "file": place.file,
+                "offset": place.offset,
+                "reason": reason[:_MAX_REJECT_LENGTH],
+            }
             task.rejects.append(((str(self.label), self.limit), {**entry, "record": _shown(item)}))
 
         return record
@@ -180,10 +192,15 @@ class Caller:
         identity: Distinguishes the remembered results of this function from others. It is set when the job is submitted.
     """
 
-    def __init__(self, function: Any, label: Label, options: Mapping[str, Any], is_located: bool, is_class: bool = False) -> None:
+    def __init__(
+        self, function: Any, label: Label, options: Mapping[str, Any], is_located: bool, is_class: bool = False
+    ) -> None:
         unknown = sorted(set(options) - set(Options.__annotations__))
         if unknown:
-            advice = _EQUIVALENTS.get(unknown[0]) or f"its options are {', '.join(Options.__annotations__)}, and for batches size and format"
+            advice = (
+                _EQUIVALENTS.get(unknown[0])
+                or f"its options are {', '.join(Options.__annotations__)}, and for batches size and format"
+            )
             raise DefinitionError(f"{label} has no option '{unknown[0]}': {advice}")
         self.function = function
         self.is_class = is_class
@@ -193,11 +210,15 @@ class Caller:
         self.rejects = Rejects.of(label, options)
         self.remember = options.get("remember", False)
         if not isinstance(self.remember, (bool, str)):
-            raise DefinitionError('remember finds results by the whole record: pass True, or a version such as "v1" to keep them after a fix')
+            raise DefinitionError(
+                'remember finds results by the whole record: pass True, or a version such as "v1" to keep them after a fix'
+            )
         self.identity = ""
         self.needs = {name: _count(options["resources"], name, 0, 1) for name in options.get("resources", ())}
         if type(options.get("gpus")) is float and 0 < options["gpus"] < 1:
-            raise DefinitionError(f"{label} cannot share a GPU with other tasks: use gpus=1, and larger batches to keep it busy")
+            raise DefinitionError(
+                f"{label} cannot share a GPU with other tasks: use gpus=1, and larger batches to keep it busy"
+            )
         if _count(options, "gpus", 0, 0):
             self.needs["gpu"] = options["gpus"]
         if "memory" in options:
@@ -212,7 +233,9 @@ class Caller:
         """Returns whether the function can simply be called."""
         return not (self.is_class or self.is_async or self.retries or self.rejects or self.remember)
 
-    def results(self, items: Iterable[Any], sides: tuple, convert: Callable[[Any], Any], kind: Any = None) -> Iterator[tuple]:
+    def results(
+        self, items: Iterable[Any], sides: tuple, convert: Callable[[Any], Any], kind: Any = None
+    ) -> Iterator[tuple]:
         """Yields each item with its result, in order, and leaves out the skipped items.
 
         Args:
@@ -256,8 +279,14 @@ class Caller:
             for item in items:
                 item = kind.keep(item) if self.is_async or self.retries or reject else item
                 key, known = memory.find(item) if memory else (None, None)
-                wait = self._start(call, convert, item, self.retries) if known is None else functools.partial(_Outcome, known[0])
-                window.append((item, key if known is None else None, wait, task.place() if self.is_located else Place()))
+                wait = (
+                    self._start(call, convert, item, self.retries)
+                    if known is None
+                    else functools.partial(_Outcome, known[0])
+                )
+                window.append(
+                    (item, key if known is None else None, wait, task.place() if self.is_located else Place())
+                )
                 if len(window) >= (self.calls_at_once * _WINDOW_FACTOR if self.is_async else 1):
                     yield from take()
             while window:
@@ -311,7 +340,9 @@ class Caller:
                 task.ticks += 1
                 try:
                     started = call()
-                    return _Outcome(convert([each async for each in started] if hasattr(started, "__aiter__") else await started))
+                    return _Outcome(
+                        convert([each async for each in started] if hasattr(started, "__aiter__") else await started)
+                    )
                 except Exception as error:
                     outcome = _Outcome(error=error)
                 except asyncio.CancelledError as error:  # Nothing here cancels a call, so the function has done it.
@@ -400,7 +431,11 @@ class _Memory:
             if content is not None:
                 self._next += 1
                 self._cached.append(_values.unpack(content))
-        known = next((entry[key] for entry in self._cached if entry.get(key)), None) or self._new.get(key) or self._retried(key)
+        known = (
+            next((entry[key] for entry in self._cached if entry.get(key)), None)
+            or self._new.get(key)
+            or self._retried(key)
+        )
         if known:
             _task.Counter("remembered").add()
         return key, (_values.unpack(known),) if known else None
@@ -423,7 +458,9 @@ class _Memory:
     def store(self) -> None:
         content = _values.pack(self._new)
         while self._new:
-            if self._store(f"{self._name}-{self._next}", content) == content:  # Another attempt may have taken the name.
+            if (
+                self._store(f"{self._name}-{self._next}", content) == content
+            ):  # Another attempt may have taken the name.
                 self._new = {}
             self._next += 1
         self._size = 0

@@ -68,11 +68,15 @@ def several(results: Iterable[Any]) -> list:
 def state_of_groups(function: Any, outcome: Callable = lambda result: result) -> Callable:
     """Like `state`, for a function of a key and its values. The copy gets the first values of a group."""
     return state(
-        lambda key, values, *sides: function(key, iter(values), *sides), lambda group: (group[0], group[1].peek()), outcome
+        lambda key, values, *sides: function(key, iter(values), *sides),
+        lambda group: (group[0], group[1].peek()),
+        outcome,
     )
 
 
-def state(function: Any, arguments: Callable = lambda record: (record,), outcome: Callable = lambda result: result) -> Callable:
+def state(
+    function: Any, arguments: Callable = lambda record: (record,), outcome: Callable = lambda result: result
+) -> Callable:
     """Returns a check that fails a task if a function has changed its variables, and gives two results for one record.
 
     Args:

@@ -100,9 +100,13 @@ class Copier:
         """Copies a class with its methods. The text and the hash of an object must not show its address."""
         self.has_state = True
         bases = tuple([self.copy(base) for base in kind.__bases__ if base is not object])
-        result = self._classes[kind] = type(kind.__name__, bases, {} if bases else {"__repr__": _refuse, "__hash__": None})
+        result = self._classes[kind] = type(
+            kind.__name__, bases, {} if bases else {"__repr__": _refuse, "__hash__": None}
+        )
         fields = dataclasses.fields(kind) if dataclasses.is_dataclass(kind) else ()
-        if not all(each.default_factory is dataclasses.MISSING or _is_harmless(each.default_factory) for each in fields):
+        if not all(
+            each.default_factory is dataclasses.MISSING or _is_harmless(each.default_factory) for each in fields
+        ):
             raise NotCopied
         for name, member in vars(kind).items():
             code = getattr(getattr(member, "__wrapped__", member), "__code__", None)
@@ -166,12 +170,16 @@ class Copier:
             vars(result).update(self.copy(vars(function)))
         for instruction in _instructions(function.__code__):
             operation, name = instruction.opname, instruction.argval
-            if operation in ("IMPORT_NAME", "LOAD_NAME") or (operation in ("LOAD_ATTR", "LOAD_METHOD") and name.startswith("__")):
+            if operation in ("IMPORT_NAME", "LOAD_NAME") or (
+                operation in ("LOAD_ATTR", "LOAD_METHOD") and name.startswith("__")
+            ):
                 raise NotCopied
             if operation in ("STORE_GLOBAL", "STORE_DEREF"):
                 self.has_state = True
             if operation == "LOAD_GLOBAL" and name not in variables:
-                variables[name] = self.copy(function.__globals__[name] if name in function.__globals__ else getattr(builtins, name))
+                variables[name] = self.copy(
+                    function.__globals__[name] if name in function.__globals__ else getattr(builtins, name)
+                )
         return result
 
 
@@ -184,8 +192,13 @@ def _instructions(code: types.CodeType) -> Iterator[dis.Instruction]:
 
 def _is_plain(kind: type) -> bool:
     """Returns whether a class is written in Python, and its objects keep all their state in a dict."""
-    return type(kind) is type and "__dict__" in vars(kind.__mro__[-2:][0]) and all(
-        each.__flags__ & _IS_HEAP_TYPE and "__slots__" not in vars(each) and "__new__" not in vars(each) for each in kind.__mro__[:-1]
+    return (
+        type(kind) is type
+        and "__dict__" in vars(kind.__mro__[-2:][0])
+        and all(
+            each.__flags__ & _IS_HEAP_TYPE and "__slots__" not in vars(each) and "__new__" not in vars(each)
+            for each in kind.__mro__[:-1]
+        )
     )
 
 

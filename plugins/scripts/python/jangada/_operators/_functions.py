@@ -64,7 +64,9 @@ class Chain(NamedTuple):
     labels: tuple
     is_checked: bool
 
-    def run(self, batches: Iterable[tuple[list, Sequence[int]]], sides: Sequence[list], samples: dict) -> Iterator[bytes]:
+    def run(
+        self, batches: Iterable[tuple[list, Sequence[int]]], sides: Sequence[list], samples: dict
+    ) -> Iterator[bytes]:
         """Passes batches of encoded records and their offsets through the functions, and yields encoded records."""
         from . import _checks
 
@@ -218,12 +220,16 @@ def csv_row(types: Mapping[str, Callable[[str], Any]]) -> Callable[[bytes], dict
         row = _text.loads(line)
         for name, convert in types.items():
             if name not in row:
-                raise DefinitionError(f"types names the column '{name}', but the file has the columns {describe(list(row))}")
+                raise DefinitionError(
+                    f"types names the column '{name}', but the file has the columns {describe(list(row))}"
+                )
             try:
                 row[name] = None if row[name] in ("", None) else convert(row[name])
             except (ArithmeticError, KeyError, ValueError) as error:
                 reason = "it is not a decimal number" if type(error).__name__ == "InvalidOperation" else error
-                raise ValueError(f"the value {describe(row[name])} of the column '{name}' cannot be converted: {reason}") from None
+                raise ValueError(
+                    f"the value {describe(row[name])} of the column '{name}' cannot be converted: {reason}"
+                ) from None
         return row
 
     return parse
@@ -235,7 +241,9 @@ def lists(records: Iterator[Any], size: int) -> Iterator[list]:
 
 
 def flat_map_calls(caller: _calls.Caller, kind: Any, items: Iterator[Any], *sides: Any) -> Iterator[Any]:
-    for _, results in caller.results(items, sides, lambda result: [_values.snapshot(each) for each in several("flat_map", result)], kind):
+    for _, results in caller.results(
+        items, sides, lambda result: [_values.snapshot(each) for each in several("flat_map", result)], kind
+    ):
         yield from results
 
 
@@ -448,7 +456,10 @@ def check(function: Any, may_be_async: bool = False) -> Any:
 
 def check_for_pairs(function: Any, owner: str = "pairs", form: str = "key, value: ..., or call items() first") -> Any:
     """Refuses a function of one tuple, as Spark has them."""
-    if getattr(getattr(function, "__code__", None), "co_argcount", 0) == 1 and not _flags(function) & _VARIABLE_ARGUMENTS_FLAG:
+    if (
+        getattr(getattr(function, "__code__", None), "co_argcount", 0) == 1
+        and not _flags(function) & _VARIABLE_ARGUMENTS_FLAG
+    ):
         raise DefinitionError(f"a function of {owner} gets two arguments: write lambda {form}")
     return function
 

@@ -11,6 +11,7 @@ from .._errors import DefinitionError, describe
 #: Reads the entry with a name, or creates it if a content is given. Returns the content of the entry, or None.
 Store = Callable[[str, Optional[bytes]], Optional[bytes]]
 
+
 class Label(str):
     """Names an operator and its line. It is not part of the hash of a function, so lines may move before a resume."""
 
@@ -22,7 +23,11 @@ class Place(NamedTuple):
     offset: int | None = None
 
     def __str__(self) -> str:
-        return "" if self.file is None else f" (file {self.file}{'' if self.offset is None else f', offset {self.offset}'})"
+        return (
+            ""
+            if self.file is None
+            else f" (file {self.file}{'' if self.offset is None else f', offset {self.offset}'})"
+        )
 
 
 class Task:
@@ -100,7 +105,9 @@ class Counter:
     def add(self, amount: int = 1) -> None:
         """Adds to the counter. Call this in a function of the job, or in a thread that the function waits for."""
         if _current is None:
-            raise DefinitionError(f"counter '{self._name}' can be added to only in a function of the job, in the task's own process")
+            raise DefinitionError(
+                f"counter '{self._name}' can be added to only in a function of the job, in the task's own process"
+            )
         if not hasattr(amount, "__index__"):
             raise TypeError(f"counter '{self._name}' takes integers, not {describe(amount)}")
         with _counting:

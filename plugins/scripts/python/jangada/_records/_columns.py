@@ -41,9 +41,17 @@ def declared(kind: Any) -> Any:
         return next((each for each in arguments[1:] if isinstance(each, str)), None) or declared(arguments[0])
     if origin in (typing.Union, getattr(types, "UnionType", typing.Union), list) and len(arguments) == 1:
         return [declared(arguments[0])] if origin is list else declared(arguments[0])
-    if isinstance(kind, type) and (dataclasses.is_dataclass(kind) or issubclass(kind, (tuple, dict))) and kind not in (tuple, dict):
+    if (
+        isinstance(kind, type)
+        and (dataclasses.is_dataclass(kind) or issubclass(kind, (tuple, dict)))
+        and kind not in (tuple, dict)
+    ):
         hints = typing.get_type_hints(kind, include_extras=True)
-        kind = {each.name: hints[each.name] for each in dataclasses.fields(kind)} if dataclasses.is_dataclass(kind) else hints
+        kind = (
+            {each.name: hints[each.name] for each in dataclasses.fields(kind)}
+            if dataclasses.is_dataclass(kind)
+            else hints
+        )
     if isinstance(kind, Mapping):
         return {name: declared(each) for name, each in kind.items()}
     return [declared(each) for each in kind] if isinstance(kind, list) else kind
@@ -71,7 +79,9 @@ def schema_of(kind: Any) -> str:
         return f"list({schema_of(kind[0])})"
     if isinstance(kind, type) and kind in _SCHEMAS:
         return _SCHEMAS[kind]
-    raise DefinitionError(f"{kind!r} is not a type that can be stored: use str, int, float, bool, [TYPE] or {{NAME: TYPE}}")
+    raise DefinitionError(
+        f"{kind!r} is not a type that can be stored: use str, int, float, bool, [TYPE] or {{NAME: TYPE}}"
+    )
 
 
 def record_schema(columns: Mapping[str, Any], wrapper: str) -> str:
@@ -97,7 +107,9 @@ def typed(value: Any, kind: Any, column: str = "value") -> Any:
         return [typed(item, kind[0], column) for item in value]
     if value is not None and isinstance(kind, type):
         if kind is datetime.datetime and getattr(value, "tzinfo", None) is not None:
-            raise TypeError(f'{column!r} has a time zone, which the type datetime cannot store: declare it as "instant"')
+            raise TypeError(
+                f'{column!r} has a time zone, which the type datetime cannot store: declare it as "instant"'
+            )
         if type(value) is not kind and type(value) not in _OTHER_FORMS.get(kind, ()):
             raise TypeError(
                 f"{column!r} is declared as {kind.__name__}, but is the {type(value).__name__} {describe(value)}"

@@ -34,7 +34,9 @@ _MICROSECOND = datetime.timedelta(microseconds=1)
 _EPOCH = datetime.datetime(1970, 1, 1)
 _EPOCH_IN_UTC = _EPOCH.replace(tzinfo=datetime.timezone.utc)
 #: The libraries whose subclasses of built-in types compare as those types do.
-_KNOWN_LIBRARIES = frozenset("builtins collections datetime _datetime decimal enum numpy pandas pathlib pendulum uuid".split())
+_KNOWN_LIBRARIES = frozenset(
+    "builtins collections datetime _datetime decimal enum numpy pandas pathlib pendulum uuid".split()
+)
 
 #: The names of the classes that the job has shipped by value, by their ids, and the other classes that keys have had.
 _shipped_names: Mapping[int, str] = {}
@@ -134,7 +136,11 @@ def _number(number: Any) -> bytes:
     if side == b"=":
         return head
     exact = decimal.Decimal(number)
-    digits = struct.pack(">Q", exact.adjusted() + 2**63) + bytes([1 + each for each in exact.as_tuple().digits]).rstrip(b"\1") + b"\0"
+    digits = (
+        struct.pack(">Q", exact.adjusted() + 2**63)
+        + bytes([1 + each for each in exact.as_tuple().digits]).rstrip(b"\1")
+        + b"\0"
+    )
     return head + (digits.translate(_INVERTED) if number < 0 else digits)
 
 
@@ -157,12 +163,19 @@ def _time(key: Any) -> bytes:
 
 def _other(key: Any, sorts: bool) -> bytes:
     kind = type(key)
-    if kind.__module__ == "numpy" and getattr(key, "shape", None) == () and key.dtype.kind in "biufMm" and key.itemsize <= 8:
+    if (
+        kind.__module__ == "numpy"
+        and getattr(key, "shape", None) == ()
+        and key.dtype.kind in "biufMm"
+        and key.itemsize <= 8
+    ):
         if key.dtype.kind in "Mm" and type(key.item()) is int:  # Python has no unit this fine.
             nanoseconds = key.astype(key.dtype.kind + "8[ns]")
             if nanoseconds.astype(key.dtype) != key:
                 raise TypeError(f"the {kind.__name__} {describe(key)} cannot be a key: convert it with astype(str)")
-            return (b"e" if key.dtype.kind == "M" else b"i") + (nanoseconds.astype("int64").item() + 2**79).to_bytes(10, "big")
+            return (b"e" if key.dtype.kind == "M" else b"i") + (nanoseconds.astype("int64").item() + 2**79).to_bytes(
+                10, "big"
+            )
         return b"4" if key.dtype.kind in "Mm" and key.item() is None else _nested(key.item(), sorts)
     if isinstance(key, uuid.UUID):
         return b"u" + key.bytes
@@ -182,7 +195,10 @@ def _other(key: Any, sorts: bool) -> bytes:
 def _compares_itself(kind: type, sorts: bool) -> bool:
     """Returns whether a class compares its objects in a way that its built-in base does not tell. A dataclass does."""
     owners = [next(each for each in kind.__mro__ if name in vars(each)) for name in _comparisons(sorts)]
-    return any(each.__module__.partition(".")[0] not in _KNOWN_LIBRARIES or hasattr(each, "__dataclass_params__") for each in owners)
+    return any(
+        each.__module__.partition(".")[0] not in _KNOWN_LIBRARIES or hasattr(each, "__dataclass_params__")
+        for each in owners
+    )
 
 
 def _comparisons(sorts: bool) -> tuple:

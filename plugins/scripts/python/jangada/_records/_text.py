@@ -41,7 +41,11 @@ def _plain(value: Any) -> Any:
         return {each.name: getattr(value, each.name) for each in dataclasses.fields(value)}
     if type(value).__module__ == "numpy":
         return value.astype(str).tolist() if value.dtype.kind == "M" else value.tolist()
-    advice = "convert it with sorted()" if isinstance(value, (set, frozenset)) else "convert it with map, or use write_parquet"
+    advice = (
+        "convert it with sorted()"
+        if isinstance(value, (set, frozenset))
+        else "convert it with map, or use write_parquet"
+    )
     raise TypeError(f"the {type(value).__name__} {describe(value)} has no form in JSON: {advice}")
 
 
@@ -63,7 +67,9 @@ def dumps(value: Any) -> bytes:
 def _iso(parse: Callable[[str], Any]) -> Callable[[str], Any]:
     def fraction(match: re.Match) -> str:
         if match[1][6:].strip("0"):
-            raise ValueError(f"the time {match.string} has nanoseconds, which Python lacks: read the file with pyarrow and pandas")
+            raise ValueError(
+                f"the time {match.string} has nanoseconds, which Python lacks: read the file with pyarrow and pandas"
+            )
         return "." + match[1][:6].ljust(6, "0")
 
     return lambda text: parse(_FRACTION.sub(fraction, text).replace("Z", "+00:00"))
@@ -140,4 +146,6 @@ def _column(value: Any) -> str:
         return value.isoformat()
     if type(value).__module__ == "numpy" and value.shape == ():
         return _column(bool(value)) if value.dtype.kind == "b" else str(value)
-    raise TypeError(f"the {type(value).__name__} {describe(value)} has no text form: format it with map, or use write_json")
+    raise TypeError(
+        f"the {type(value).__name__} {describe(value)} has no text form: format it with map, or use write_json"
+    )

@@ -52,7 +52,9 @@ def register(definitions: dict[str, Any]) -> None:
 
 def definition(name: str) -> Any:
     if name not in _definitions:
-        raise DefinitionError(f"stored records have the class {name}, which the job no longer uses: resume it with --from-step 1")
+        raise DefinitionError(
+            f"stored records have the class {name}, which the job no longer uses: resume it with --from-step 1"
+        )
     return _definitions[name]
 
 
@@ -86,7 +88,9 @@ class BasePickler(cloudpickle.Pickler):
     key, and ``dataclasses.asdict`` would return nothing. Later versions still copy ``MISSING``.
     """
 
-    dispatch_table = collections.ChainMap({itertools.count: _reduce_count} if sys.version_info >= (3, 14) else {}, cloudpickle.Pickler.dispatch_table)
+    dispatch_table = collections.ChainMap(
+        {itertools.count: _reduce_count} if sys.version_info >= (3, 14) else {}, cloudpickle.Pickler.dispatch_table
+    )
 
     def reducer_override(self, value: Any) -> Any:
         if id(value) in _MARKERS:
@@ -94,7 +98,9 @@ class BasePickler(cloudpickle.Pickler):
         reduced = super().reducer_override(value)
         maker = "" if reduced is NotImplemented else reduced[0].__name__
         if maker == "_make_skeleton_enum":
-            members = {each.name: {name: item for name, item in vars(each).items() if name != "__objclass__"} for each in value}
+            members = {
+                each.name: {name: item for name, item in vars(each).items() if name != "__objclass__"} for each in value
+            }
             return (*reduced[:2], (reduced[5], reduced[2], members), None, None, _set_enum_state)
         if maker == "_make_skeleton_class":
             self.prepare_namespace(value, reduced[1][3])

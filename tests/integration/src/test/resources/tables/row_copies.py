@@ -50,7 +50,9 @@ def check():
     for name in ("arrow", "empty", "int96", "duck"):
         original, copy = f"{directory}/{name}.parquet", f"{directory}/out/{name}"
         assert pq.read_table(copy).schema == pq.read_table(original).schema, (name, pq.read_table(copy).schema)
-        assert pq.read_table(copy).to_string(preview_cols=99) == pq.read_table(original).to_string(preview_cols=99) or all(
+        assert pq.read_table(copy).to_string(preview_cols=99) == pq.read_table(original).to_string(
+            preview_cols=99
+        ) or all(
             a.to_pylist() == b.to_pylist() if pa.types.is_dictionary(a.type) else a.equals(b)
             for a, b in zip(pq.read_table(copy).columns, pq.read_table(original).columns)
         ), name
@@ -58,7 +60,9 @@ def check():
             left, right = duckdb.read_parquet(original), duckdb.read_parquet(parts)
             assert (left.columns, left.types) == (right.columns, right.types), (parts, right.types)
             assert len(left) == len(right) and len(left.except_(right)) == 0, parts
-    assert duckdb.sql(f"select count(*) from '{directory}/out/arrow/*.parquet' where uint32 > 5 and uint64 > 5").fetchone() == (1,)
+    assert duckdb.sql(
+        f"select count(*) from '{directory}/out/arrow/*.parquet' where uint32 > 5 and uint64 > 5"
+    ).fetchone() == (1,)
 
 
 write() if sys.argv[1] == "write" else check()
