@@ -33,6 +33,7 @@ command -v debootstrap >/dev/null || fail "debootstrap is not installed: apt-get
 [ "$(id -u)" = 0 ] || fail "debootstrap needs root: run this with sudo"
 
 # Use the same mirror as this machine's apt, or debootstrap's default.
+# shellcheck disable=SC2016 # apt-get expands $(SITE).
 mirror=${JANGADA_DEBIAN_MIRROR:-$(apt-get indextargets --format '$(SITE)' 'Codename: '"$suite" 2>/dev/null | head -n 1)}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -81,7 +81,7 @@ worker() {
       *) continue ;; # this master does not know a leader
     esac
     # The response is a JSON list. Keep the text between this worker's id and the next id.
-    BODY=${BODY#*\"id\":\"$id\"}
+    BODY=${BODY#*\"id\":\""$id"\"}
     BODY=${BODY%%\"id\":*}
     case $BODY in
       *'"attached":true'*) say "attached, according to $address" 0 ;;

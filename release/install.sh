@@ -38,6 +38,7 @@ parse() {
     done
     case $version in @*) die 'this is the template of the script: run "mvn -Prelease", and then release/target/files/install.sh' ;; esac
     # The shell does not expand the tilde in --prefix=~/x.
+    # shellcheck disable=SC2088 # The pattern matches a tilde that the caller's shell has not expanded.
     case $prefix in '~' | '~/'*) prefix=$HOME${prefix#?} ;; '') die 'HOME is not set: pass --prefix DIRECTORY' ;; esac
     # A class path cannot contain a colon.
     case $prefix in *:*) die "Java cannot run from $prefix, which contains a colon: choose another --prefix" ;; esac
@@ -135,7 +136,7 @@ main() {
     echo "Installed Jangada $version in $home."
     case :$PATH: in
         *:"$prefix/bin":*) ;;
-        *) printf 'Add it to your PATH:\n\n    export PATH="%s:$PATH"\n\n' "$prefix/bin" ;;
+        *) printf 'Add it to your PATH:\n\n    export PATH="%s"\n\n' "$prefix/bin:\$PATH" ;;
     esac
     echo 'To start a project, run "jangada init maven". There are also templates for gradle, kotlin and python.'
 }

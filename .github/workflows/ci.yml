@@ -14,6 +14,16 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  # .ci/run does this too, but only after the build. This job gives the answer within a minute.
+  lint:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Check the Python code and the shell scripts
+        run: tests/install-tools ruff shellcheck && .ci/lint
+
   verify:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

@@ -43,7 +43,7 @@ say() { [ "$1" = "${said:-}" ] || echo "$(date +%T) $1"; said=$1; }
 
 for app in "$@"; do
   begun=false
-  while read -r step rest < <(next_step "$app") && [ "$step" != done ]; do
+  while read -r step rest < <(next_step "$app") && [ "$step" != 'done' ]; do
     if [ "$step" = evict ]; then
       begun=true pod=${rest% *}
       # An eviction respects the disruption budget. The uid keeps it from hitting the pod's successor.
@@ -59,6 +59,6 @@ for app in "$@"; do
     fi
     sleep 2
   done
-  [ "$step" = done ] || { echo "cannot tell the state of $app"; exit 1; }
+  [ "$step" = 'done' ] || { echo "cannot tell the state of $app"; exit 1; }
   say "$app is up to date"
 done

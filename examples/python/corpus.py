@@ -38,15 +38,12 @@ def to_row(document: dict) -> dict:
 
 def define(job: JobBuilder) -> None:
     good = job.read_json().filter(lambda document: rules.is_good(document["text"]))
-    sketches = good.map(
-        lambda document: (document["id"], rules.digest(document["text"]), rules.bands(document["text"]))
-    )
+    sketches = good.map(lambda each: (each["id"], rules.digest(each["text"]), rules.bands(each["text"])))
 
     # The texts stay where they are. Only their hashes are shuffled.
     unique = sketches.key_by(lambda sketch: sketch[1]).min().values()
-    links = unique.flat_map_to_pairs(lambda sketch: [(band, sketch[0]) for band in sketch[2]]).reduce_groups(
-        links_to_first
-    )
+    bands = unique.flat_map_to_pairs(lambda sketch: [(band, sketch[0]) for band in sketch[2]])
+    links = bands.reduce_groups(links_to_first)
     kept = unique.map(lambda sketch: sketch[0]).anti_join(later_members(job, links), int, int)
 
     rows = good.semi_join(kept, lambda document: document["id"], int).map(to_row)

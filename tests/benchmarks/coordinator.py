@@ -1,4 +1,7 @@
-"""Measures the cost of scheduling on a real cluster. It uses only the command line, so it works for any commit. It needs Linux."""
+"""Measures the cost of scheduling on a real cluster.
+
+It uses only the command line, so it works for any commit. It needs Linux.
+"""
 
 import os
 import subprocess

@@ -1,19 +1,22 @@
 """The inputs and programs of the comparison. Programs.java has the Jangada version of each program.
 
-The programs follow the H2O database benchmark, ClickBench and the One Billion Row Challenge. They vary the number of groups, the type of the
-key, the selectivity and the width of the rows. DuckDB generates the inputs from hashes of the row number, so every run has the same data.
+The programs follow the H2O database benchmark, ClickBench and the One Billion Row Challenge. They vary the number of
+groups, the type of the key, the selectivity and the width of the rows. DuckDB generates the inputs from hashes of the
+row number, so every run has the same data.
 """
 
 from dataclasses import dataclass, field
 
 
 def _draw(salt, count):
-    return f"(hash(hash(i) + {salt}) % ({count})::UBIGINT)"  # Without the cast, the remainder has 128 bits and is 70 times slower.
+    # Without the cast, the remainder has 128 bits and is 70 times slower.
+    return f"(hash(hash(i) + {salt}) % ({count})::UBIGINT)"
 
 
 _SALES = f"""
     SELECT i AS id, 'shop' || {_draw(1, 100)} AS shop, 'member' || {_draw(2, "{rows} // 100 + 1")} AS member,
-        {_draw(3, "{rows} // 4")}::BIGINT AS customer, {_draw(4, 10_000)}::INT AS product, {_draw(5, 10)}::INT + 1 AS quantity,
+        {_draw(3, "{rows} // 4")}::BIGINT AS customer, {_draw(4, 10_000)}::INT AS product,
+        {_draw(5, 10)}::INT + 1 AS quantity,
         ({_draw(6, 100_000)} / 100)::DECIMAL(9, 2) AS price, {_draw(7, 100_000_000)} / 1e6 AS score,
         DATE '2025-01-01' + {_draw(8, 365)}::INT AS day,
         'https://example.org/' || {_draw(9, 50)} || '/item/' || {_draw(10, 100_000)} AS url
@@ -30,15 +33,19 @@ INPUTS = {
     "products.parquet": "SELECT i::INT AS product, 'product ' || i AS name FROM range(10000) rows(i)",
     "customers.parquet": f"SELECT i AS customer, 'customer ' || i AS name, {_draw(1, 50)}::INT AS region"
     " FROM range({rows} // 4) rows(i) ORDER BY hash(i)",
-    "readings.csv": f"SELECT 'station ' || {_draw(1, 400)} AS station, ({_draw(2, 1000)}::INT - 400) / 10 AS degrees FROM range({{rows}}) rows(i)",
-    "edges.csv": f"SELECT {_draw(1, '{rows} // 10')} AS source, {_draw(2, '{rows} // 10')} AS target FROM range({{rows}} * 3 // 10) rows(i)",
-    "text.txt": f"SELECT concat_ws(' ', {', '.join(_WORD.format(_draw(k, 10**9)) for k in range(20))}) FROM range({{rows}} // 10) rows(i)",
+    "readings.csv": f"SELECT 'station ' || {_draw(1, 400)} AS station, ({_draw(2, 1000)}::INT - 400) / 10 AS degrees"
+    " FROM range({rows}) rows(i)",
+    "edges.csv": f"SELECT {_draw(1, '{rows} // 10')} AS source, {_draw(2, '{rows} // 10')} AS target"
+    " FROM range({rows} * 3 // 10) rows(i)",
+    "text.txt": f"SELECT concat_ws(' ', {', '.join(_WORD.format(_draw(k, 10**9)) for k in range(20))})"
+    " FROM range({rows} // 10) rows(i)",
     "lines.txt": "SELECT md5(i::TEXT) || ' ' || rpad(i::TEXT, 66, 'x') FROM range({rows} // 10) rows(i)",
 }
 
 #: The columns of CSV and JSON files. Every system is told them, as a Java record tells Jangada.
 COLUMNS = {
-    "sales.csv": "shop STRING, member STRING, customer BIGINT, product INT, quantity INT, price DECIMAL(9,2), score DOUBLE, day DATE",
+    "sales.csv": "shop STRING, member STRING, customer BIGINT, product INT, quantity INT, price DECIMAL(9,2),"
+    " score DOUBLE, day DATE",
     "sales.json": "id BIGINT, shop STRING, member STRING, score DOUBLE, day DATE",
     "readings.csv": "station STRING, degrees DOUBLE",
     "edges.csv": "source BIGINT, target BIGINT",
@@ -69,7 +76,8 @@ _COMPONENTS = (
     + 10
     * """
     CREATE OR REPLACE TABLE labels AS SELECT node, least(label, offer) AS label FROM labels
-    JOIN (SELECT target AS node, min(label) AS offer FROM labels JOIN links ON source = node GROUP BY target) USING (node);"""
+    JOIN (SELECT target AS node, min(label) AS offer FROM labels JOIN links ON source = node GROUP BY target)
+    USING (node);"""
     + "FROM labels"
 )
 _WORDS = "SELECT word, count(*) FROM (SELECT {} AS word FROM text) words GROUP BY word"
@@ -92,7 +100,8 @@ PROGRAMS = [
         "stations",
         "Minimum, average and maximum for 400 keys, from rows of two columns",
         ["readings.csv"],
-        "SELECT station, min(degrees) AS low, avg(degrees) AS mean, max(degrees) AS high FROM readings GROUP BY station",
+        "SELECT station, min(degrees) AS low, avg(degrees) AS mean, max(degrees) AS high FROM readings GROUP BY"
+        " station",
     ),
     Program(
         "distinct",
@@ -117,7 +126,8 @@ PROGRAMS = [
         "unique-groups",
         "Count and sum of a fifth of the rows; nearly every row is a group",
         ["sales.parquet"],
-        "SELECT customer, product, count(*) AS n, sum(score) AS score FROM sales WHERE quantity <= 2 GROUP BY customer, product",
+        "SELECT customer, product, count(*) AS n, sum(score) AS score FROM sales WHERE quantity <= 2 GROUP BY"
+        " customer, product",
         max_rows=10**7,
     ),
     Program(
@@ -137,22 +147,24 @@ PROGRAMS = [
         "top-per-key",
         "The top 2 rows of each key, with a key for every 100 rows",
         ["sales.parquet"],
-        "SELECT member, score FROM (SELECT member, score, row_number() OVER (PARTITION BY member ORDER BY score DESC) AS place"
-        " FROM sales) ranked WHERE place <= 2",
+        "SELECT member, score FROM (SELECT member, score, row_number() OVER (PARTITION BY member ORDER BY score DESC)"
+        " AS place FROM sales) ranked WHERE place <= 2",
         max_rows=10**7,
     ),
     Program(
         "selective",
         "Nine columns of one row in 800",
         ["sales.parquet"],
-        "SELECT id, shop, member, product, quantity, price, score, day, url FROM sales WHERE shop = 'shop7' AND url LIKE '%/5%'",
+        "SELECT id, shop, member, product, quantity, price, score, day, url FROM sales WHERE shop = 'shop7' AND url"
+        " LIKE '%/5%'",
         max_rows=10**7,
     ),
     Program(
         "small-join",
         "A fifth of the rows joined with 10,000 rows; eight columns written",
         ["sales.parquet", "products.parquet"],
-        "SELECT id, shop, member, name, quantity, score, day, url FROM sales JOIN products USING (product) WHERE quantity <= 2",
+        "SELECT id, shop, member, name, quantity, score, day, url FROM sales JOIN products USING (product) WHERE"
+        " quantity <= 2",
         max_rows=10**7,
     ),
     Program(

@@ -1,4 +1,4 @@
-"""The exceptions of the package, and the form of a value in their messages."""
+"""The exceptions of the package, and the parts of their messages."""
 
 from __future__ import annotations
 
@@ -13,6 +13,16 @@ _short.maxlist = _short.maxdict = 12
 def describe(value: Any) -> str:
     """Returns the start of a value's representation, for messages."""
     return _short.repr(value)
+
+
+def advise(error: Any, advice: str) -> None:
+    """Attaches a remedy to an exception of any class. The report of the failed task shows it."""
+    error._jangada_advice = advice
+
+
+def blame(error: Any, subject: str) -> None:
+    """Notes the input on which an exception was raised. The report of the failed task names it."""
+    error._jangada_subject = subject
 
 
 class DefinitionError(Exception):

@@ -32,14 +32,15 @@ def _jangada_start():
                 os.environ.setdefault(name, value)
     elif settings["environment"] and settings["reads_environment"]:
         refuse(
-            "a function reads environment variables, but the script that had them has ended: repeat its command with --resume"
+            "a function reads environment variables, but the script that had them has ended: repeat its command with"
+            " --resume"
         )
     version = "%d.%d" % sys.version_info[:2]
     if version != settings["python"]:
         refuse(
-            "the job was submitted with Python %s, but %s on the worker is Python %s, which cannot run its pickled functions: start the"
-            " workers with the same version on their PATH, name another interpreter of theirs with --python, or bring one with --environment"
-            % (settings["python"], sys.executable, version)
+            "the job was submitted with Python %s, but %s on the worker is Python %s, which cannot run its pickled"
+            " functions: start the workers with the same version on their PATH, name another interpreter of theirs"
+            " with --python, or bring one with --environment" % (settings["python"], sys.executable, version)
         )
     from jangada import _worker
 

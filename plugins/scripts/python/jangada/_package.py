@@ -14,6 +14,9 @@ def contains(file: str) -> bool:
 
 
 def any_copy_contains(file: str) -> bool:
-    """Like `contains`, but also for a function that was pickled by value, which has the path of the submitter's package."""
+    """Like `contains`, but for any copy of the package.
+
+    A function that was pickled by value has the path of the submitter's copy.
+    """
     _, found, rest = file.rpartition(f"{os.sep}jangada{os.sep}")
     return bool(found) and os.path.isfile(os.path.join(DIRECTORY, rest))

@@ -148,8 +148,9 @@ def _check_libraries(versions: dict) -> None:
             found = "not installed"
         if found != wanted and (wanted is not None or found == "not installed"):
             raise DefinitionError(
-                f"the job was submitted with {library} {wanted or 'installed'}, but for {sys.executable} on the worker it is {found}:"
-                " install the same version there, name another interpreter with --python, or bring one with --environment"
+                f"the job was submitted with {library} {wanted or 'installed'}, but for {sys.executable} on the worker"
+                f" it is {found}: install the same version there, name another interpreter with --python, or bring one"
+                " with --environment"
             )
 
 
@@ -166,9 +167,15 @@ def definitions() -> dict:
 
 def _advice(error: BaseException) -> str:
     if isinstance(error, ModuleNotFoundError):
-        return f" for {sys.executable}: install it on every worker and use --python, bring it with --environment, or ship it with --file"
+        return (
+            f" for {sys.executable}: install it on every worker and use --python, bring it with --environment, or ship"
+            " it with --file"
+        )
     if isinstance(error, FileNotFoundError):
-        return " (a task sees only shipped files in its directory: add --file PATH or connect(files=...), or put the file into a package)"
+        return (
+            " (a task sees only shipped files in its directory: add --file PATH or connect(files=...), or put the"
+            " file into a package)"
+        )
     if isinstance(error, MemoryError):
         return " (the task has run out of memory: use smaller batches, or more memory)"
     if isinstance(error, (TypeError, AttributeError)) and "pyarrow.lib." in str(error):
@@ -217,7 +224,8 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
         text = f"the job's code called sys.exit({error.code!r}), which would cut off the output"
     users = [frame for frame in frames if not frame.filename.startswith((sys.prefix, sys.base_prefix))]
     if users:
-        text += f", at {'cell' if 'ipykernel' in users[-1].filename else os.path.basename(users[-1].filename)}:{users[-1].lineno}"
+        source, line = users[-1].filename, users[-1].lineno
+        text += f", at {'cell' if 'ipykernel' in source else os.path.basename(source)}:{line}"
     if hasattr(error, "_jangada_subject"):
         text += f", on {error._jangada_subject}"
     elif type(error) is not DefinitionError:

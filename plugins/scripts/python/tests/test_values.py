@@ -433,7 +433,8 @@ def keep(line, default=1):
     "Text."
     print(os.environ["MODEL"], os.getenv("API_KEY"))
     import lazy
-    return line in WORDS and line in {"x", "y"} and helpers.size(line) > CONFIG.limit and PATTERN and lazy.ON and vars(settings)["RATE"]
+    is_known = line in WORDS and line in {"x", "y"}
+    return is_known and helpers.size(line) > CONFIG.limit and PATTERN and lazy.ON and vars(settings)["RATE"]
 print(_reach.Reach().digest(keep))
 """
         files = {

@@ -82,7 +82,8 @@ class CopiesTest(ProgramTest):
     def test_class_behaves_the_same_in_another_process(self):
         self.lines(
             CLASSES
-            + "from jangada._code import _restore\nopen('job.pickle', 'wb').write(_restore.dumps([describe], {}, [])[0])"
+            + "from jangada._code import _restore\nopen('job.pickle', 'wb').write(_restore.dumps([describe], {},"
+            " [])[0])"
         )
         self.assertEqual(
             self.lines("import pickle\nprint(pickle.load(open('job.pickle', 'rb')).chains[0](0))"), [DESCRIPTION]
@@ -104,7 +105,8 @@ for fields in (["user"], ["order"]):
 """
         records = self.lines(program) + self.lines(program)
         keys = self.lines(
-            f"from jangada._records import _keys, _values\nfor each in {records}: print(_keys.encode(_values.unpack(bytes.fromhex(each))))"
+            f"from jangada._records import _keys, _values\nfor each in {records}:"
+            " print(_keys.encode(_values.unpack(bytes.fromhex(each))))"
         )
         self.assertEqual([keys.index(each) for each in keys], [0, 1, 0, 1])
 

@@ -1,5 +1,6 @@
 # Shell functions that stand in for what the hosts of the test bed lack. FirstClusterIT puts them before each block of
 # docs/tutorials/first-cluster.md. SHARED is the bed's shared directory; its subdirectory "debian" is a copy of release/debian.
+# shellcheck shell=bash
 
 apt-get() {
     case $* in

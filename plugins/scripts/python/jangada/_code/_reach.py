@@ -30,6 +30,8 @@ from .._records._values import PROTOCOL, SCALARS, BasePickler
 
 _ATOMS = SCALARS | {bytes, complex, type(...), type(NotImplemented)}
 _CACHED = type(functools.lru_cache(len))
+#: The generator behind the functions of the module random.
+_SHARED_RANDOM = random.random.__self__  # type: ignore[attr-defined]
 _SHIPPED_APART = ("jangada", "cloudpickle")
 _NEED_PYARROW = ("jangada._operators._arrow", "jangada._records._ipc")
 _STANDARD = tuple({os.path.join(os.path.realpath(sysconfig.get_path(name)), "") for name in ("stdlib", "platstdlib")})
@@ -43,8 +45,8 @@ _CREDENTIAL = re.compile(
 )
 #: The members of a class that do not affect what it computes.
 _DESCRIPTIONS = frozenset(
-    "__dict__ __weakref__ __doc__ __firstlineno__ __static_attributes__ __annotations__ __annotate_func__ __annotations_cache__"
-    " __slotnames__ __module__ _abc_impl".split()
+    "__dict__ __weakref__ __doc__ __firstlineno__ __static_attributes__ __annotations__ __annotate_func__"
+    " __annotations_cache__ __slotnames__ __module__ _abc_impl".split()
 )
 
 
@@ -126,7 +128,10 @@ def library_paths() -> list[str]:
 
 
 def own_path(name: str) -> str | None:
-    """Returns the file of one of the user's own modules, or the directory of a namespace package. It imports nothing."""
+    """Returns the file of one of the user's own modules, or the directory of a namespace package.
+
+    It imports nothing.
+    """
     top, *rest = name.split(".")
     if top in _SHIPPED_APART or top in ("", "__main__", "__mp_main__") or top in sys.builtin_module_names:
         return None
@@ -176,8 +181,9 @@ def check_unedited(name: str, path: str) -> None:
             and read(code).digest not in {read(each).digest for each in present}
         ):
             raise DefinitionError(
-                f"the function {code.co_name} in {path} has been edited since the module was imported, so tasks would run other"
-                f" code than this program: call importlib.reload({name}) and import its names again, or restart the program"
+                f"the function {code.co_name} in {path} has been edited since the module was imported, so tasks would"
+                f" run other code than this program: call importlib.reload({name}) and import its names again, or"
+                " restart the program"
             )
 
 
@@ -370,7 +376,7 @@ class _Walk:
             self.visit(value.func)
         elif kind is _CACHED:
             self.visit(value.__wrapped__)
-        elif value is os.environ or value is random.random.__self__ or isinstance(value, logging.Logger):  # type: ignore[attr-defined]
+        elif value is os.environ or value is _SHARED_RANDOM or isinstance(value, logging.Logger):
             self._note(kind.__name__)
         else:
             self._reduced(value, kind)
@@ -384,7 +390,8 @@ class _Walk:
 
     def _reduced(self, value: Any, kind: type) -> None:
         try:
-            reducer = BasePickler.dispatch_table.get(kind) or copyreg.dispatch_table.get(kind)  # type: ignore[attr-defined]
+            registered = copyreg.dispatch_table  # type: ignore[attr-defined]
+            reducer = BasePickler.dispatch_table.get(kind) or registered.get(kind)
             parts = reducer(value) if reducer else value.__reduce_ex__(PROTOCOL - 1)
         except Exception as error:
             reason = error if isinstance(error, DefinitionError) else f"it cannot be pickled ({error})"

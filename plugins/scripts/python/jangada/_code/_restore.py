@@ -1,7 +1,7 @@
 """Pickles a job with the state of its submitter, and restores both in a task.
 
-The script's own functions and classes are pickled by value. The user's other modules are shipped as files and imported. Their
-variables then get the values that they had in the submitter, where they may have been changed after the import.
+The script's own functions and classes are pickled by value. The user's other modules are shipped as files and imported.
+Their variables then get the values that they had in the submitter, where they may have been changed after the import.
 """
 
 from __future__ import annotations
@@ -33,8 +33,8 @@ class Job(NamedTuple):
     """The content of a job's pickle.
 
     Attributes:
-        variables: The module, the path of attributes, the hash and the value of each variable of the user's modules. If the
-            value cannot be pickled, the hash is None and the name of its type takes its place.
+        variables: The module, the path of attributes, the hash and the value of each variable of the user's modules. If
+            the value cannot be pickled, the hash is None and the name of its type takes its place.
     """
 
     chains: list
@@ -122,7 +122,7 @@ def _members(module: str, path: tuple, value: Any) -> Iterator[tuple[tuple, Any]
 
 
 def state(job: Job) -> list:
-    """Returns a value that changes when a task changes a variable of the user's modules, or imports a further one of them."""
+    """Returns a value that changes when a task imports one more of the user's modules, or changes their variables."""
     return [
         (path, _digest(value))
         for name in job.modules
@@ -144,7 +144,10 @@ def _is_patch(member: Any) -> bool:
 
 
 def dumps(chains: list, definitions: dict, modules: Iterable[str]) -> tuple[bytes, dict[str, dict[int, str]]]:
-    """Returns the pickle, and the source lines of the functions in it by file and number. A task cannot read those files."""
+    """Returns the pickle, and the source lines of the functions in it by file and number.
+
+    A task cannot read those files.
+    """
     variables, singletons = [], {}
     for module in (sys.modules[name] for name in modules if name in sys.modules):
         for path, value in _variables(module):
@@ -219,7 +222,10 @@ def _restore(module: str, path: tuple, digest: bytes | None, value: Any) -> None
 
 
 def load(content: bytes, is_first: bool) -> Job:
-    """Unpickles a job. The script's definitions become members of the main module, where pickle and multiprocessing find them."""
+    """Unpickles a job.
+
+    The script's definitions become members of the main module, where pickle and multiprocessing find them.
+    """
     job: Job = pickle.loads(content)
     if is_first:
         for variable in job.variables:

@@ -62,8 +62,8 @@ def listed(describe: Callable[[Aggregates[Any]], Any]) -> tuple[tuple, tuple]:
     return result._kinds, result._functions
 
 
-#: The exact sum of some floats is a list of a numerator, a denominator that is a power of two, and the sum of the infinities
-#: and NaNs. Ints and decimals are their own exact sums.
+#: The exact sum of some floats is a list of a numerator, a denominator that is a power of two, and the sum of the
+#: infinities and NaNs. Ints and decimals are their own exact sums.
 _EXACT = decimal.Context(prec=decimal.MAX_PREC, Emax=decimal.MAX_EMAX, Emin=decimal.MIN_EMIN, traps=[])
 
 

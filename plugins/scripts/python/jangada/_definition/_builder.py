@@ -42,7 +42,8 @@ class ReadOptions(TypedDict, total=False):
     """What a reader does with bad data.
 
     Attributes:
-        on_error: With ``"skip"``, a bad row or the rest of a damaged file is left out and listed in the output ``_rejects``.
+        on_error: With ``"skip"``, a bad row or the rest of a damaged file is left out and listed in the output
+            ``_rejects``.
         max_errors: The job fails if the reader skips more often than this. The default is 1,000.
     """
 
@@ -63,8 +64,8 @@ class TableOptions(ReadOptions, total=False):
 class Sources:
     """The methods that `JobBuilder` and `Session` share. Not thread-safe.
 
-    In a session, the arguments of a read method are paths, directories, glob patterns or URIs. In ``define``, they are the
-    names of the inputs that are given as ``NAME=PATH``, and without arguments the method reads the unnamed inputs.
+    In a session, the arguments of a read method are paths, directories, glob patterns or URIs. In ``define``, they are
+    the names of the inputs that are given as ``NAME=PATH``, and without arguments the method reads the unnamed inputs.
     """
 
     def __init__(self) -> None:
@@ -81,7 +82,8 @@ class Sources:
 
     def _collect(self, records: Node) -> list:
         raise DefinitionError(
-            f"{_plan.label()} needs a session, because define only describes a job: use jangada.connect(), or write the data set"
+            f"{_plan.label()} needs a session, because define only describes a job: use jangada.connect(), or write"
+            " the data set"
         )
 
     def _add(self, op: str, *inputs: Node, form: str = "records", **members: Any) -> Node:
@@ -148,10 +150,13 @@ class Sources:
         backslash_escapes: bool = False,
         **options: Unpack[TableOptions],
     ) -> DataSet[dict[str, Any]]:
-        """Reads each row of CSV files as a dict. As in the module csv, the values are strings unless `types` converts them.
+        """Reads each row of CSV files as a dict.
+
+        As in the module csv, the values are strings unless `types` converts them.
 
         Args:
-            types: A type or a function for some columns, as in ``{"price": Decimal, "day": date}``. An empty value is None.
+            types: A type or a function for some columns, as in ``{"price": Decimal, "day": date}``. An empty value is
+                None.
             columns: The names of the columns, for files without a header.
             encoding: UTF-8, or an encoding with one byte for each character.
             backslash_escapes: Whether a backslash escapes a quote, as in the files of Spark.
@@ -183,7 +188,8 @@ class Sources:
 
         Args:
             columns: The columns to read, or None for all.
-            use_pyarrow: Whether pyarrow decodes the files in the tasks, which is much faster. The default is True if it is installed.
+            use_pyarrow: Whether pyarrow decodes the files in the tasks, which is much faster. The default is True if it
+                is installed.
         """
         wanted = None if columns is None else names_of(columns)
         if not _tables.uses_pyarrow(use_pyarrow):
@@ -208,10 +214,12 @@ class Sources:
         """Returns the rows of a query in the SQL dialect of DuckDB as dicts. It needs pyarrow, and is experimental.
 
         Args:
-            tables: Each table by its name. It is a data set that `write_parquet` could write, a DataFrame or an Arrow table as `of`
-                takes them, or Parquet, CSV or JSON files. Files are much faster, because their rows do not pass through Python.
-            options: The options of ``jangada sql``, such as ``{"memory": "2GiB", "sales.nullstr": "NA"}``. For a data set,
-                ``"TABLE.schema"`` gives the columns as for `write_parquet`. A data set that may be empty needs that.
+            tables: Each table by its name. It is a data set that `write_parquet` could write, a DataFrame or an Arrow
+                table as `of` takes them, or Parquet, CSV or JSON files. Files are much faster, because their rows do
+                not pass through Python.
+            options: The options of ``jangada sql``, such as ``{"memory": "2GiB", "sales.nullstr": "NA"}``. For a data
+                set, ``"TABLE.schema"`` gives the columns as for `write_parquet`. A data set that may be empty needs
+                that.
         """
         _tables.uses_pyarrow(True)
         from .._operators import _arrow
@@ -234,8 +242,8 @@ class Sources:
                 files[name] = self._inputs([table])
             else:
                 raise DefinitionError(
-                    f"the table '{name}' of {_plan.label()} is a {type(table).__name__}: pass files, a DataFrame, or a data set of"
-                    " dicts from the same session, such as of(rows)"
+                    f"the table '{name}' of {_plan.label()} is a {type(table).__name__}: pass files, a DataFrame, or a"
+                    " data set of dicts from the same session, such as of(rows)"
                 )
         result = self._add(
             "query",
@@ -274,7 +282,10 @@ class Sources:
         return KeyedDataSet(self, self._call(objects, Function(_tables.loaded, _values.pack_pair), "pairs"))
 
     def of(self, records: Iterable[T]) -> DataSet[T]:
-        """Creates a data set from records in memory, or from the rows of a pandas or Arrow table. They may have 256 MiB."""
+        """Creates a data set from records in memory, or from the rows of a pandas or Arrow table.
+
+        They may have 256 MiB.
+        """
         if _is_table(records):
             from .._operators import _arrow
 
@@ -310,7 +321,8 @@ class Sources:
 
     def __reduce__(self) -> tuple:
         raise DefinitionError(
-            f"a function uses the {type(self).__name__}, which tasks do not have: get arguments and counters outside the function"
+            f"a function uses the {type(self).__name__}, which tasks do not have: get arguments and counters outside"
+            " the function"
         )
 
 
@@ -424,6 +436,7 @@ def build(define: Callable[[JobBuilder], object], arguments: Mapping[str, str]) 
     for node in reversed(job._nodes):
         if node not in used and not node.is_optional:
             raise DefinitionError(
-                f"the result of {node.label} is never used: each operator returns a new data set, so write it or remove the call"
+                f"the result of {node.label} is never used: each operator returns a new data set, so write it or"
+                " remove the call"
             )
     return _plan.Plan(job._sinks, not job._options.get("non_deterministic")), job._options

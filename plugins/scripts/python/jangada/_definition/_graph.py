@@ -39,7 +39,8 @@ from ._tables import Origin
 if TYPE_CHECKING:
     from typing_extensions import TypeVarTuple, Unpack
 
-    #: The broadcast variables after a function. Each stands for its value, so a type checker must accept it as anything.
+    #: The broadcast variables after a function. Each stands for its value, so a type checker must accept it as
+    #: anything.
     Sides = TypeVarTuple("Sides")
     from typing import Any as _Value
 else:
@@ -47,6 +48,8 @@ else:
     class _Value:
         pass
 
+
+_NO_ORIGIN = Origin()
 
 T = TypeVar("T")
 R = TypeVar("R")
@@ -105,7 +108,8 @@ _EQUIVALENTS = {
     ),
     **dict.fromkeys(
         ("cache", "persist", "materialize"),
-        "the data set as it is, because a job computes it only once; between actions, use write_parquet and read_parquet, or loop with iterate",
+        "the data set as it is, because a job computes it only once; between actions, use write_parquet and"
+        " read_parquet, or loop with iterate",
     ),
 }
 
@@ -156,7 +160,10 @@ class Broadcast(_Value, Generic[T]):
         self._convert = convert
 
     def then(self, function: Callable[[T], R]) -> Broadcast[R]:
-        """Returns a broadcast variable whose value is computed from this one once in each task, as in ``broadcast_list().then(set)``."""
+        """Returns a broadcast variable whose value is computed from this one once in each task.
+
+        For example, ``broadcast_list().then(set)`` is a set.
+        """
         convert = self._convert
         return Broadcast(self._node, lambda records: function(convert(records)))
 
@@ -198,7 +205,9 @@ class Iteration:
         return self
 
     def until(self, value: Counter | Broadcast[Any], condition: Callable[[Any], object]) -> None:
-        """Ends the loop after the first iteration in which a condition holds. The job fails if the loop reaches its limit first.
+        """Ends the loop after the first iteration in which a condition holds.
+
+        The job fails if the loop reaches its limit first.
 
         Args:
             value: A broadcast variable, or a counter, which then holds the count of this iteration only.
@@ -221,7 +230,7 @@ class _Elements:
     _FORM = "records"
     _PACK: Any = staticmethod(_values.pack)
 
-    def __init__(self, job: Owner, node: Node, origin: Origin = Origin()) -> None:
+    def __init__(self, job: Owner, node: Node, origin: Origin = _NO_ORIGIN) -> None:
         self._job = job
         self._node = node
         self._origin = origin
@@ -245,8 +254,8 @@ class _Elements:
         for side in sides:
             if not isinstance(side, Broadcast):
                 raise DefinitionError(
-                    f"{describe(side)} follows a function, but is no broadcast variable: use broadcast_list() or broadcast_map() for a"
-                    " data set, and a closure for any other value"
+                    f"{describe(side)} follows a function, but is no broadcast variable: use broadcast_list() or"
+                    " broadcast_map() for a data set, and a closure for any other value"
                 )
         function = Function(
             stage,
@@ -335,9 +344,12 @@ class _Elements:
         return self._then("repartition", tasks=tasks)
 
     def named(self: E, name: str) -> E:
-        """Names the data set in the console, in plans and in progress reports, and returns it. A name changes no result.
+        """Names the data set in the console, in plans and in progress reports, and returns it.
 
-        The name of a reader's result is shown for its table. Any other name is shown for the step that computes the data set.
+        A name changes no result.
+
+        The name of a reader's result is shown for its table. Any other name is shown for the step that computes the
+        data set.
         """
         if (
             type(name) is not str
@@ -408,11 +420,14 @@ def _no_key(record: Any) -> Any:
 
 
 class DataSet(_Elements, Generic[T]):
-    """A distributed collection of records. Each operator returns a new data set, and nothing is read until the job runs.
+    """A distributed collection of records.
 
-    A record is anything that can be pickled. A function can be followed by broadcast variables, whose values it receives as
-    further arguments. The functions of `map`, `flat_map`, `filter` and `map_batches` may be ``async``, and take the `Options`
-    ``retries``, ``on_error``, ``max_errors``, ``remember``, ``concurrency``, ``gpus``, ``memory`` and ``resources``.
+    Each operator returns a new data set, and nothing is read until the job runs.
+
+    A record is anything that can be pickled. A function can be followed by broadcast variables, whose values it
+    receives as further arguments. The functions of `map`, `flat_map`, `filter` and `map_batches` may be ``async``, and
+    take the `Options` ``retries``, ``on_error``, ``max_errors``, ``remember``, ``concurrency``, ``gpus``, ``memory``
+    and ``resources``.
     """
 
     @staticmethod
@@ -493,16 +508,17 @@ class DataSet(_Elements, Generic[T]):
     ) -> DataSet[Any]:
         """Passes batches of records to a function, which returns or yields batches with any number of records.
 
-        Between `read_parquet` and `write_parquet`, the rows never become Python objects. The result must not depend on how the
-        records are divided into batches. With ``on_error="skip"``, a batch that fails is divided until its bad records are found.
+        Between `read_parquet` and `write_parquet`, the rows never become Python objects. The result must not depend on
+        how the records are divided into batches. With ``on_error="skip"``, a batch that fails is divided until its bad
+        records are found.
 
         Args:
-            function: A function, or a class. One object of the class is created for each process, and is called for each batch.
-                Use a class to load a model, and ``functools.partial`` to pass arguments to it.
+            function: A function, or a class. One object of the class is created for each process, and is called for
+                each batch. Use a class to load a model, and ``functools.partial`` to pass arguments to it.
             size: The largest number of records in a batch.
-            format: ``arrow`` gives a ``pyarrow.Table``, ``pandas`` a ``DataFrame``, and ``numpy`` a dict of arrays. These need
-                pyarrow, and records that are dicts or dataclasses. The function may return any of them, and the results are
-                dicts. ``list`` gives a list of records of any kind, and takes such a list.
+            format: ``arrow`` gives a ``pyarrow.Table``, ``pandas`` a ``DataFrame``, and ``numpy`` a dict of arrays.
+                These need pyarrow, and records that are dicts or dataclasses. The function may return any of them, and
+                the results are dicts. ``list`` gives a list of records of any kind, and takes such a list.
         """
         if type(size) is not int or size < 1 or format not in ("arrow", "pandas", "numpy", "list"):
             raise DefinitionError(
@@ -570,11 +586,14 @@ class DataSet(_Elements, Generic[T]):
     def flat_map_to_pairs(
         self, function: Callable[[T, Unpack[Sides]], Iterable[tuple[K, V]]], *broadcasts: Unpack[Sides]
     ) -> KeyedDataSet[K, V]:
-        """Transforms each record into any number of tuples of a key and a value, which the function returns or yields."""
+        """Transforms each record into any number of (key, value) tuples, which the function returns or yields."""
         return self.flat_map(function, *broadcasts).as_pairs()
 
     def count(self) -> DataSet[int]:
-        """Counts all records. The result has one record, even if there are none. In a session, ``count().first()`` gives it."""
+        """Counts all records.
+
+        The result has one record, even if there are none. In a session, ``count().first()`` gives it.
+        """
         measure = len if self._batches else lambda record: 1
         counts = self._call(
             lambda records: [((), sum(map(measure, records)))], _values.pack_pair, "pairs", source=self._batches
@@ -589,7 +608,9 @@ class DataSet(_Elements, Generic[T]):
         return self.key_by(lambda record: ())._aggregate(aggregates, True)
 
     def sample(self, fraction: float, seed: int) -> DataSet[T]:
-        """Keeps a random sample that is the same in every run. Each record is an independent draw, even if records are equal.
+        """Keeps a random sample that is the same in every run.
+
+        Each record is an independent draw, even if records are equal.
 
         After a function, a grouping or a join, the sample needs a shuffle and has no order. Take it before you sort.
 
@@ -641,7 +662,8 @@ class DataSet(_Elements, Generic[T]):
     def _keyed(self, other: DataSet[U], key: Callable[[U], Any]) -> KeyedDataSet[Any, U]:
         if key is _no_key:
             raise DefinitionError(
-                "a join of records needs a key function for each side: to join tuples of a key and a value, call as_pairs() on both"
+                "a join of records needs a key function for each side: to join tuples of a key and a value, call"
+                " as_pairs() on both"
             )
         self._same(other, "a join")
         return other.key_by(key)
@@ -685,7 +707,8 @@ class DataSet(_Elements, Generic[T]):
     def iterate(self, limit: int, body: Callable[[DataSet[T], Iteration], DataSet[T]]) -> DataSet[T]:
         """Applies a loop body up to `limit` times, each time to the result of the previous iteration.
 
-        The body only describes an iteration, so it is called once. `Iteration.until` ends the loop earlier. Loops cannot be nested.
+        The body only describes an iteration, so it is called once. `Iteration.until` ends the loop earlier. Loops
+        cannot be nested.
         """
         return self._iterate(limit, body)
 
@@ -737,7 +760,7 @@ class DataSet(_Elements, Generic[T]):
         rows = [_columns.as_row(record) for record in self.collect()]
         frame, exact = pandas.DataFrame(rows, columns=columns), pandas.DataFrame(rows, columns=columns, dtype=object)
         for index, kind in enumerate(frame.dtypes):  # Floats would round large integers beside a missing value.
-            if kind == float and pandas.api.types.infer_dtype(exact.iloc[:, index], skipna=True) == "integer":
+            if kind == "float64" and pandas.api.types.infer_dtype(exact.iloc[:, index], skipna=True) == "integer":
                 frame.isetitem(index, exact.iloc[:, index].astype("Int64"))
         return frame
 
@@ -745,8 +768,8 @@ class DataSet(_Elements, Generic[T]):
         """Writes each record as one line. The elements of a tuple or list are separated by tabs, and None is empty.
 
         Args:
-            output: In a session, the output directory. In ``define``, the name of a subdirectory of the job's output, which a
-                job with several outputs must give.
+            output: In a session, the output directory. In ``define``, the name of a subdirectory of the job's output,
+                which a job with several outputs must give.
 
         Returns:
             In a session, the `JobHandle`.
@@ -783,12 +806,15 @@ class DataSet(_Elements, Generic[T]):
         use_pyarrow: bool | None = None,
         **options: Unpack[WriteOptions],
     ) -> Any:
-        """Writes Parquet files; see `write_text`. A record is a dict, a dataclass or a named tuple, or with a schema a tuple.
+        """Writes Parquet files; see `write_text`.
+
+        A record is a dict, a dataclass or a named tuple, or with a schema a tuple.
 
         Args:
-            schema: A dataclass, a pyarrow schema, or the type of each column, such as ``{"word": str, "count": int}``. A type is
-                str, int, float, bool, bytes, date, datetime, a list of one type, a dict of types, or a text such as
-                ``"decimal(18,2)"`` or ``"instant"``. Without a schema, pyarrow finds the types, which can take another pass.
+            schema: A dataclass, a pyarrow schema, or the type of each column, such as ``{"word": str, "count": int}``.
+                A type is str, int, float, bool, bytes, date, datetime, a list of one type, a dict of types, or a text
+                such as ``"decimal(18,2)"`` or ``"instant"``. Without a schema, pyarrow finds the types, which can take
+                another pass.
             partition_by: Columns whose values become directories such as ``country=BR``.
             use_pyarrow: Whether pyarrow encodes the files in the tasks. The default is True if it is installed.
         """
@@ -809,11 +835,12 @@ class DataSet(_Elements, Generic[T]):
 class KeyedDataSet(_Elements, Generic[K, V]):
     """A distributed collection of pairs of a key and a value. A key can occur any number of times.
 
-    A key is a string, bytes, a number, a date or time, None, or a tuple, list, dict or dataclass of these. Keys are equal and
-    sort as they do in Python, and a group has the key of its first pair. The values of a key stay in input order.
+    A key is a string, bytes, a number, a date or time, None, or a tuple, list, dict or dataclass of these. Keys are
+    equal and sort as they do in Python, and a group has the key of its first pair. The values of a key stay in input
+    order.
 
-    None works like NULL in SQL. All pairs with the key None form one group, but match nothing in a join. `sum`, `average`,
-    `min` and `max` skip values that are None, and give None for a key that has no others.
+    None works like NULL in SQL. All pairs with the key None form one group, but match nothing in a join. `sum`,
+    `average`, `min` and `max` skip values that are None, and give None for a key that has no others.
     """
 
     _FORM = "pairs"
@@ -920,7 +947,10 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return self._reduce(lambda first, second: first)
 
     def top(self, count: int, key: Callable[[V], Any] = _same, reverse: bool = False) -> KeyedDataSet[K, V]:
-        """Keeps the largest values of each key, the largest first, or with `reverse` the smallest. Earlier values win ties, and None is skipped."""
+        """Keeps the largest values of each key, the largest first, or with `reverse` the smallest.
+
+        Earlier values win ties, and None is skipped.
+        """
         self._require_several_values("top", "items().order_by(lambda pair: pair[1], reverse=True, limit=n)")
         if type(count) is not int or count < 1:
             raise DefinitionError(f"top needs a number of at least 1, not {describe(count)}")
@@ -934,7 +964,10 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return best._pairs(lambda pairs: ((k, value) for k, values in pairs for _, value in values))
 
     def cogroup(self, other: KeyedDataSet[K, W]) -> KeyedDataSet[K, tuple[list[V], list[W]]]:
-        """Gives each key of either data set the lists of its values in both. The values of one key must fit in memory."""
+        """Gives each key of either data set the lists of its values in both.
+
+        The values of one key must fit in memory.
+        """
         sides = self.map_values(lambda value: (0, value)).union(
             self._same(other, "cogroup").map_values(lambda value: (1, value))
         )
@@ -961,9 +994,10 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return merged._pairs(lambda pairs: ((key, _aggregates.finish(kind, total)) for key, total in pairs))._marked()
 
     def aggregate(self, aggregates: Callable[[Aggregates[V]], Aggregates[V]]) -> DataSet[tuple]:
-        """Computes aggregates of the values of each key, as in ``lambda all: all.count().max(len)``, like GROUP BY in SQL.
+        """Computes aggregates of the values of each key, like GROUP BY in SQL.
 
-        Each result is a tuple of the key and then the aggregates. A key that is a tuple is spread over several elements.
+        The function names them, as in ``lambda all: all.count().max(len)``. Each result is a tuple of the key and then
+        the aggregates. A key that is a tuple is spread over several elements.
         """
         return self._aggregate(aggregates, False)
 
@@ -987,7 +1021,10 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         return partial._grouped(_functions.merge_groups(merge), ()).map(finish)
 
     def reduce(self, merge: Callable[[V, V], V]) -> KeyedDataSet[K, V]:
-        """Merges the values of each key into one. `merge` must be associative, because it also runs before the shuffle."""
+        """Merges the values of each key into one.
+
+        `merge` must be associative, because it also runs before the shuffle.
+        """
         guarded = functools.partial(_functions.merge_after_join, check(merge)) if self._follows_join else check(merge)
         partial = self._pairs(_functions.merge_early(guarded))._watched(_checks.merge_of_pairs(merge))
         return partial._grouped(_functions.merge_groups(guarded), ())._watched(_checks.merge_of_groups(merge))._marked()
@@ -1036,7 +1073,9 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         )
 
     def join(self, other: KeyedDataSet[K, W]) -> KeyedJoined[K, V, W]:
-        """Matches each value with each value of `other` that has the same key. Call ``map`` or ``flat_map`` on the result.
+        """Matches each value with each value of `other` that has the same key.
+
+        Call ``map`` or ``flat_map`` on the result.
 
         A key that is None, or a tuple that contains None, matches nothing. Pass the smaller data set as `other`. Its
         values for one key must fit into 64 MiB.

@@ -87,7 +87,10 @@ class _Variable(NamedTuple):
 
 
 def variables(function: Any, depth: int = 5) -> Iterator[_Variable]:
-    """Yields the variables that a function captures, also through other functions, and the global variables of the script that it uses."""
+    """Yields the variables that a function captures, and the global variables of the script that it uses.
+
+    It also follows the functions that these variables hold.
+    """
     if isinstance(function, _calls.Caller):
         function = function.function
     if depth == 0 or not isinstance(function, types.FunctionType):
@@ -165,7 +168,10 @@ class Plan:
             self._add_rejects(sinks)
 
     def _check_keys(self, join: Node) -> None:
-        """Lets the functions that compute the keys of a join compare their kinds. A resume does not see the earlier entries."""
+        """Lets the functions that compute the keys of a join compare their kinds.
+
+        A resume does not see the earlier entries.
+        """
         name = Label(f"keys-{os.urandom(8).hex()}")
         for node in dict.fromkeys(_producers(join.inputs)):
             function = self._functions[node]
@@ -205,7 +211,8 @@ class Plan:
             return call
         if first.loop:
             raise DefinitionError(
-                f'{first.label} is in a loop, where on_error="skip" is not possible: catch the exception in the function'
+                f'{first.label} is in a loop, where on_error="skip" is not possible: catch the exception in the'
+                " function"
             )
         self._rejects.append(call)
         return self._add("select", first, [call], tag=0)
@@ -227,7 +234,10 @@ class Plan:
 
 
 def _producers(nodes: Sequence[Node]) -> Iterator[Node]:
-    """Yields the nearest functions whose pairs the engine passes on to some nodes. A semi or anti join passes on its left side."""
+    """Yields the nearest functions whose pairs the engine passes on to some nodes.
+
+    A semi or anti join passes on its left side.
+    """
     for node in nodes:
         yield from [node] if node.function else _producers(node.inputs[:1] if node.op == "join" else node.inputs)
 
@@ -246,6 +256,7 @@ def check_variables(captured: Sequence[_Variable], line: str) -> None:
         if variable.is_assigned():
             name = variable.name
             raise DefinitionError(
-                f"the function at {line} uses the variable '{name}', which was assigned again: functions run later and see"
-                f" only its last value, so call the operator again, or bind the value, as in lambda record, {name}={name}: ..."
+                f"the function at {line} uses the variable '{name}', which was assigned again: functions run later and"
+                " see only its last value, so call the operator again, or bind the value, as in lambda record,"
+                f" {name}={name}: ..."
             )

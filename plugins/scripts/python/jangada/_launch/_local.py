@@ -45,9 +45,9 @@ def run_local(
     """Runs a job and returns what it wrote.
 
     Args:
-        input: The unnamed input. It is a ``pathlib.Path`` of local files, or a list of such paths. For ``read_text``, it may also be
-            a text or a list of lines. For a table format, it may be a list of dicts, which are converted as the format would do.
-            For ``read_documents``, it may be a dict from file names to texts.
+        input: The unnamed input. It is a ``pathlib.Path`` of local files, or a list of such paths. For ``read_text``,
+            it may also be a text or a list of lines. For a table format, it may be a list of dicts, which are converted
+            as the format would do. For ``read_documents``, it may be a dict from file names to texts.
         inputs: The named inputs, in the same forms.
         args: The job's arguments. They are converted to strings.
         data: The named data sets that the job loads or appends to.
@@ -63,7 +63,10 @@ def run_local(
 
 
 def _copy(chain: Any) -> Any:
-    """Copies functions with their variables. Classes stay the same, because unpickling one would change the original."""
+    """Copies functions with their variables.
+
+    Classes stay the same, because unpickling one would change the original.
+    """
     classes: list = []
 
     class Pickler(_values.BasePickler):
@@ -109,7 +112,10 @@ def _divide(records: list, tasks: int = _TASKS) -> list[list]:
 
 
 class _Interpreter:
-    """Computes each node of a plan as a list of parts. A part is a list of encoded records, and the input of one task."""
+    """Computes each node of a plan as a list of parts.
+
+    A part is a list of encoded records, and the input of one task.
+    """
 
     def __init__(self, plan: _plan.Plan, sources: Mapping[str, Any], data: Mapping[str, Mapping]) -> None:
         self._plan = plan

@@ -44,7 +44,8 @@ def connect(
     """Starts a session. Close it when you are done, or use it in a ``with`` statement.
 
     Args:
-        masters: The profile or the addresses of a cluster. The default is ``JANGADA_MASTERS``, or else a cluster in the session's JVM.
+        masters: The profile or the addresses of a cluster. The default is ``JANGADA_MASTERS``, or else a cluster in the
+            session's JVM.
         python: The interpreter on the workers. The default is this one if they have it, or else ``python3``.
         environment: A packed environment for the workers, as from conda-pack.
         files: Files and directories that the functions find in their working directory.
@@ -149,7 +150,8 @@ class JobHandle:
             sys.stderr.writelines(f"{line}\n" for line in self._request.messages if "warning" in line)
             if counters.get("rejected"):
                 print(
-                    f"jangada: {self.id} has skipped {counters['rejected']:,} records; a written output lists them in _rejects",
+                    f"jangada: {self.id} has skipped {counters['rejected']:,} records; a written output lists them in"
+                    " _rejects",
                     file=sys.stderr,
                 )
         return Result(self.id, counters)
@@ -170,7 +172,8 @@ class JobHandle:
             self._request.has_ended.wait()
 
     def __repr__(self) -> str:
-        return f"<{self.id}: {'running' if not self.done() else 'succeeded' if self._request.exit_code == 0 else 'failed or cancelled'}>"
+        state = "running" if not self.done() else "succeeded" if self._request.exit_code == 0 else "failed or cancelled"
+        return f"<{self.id}: {state}>"
 
 
 class _Bar:
@@ -215,8 +218,8 @@ def _line(record: Any) -> bytes:
 class Session(Sources):
     """The connection to a cluster, or a cluster on this machine. Create it with `connect`.
 
-    Its read methods take paths. Each of ``collect``, ``take``, ``first``, ``to_pandas``, ``to_arrow`` and the write methods
-    runs one job, which computes the data set from its sources. Define data sets in one thread at a time.
+    Its read methods take paths. Each of ``collect``, ``take``, ``first``, ``to_pandas``, ``to_arrow`` and the write
+    methods runs one job, which computes the data set from its sources. Define data sets in one thread at a time.
     """
 
     def __init__(self, own_options: list[str], job_options: list[str], shows_progress: bool) -> None:

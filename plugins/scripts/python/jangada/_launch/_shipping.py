@@ -85,7 +85,7 @@ class Shipment:
     def write(
         self, directory: str, name: str, options: Mapping[str, bool], words: list[str], is_remote: bool
     ) -> list[str]:
-        """Writes the files into a private directory, and returns the options of ``jangada run`` with those for the files."""
+        """Writes the files into a private directory, and returns the words with the options for these files added."""
         words = list(words)
         is_elsewhere = is_remote or bool(take(words, "--environment", removes=False))
         python = (take(words, "--python") or ["" if is_elsewhere else sys.executable])[-1]
@@ -131,8 +131,8 @@ class Shipment:
         for name, function in self._reach.variables.items():
             if name in os.environ and name not in passed and not _reach.OF_THE_MACHINE.fullmatch(name):
                 raise DefinitionError(
-                    f"{function} reads the environment variable {name}, which tasks on a cluster do not get from you: read it outside"
-                    f" the function, or add --env {name} to use the worker's value"
+                    f"{function} reads the environment variable {name}, which tasks on a cluster do not get from you:"
+                    f" read it outside the function, or add --env {name} to use the worker's value"
                 )
 
     def _link_modules(self, files: str) -> None:
@@ -166,7 +166,10 @@ exec python3 "$@"
 
 
 def _identity(caller: Any, reach: _reach.Reach, shipped: tuple) -> str:
-    """Names the results of a function. With a version, they stay valid when the code changes, so only its name counts."""
+    """Names the results of a function.
+
+    With a version, they stay valid when the code changes, so only its name counts.
+    """
     if caller.remember is True:
         return reach.digest((caller.function, shipped))
     function = _calls.callee(caller.function)
@@ -182,7 +185,10 @@ def _is_installed(name: str) -> bool:
 
 
 def _environment() -> dict[str, str]:
-    """Returns the variables that tasks on this machine inherit. They are not shipped, so no stored job contains them."""
+    """Returns the variables that tasks on this machine inherit.
+
+    They are not shipped, so no stored job contains them.
+    """
     return {
         name: value
         for name, value in os.environ.items()

@@ -84,8 +84,10 @@ def submit(
         inputs: Paths, each optionally preceded by ``NAME=``.
         output: The output directory, unless the job saves a data set or discards its result.
         args: The job's arguments. They are converted to strings.
-        token: Identifies this submission on a cluster. A second call with it waits for the first job, and returns its result.
-        client_timeout: How many seconds to wait for a leader without progress. It does not limit how long the job may run.
+        token: Identifies this submission on a cluster. A second call with it waits for the first job, and returns its
+            result.
+        client_timeout: How many seconds to wait for a leader without progress. It does not limit how long the job may
+            run.
         options: Further options of ``jangada run``, such as ``["--overwrite"]``.
         priority: ``low``, ``normal``, ``high`` or ``urgent``. The default is ``normal``.
 
@@ -115,7 +117,8 @@ def submit(
 def check_not_in_task() -> None:
     if _worker.is_in_task:
         raise DefinitionError(
-            'a task cannot submit a job, and a module must not do so when it is imported: put the call under if __name__ == "__main__":'
+            "a task cannot submit a job, and a module must not do so when it is imported: put the call under if"
+            ' __name__ == "__main__":'
         )
 
 

@@ -1,6 +1,7 @@
 """Reads, converts and writes Arrow tables. It imports pyarrow, so it is imported only when a job needs it.
 
-pyarrow converts some values silently, such as the float 1.5 to the integer 1. Each conversion is therefore checked first.
+pyarrow converts some values silently, such as the float 1.5 to the integer 1. Each conversion is therefore checked
+first.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ import pyarrow as pa  # type: ignore
 import pyarrow.parquet as pq  # type: ignore
 
 from .. import _versions
-from .._errors import DefinitionError, describe
+from .._errors import DefinitionError, advise, describe
 from .._records import _columns, _values
 from . import _calls, _functions, _task
 
@@ -74,7 +75,10 @@ class _SentBytes:
 def read(
     columns: list | None, rejects: Any, file_column: str | None, footers: bool, pieces: Iterator[bytes]
 ) -> Iterator[Any]:
-    """Decodes the pieces of Parquet files. It yields a table without rows for each file, and then tables of a few megabytes."""
+    """Decodes the pieces of Parquet files.
+
+    It yields a table without rows for each file, and then tables of a few megabytes.
+    """
     notices = _functions.Notices(None if footers else rejects, file_column)
     task, sent = notices.task, _SentBytes()
     added: dict = {}
@@ -161,7 +165,10 @@ def _kind(kind: Any) -> str:
 
 
 def _fits(found: Any, wanted: Any, is_declared: bool) -> bool:
-    """Returns whether values of one type keep their meaning in another. A declared type also takes other numbers, and text."""
+    """Returns whether values of one type keep their meaning in another.
+
+    A declared type also takes other numbers, and text.
+    """
     if pa.types.is_dictionary(wanted) or pa.types.is_dictionary(found):
         found, wanted = [each.value_type if pa.types.is_dictionary(each) else each for each in (found, wanted)]
     if isinstance(wanted, pa.BaseExtensionType):
@@ -268,7 +275,8 @@ def _column(name: str, values: list, wanted: Any, is_declared: bool) -> Any:
     except (*_ERRORS, decimal.InvalidOperation) as error:
         target = "one type" if wanted is None else f"the type {wanted}"
         raise ValueError(
-            f"the values {describe(values)} of the column '{name}' do not fit {target} ({error}): convert them, or give a schema"
+            f"the values {describe(values)} of the column '{name}' do not fit {target} ({error}): convert them, or"
+            " give a schema"
         ) from None
 
 
@@ -277,7 +285,8 @@ def _as_rows(records: list, names: Any = None) -> list:
     for row in result:
         if not isinstance(row, dict):
             raise DefinitionError(
-                f"the record {describe(row)} has no columns: map it to a dict or a dataclass, or give a schema for a tuple;"
+                f"the record {describe(row)} has no columns: map it to a dict or a dataclass, or give a schema for a"
+                " tuple;"
                 ' map_batches also takes format="list"'
             )
     return result
@@ -304,7 +313,10 @@ def _keeps(name: str, values: list, wanted: Any) -> bool:
 
 
 def infer(records: Iterator[Any], stored: Iterable[Any] = ()) -> Iterator[Any]:
-    """Yields the schema of a task's records. A column keeps its type from the job's input if its values still have that type."""
+    """Yields the schema of a task's records.
+
+    A column keeps its type from the job's input if its values still have that type.
+    """
     hints: dict[str, dict] = {}
     for field in itertools.chain.from_iterable(stored):
         hints.setdefault(field.name, {})[field.type] = None
@@ -359,7 +371,10 @@ def _cast(table: Any, schema: Any, is_declared: bool) -> Any:
 
 
 def conform(are_records: bool, is_declared: bool, schema: Any, items: Iterator[Any]) -> Iterator[Any]:
-    """Converts records or tables to tables with a schema. The first table has no rows, so that an empty file has its columns."""
+    """Converts records or tables to tables with a schema.
+
+    The first table has no rows, so that an empty file has its columns.
+    """
     yield pa.Table.from_batches([], schema)
     if not are_records:
         yield from (_cast(table, schema, is_declared) for table in items if len(table))
@@ -381,7 +396,7 @@ def conform_to_side(are_records: bool, items: Iterator[Any], schema: Any) -> Ite
 
 
 def agree(tables: Iterator[Any]) -> Iterator[Any]:
-    """Gives a task's tables the schema of its first row group, and fails unless all tasks of the job have found the same."""
+    """Gives a task's tables the schema of its first row group, and fails unless all tasks find the same one."""
     tables = (table for table in tables if len(table))
     first = _gather(tables)
     if not first:
@@ -463,7 +478,8 @@ def query_schema(name: str, declared: Any) -> Any:
     schema = schema_of(declared)
     if schema is None:
         raise DefinitionError(
-            f'the option {name}.schema needs an Arrow schema, or types such as {{"word": str, "price": "decimal(18,2)"}}'
+            f"the option {name}.schema needs an Arrow schema, or types such as"
+            f' {{"word": str, "price": "decimal(18,2)"}}'
         )
     _check_query_columns(name, schema)
     return schema
@@ -587,7 +603,10 @@ def batches(size: int, are_records: bool, items: Iterator[Any]) -> Iterator[Any]
 
 
 def _to_numpy(column: Any) -> Any:
-    """Lists of one length become a matrix. Integers with missing values, nested values and times with a zone stay exact, as objects."""
+    """Lists of one length become a matrix.
+
+    Integers with missing values, nested values and times with a zone stay exact, as objects.
+    """
     import numpy as np
 
     _versions.check(np, DefinitionError)
@@ -637,9 +656,8 @@ def as_table(batch: Any) -> Any:
         try:
             return pa.Table.from_pandas(named, preserve_index=False, nthreads=1).replace_schema_metadata()
         except pa.ArrowException as error:
-            setattr(
+            advise(
                 error,
-                "_jangada_advice",
                 'a column of a DataFrame needs values of one type, and no maps: convert it, or use format="arrow"',
             )
             raise

@@ -11,7 +11,7 @@ import time
 import types
 from typing import Any, Callable, Iterable, Iterator, Literal, Mapping, NamedTuple, TypedDict
 
-from .._errors import DefinitionError, describe
+from .._errors import DefinitionError, blame, describe
 from .._records import _text, _values
 from . import _task
 from ._task import Label, Place
@@ -67,9 +67,9 @@ class Options(Needs, total=False):
         retries: How often a call that raises an exception is repeated. The pauses start at 1 s, and double up to 60 s.
         on_error: With ``"skip"``, a record whose last call fails is left out and listed in the output ``_rejects``.
         max_errors: The job fails if the operator skips more records than this. The default is 1,000.
-        remember: Stores each result, so that later attempts and a resumed job do not repeat the call for an equal record. With
-            True, the function's code must be the same too. With a version such as ``"v1"``, only the version and the function's
-            name must, so results outlive a fix. Change the version if they should not.
+        remember: Stores each result, so that later attempts and a resumed job do not repeat the call for an equal
+            record. With True, the function's code must be the same too. With a version such as ``"v1"``, only the
+            version and the function's name must, so results outlive a fix. Change the version if they should not.
     """
 
     retries: int
@@ -112,7 +112,8 @@ def callee(function: Any) -> Any:
 def is_async(function: Any, is_class: bool = False) -> bool:
     function = callee(function)
     code = None if is_class else getattr(function, "__code__", None)
-    code = code or getattr(getattr(function if is_class else type(function), "__call__", None), "__code__", None)
+    owner = function if is_class else type(function)
+    code = code or getattr(owner.__call__, "__code__", None)  # Every class has this method, at least through its type.
     return code is not None and bool(code.co_flags & _ASYNC_FLAGS)
 
 
@@ -166,7 +167,8 @@ def _shown(item: Any) -> Any:
 def check_limit(label: str, count: int, limit: int, reason: str) -> None:
     if count > limit:
         raise DefinitionError(
-            f"{label} has skipped more than {limit:,} records, the last because of {reason}: fix the cause, or raise max_errors"
+            f"{label} has skipped more than {limit:,} records, the last because of {reason}: fix the cause, or raise"
+            " max_errors"
         )
 
 
@@ -189,7 +191,8 @@ class Caller:
 
     Attributes:
         needs: The resources of each task, in the form of the plan.
-        identity: Distinguishes the remembered results of this function from others. It is set when the job is submitted.
+        identity: Distinguishes the remembered results of this function from others. It is set when the job is
+            submitted.
     """
 
     def __init__(
@@ -211,7 +214,8 @@ class Caller:
         self.remember = options.get("remember", False)
         if not isinstance(self.remember, (bool, str)):
             raise DefinitionError(
-                'remember finds results by the whole record: pass True, or a version such as "v1" to keep them after a fix'
+                'remember finds results by the whole record: pass True, or a version such as "v1" to keep them after'
+                " a fix"
             )
         self.identity = ""
         self.needs = {name: _count(options["resources"], name, 0, 1) for name in options.get("resources", ())}
@@ -256,7 +260,7 @@ class Caller:
             if outcome.error is None:
                 yield item, outcome.result
             elif not reject or isinstance(outcome.error, (DefinitionError, ImportError, MemoryError, NameError)):
-                setattr(outcome.error, "_jangada_subject", kind.describe(item) + str(place))
+                blame(outcome.error, kind.describe(item) + str(place))
                 raise outcome.error
             elif kind.parts(item):
                 for part in kind.parts(item):
@@ -310,7 +314,10 @@ class Caller:
         return instances[id(self)][1]
 
     def _start(self, call: Callable, convert: Callable, item: Any, retries: int) -> Callable[[], _Outcome]:
-        """Starts a call, and returns a function that waits for it. A call that may fail gets a copy, which it may change."""
+        """Starts a call, and returns a function that waits for it.
+
+        A call that may fail gets a copy, which it may change.
+        """
         argument = _values.snapshot if retries or self.rejects else lambda same: same
         if self.is_async:
             return _submit(self._call_async(lambda: call(argument(item)), convert, retries)).result
@@ -406,8 +413,9 @@ def _digest(value: Any) -> bytes:
 class _Memory:
     """The remembered results of one task, as a sequence of entries in the job's store.
 
-    The names of the entries follow from the task's first key. Each attempt gets its records in the same order, so it reads the
-    entries in order, and appends to them. A failed call is stored without a result, so that the search stops there.
+    The names of the entries follow from the task's first key. Each attempt gets its records in the same order, so it
+    reads the entries in order, and appends to them. A failed call is stored without a result, so that the search stops
+    there.
     """
 
     def __init__(self, caller: Caller, sides: tuple) -> None:

@@ -1,7 +1,7 @@
 """Finds mistakes that would give a wrong result without an error; see decision 143.
 
-A check of a function watches the first records of a task, and calls only copies. Whatever it cannot copy or compare passes,
-so each trial ignores all exceptions.
+A check of a function watches the first records of a task, and calls only copies. Whatever it cannot copy or compare
+passes, so each trial ignores all exceptions.
 """
 
 from __future__ import annotations
@@ -25,7 +25,8 @@ _ROUNDING = 1e-5
 _SORTS = ("order_by", "sort_by_key")
 #: The operators whose results do not depend on the order of their input, and do not keep it.
 _UNORDERED = frozenset(
-    "distinct count count_by_value union join left_join full_join semi_join anti_join sum min max average repartition".split()
+    "distinct count count_by_value union join left_join full_join semi_join anti_join"
+    " sum min max average repartition".split()
 )
 
 
@@ -54,7 +55,8 @@ class Context(NamedTuple):
 
     Attributes:
         call: The operator and its line, for messages.
-        samples: The last values of each key before a shuffle. The tasks of `run_local` share them, because they are tiny.
+        samples: The last values of each key before a shuffle. The tasks of `run_local` share them, because they are
+            tiny.
     """
 
     call: str
@@ -112,8 +114,8 @@ def state(
                 return
             if found:
                 raise DefinitionError(
-                    f"the function of {context.call} remembers earlier records, so its result depends on the splits: the"
-                    f" same record gives {describe(found[0])} and then {describe(found[1])}; use distinct,"
+                    f"the function of {context.call} remembers earlier records, so its result depends on the splits:"
+                    f" the same record gives {describe(found[0])} and then {describe(found[1])}; use distinct,"
                     " map_groups or map_partitions, or job.non_deterministic() if this is intended"
                 )
             yield from ()
@@ -219,7 +221,10 @@ class _MergeTrials:
 
 
 def _numbers(values: list) -> Iterator[list]:
-    """Yields the numbers at each place that all values have. Containers whose sizes differ are collections, and are skipped."""
+    """Yields the numbers at each place that all values have.
+
+    Containers whose sizes differ are collections, and are skipped.
+    """
     if all(type(value) in (int, float) for value in values):
         yield values
     elif all(type(value) in (tuple, list) and len(value) == len(values[0]) for value in values):

@@ -1,7 +1,7 @@
 """Copies functions together with their variables, so that a check can call them without any effect on the job.
 
-Only what is known to be harmless is copied. A function that could reach a file, a connection, the clock or random numbers is
-refused, and so is an object whose class has such a function.
+Only what is known to be harmless is copied. A function that could reach a file, a connection, the clock or random
+numbers is refused, and so is an object whose class has such a function.
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ _MAX_ELEMENTS = 10_000
 _IS_HEAP_TYPE = 1 << 9
 _MODULES = frozenset("bisect collections functools heapq itertools json math operator re string".split())
 _BUILTINS = frozenset(
-    "abs all any bool bytes chr dict divmod enumerate filter float format frozenset hash int isinstance iter len list map max"
-    " min next ord pow range repr reversed round set slice sorted str sum tuple type zip".split()
+    "abs all any bool bytes chr dict divmod enumerate filter float format frozenset hash int isinstance iter len list"
+    " map max min next ord pow range repr reversed round set slice sorted str sum tuple type zip".split()
 )
 _DICTS = (dict, collections.defaultdict, collections.Counter, collections.OrderedDict)
 #: The members of a class that only describe it.
@@ -45,12 +45,17 @@ def _refuse(*arguments: Any) -> None:
 
 
 def data(value: Any) -> Any:
-    """Copies a value that consists of scalars, standard containers and plain objects. The objects keep their classes."""
+    """Copies a value that consists of scalars, standard containers and plain objects.
+
+    The objects keep their classes.
+    """
     return Copier(False).copy(value)
 
 
 class Copier:
-    """Makes deep copies that share objects as the originals do. In a copied function, counters and ``print`` do nothing.
+    """Makes deep copies that share objects as the originals do.
+
+    In a copied function, counters and ``print`` do nothing.
 
     Attributes:
         contents: The sizes and scalars that were copied. They show whether a variable has changed between two copies.

@@ -1,6 +1,7 @@
 """The functions of a job as they run in a task: each turns an iterator of records into another.
 
-They use generators and never the built-in ``map``, which would take a StopIteration from user code for the end of the input.
+They use generators and never the built-in ``map``, which would take a StopIteration from user code for the end of the
+input.
 """
 
 from __future__ import annotations
@@ -9,7 +10,7 @@ import itertools
 import json
 from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 
-from .._errors import DefinitionError, describe
+from .._errors import DefinitionError, advise, describe
 from .._records import _keys, _text, _values
 from . import _calls, _task
 
@@ -31,11 +32,12 @@ class Function(NamedTuple):
     """One function of a job.
 
     Attributes:
-        stage: Receives an iterator of records and the values of the broadcast variables, and returns the output records.
+        stage: Receives an iterator of records and the values of the broadcast variables, and returns the output
+            records.
         pack: Converts an output record to bytes. It matters only for the last function of a process.
         sides: For each broadcast variable, the function that computes its value from its records.
-        watch: Receives the input records and the values of the broadcast variables, and returns the same records. It checks
-            the job's function on a few of them.
+        watch: Receives the input records and the values of the broadcast variables, and returns the same records. It
+            checks the job's function on a few of them.
         caller: Has the options of the call, if there are any.
         skips: Whether the function may add rejects.
         uses_store: Whether the function needs the job's store.
@@ -167,7 +169,7 @@ def rows(parse: Callable[[bytes], Any], rejects: _calls.Rejects | None, file_col
                 row = parse(record)
             except ValueError as error:
                 if notices.reject is None:
-                    setattr(error, "_jangada_advice", 'to leave out bad rows, read with on_error="skip"')
+                    advise(error, 'to leave out bad rows, read with on_error="skip"')
                     raise
                 notices.reject(error, record.decode("utf-8", "surrogateescape"), notices.task.place())
                 continue
@@ -281,7 +283,8 @@ def join_keys(stage: Stage, label: str, name: str, records: Iterator[Any], *side
                     where = f"element {position - 1} of the keys" if position else "the keys"
                     raise DefinitionError(
                         f"{label} compares values of different types in {where}, such as"
-                        f" {' and '.join(sorted(each[1:].decode() for each in (own, other)))}: convert all keys to one type"
+                        f" {' and '.join(sorted(each[1:].decode() for each in (own, other)))}: convert all keys to one"
+                        " type"
                     )
         yield pair
 
@@ -390,7 +393,10 @@ def as_pair(record: Any) -> tuple:
 
 
 def merge_early(merge: Callable[[Any, Any], Any]) -> Stage:
-    """Merges the values of equal keys before the shuffle. Stored values are copies, so `merge` may change its arguments."""
+    """Merges the values of equal keys before the shuffle.
+
+    Stored values are copies, so `merge` may change its arguments.
+    """
 
     def stage(pairs: Iterator[tuple]) -> Iterator[tuple]:
         table: dict[Any, list] = {}
@@ -422,12 +428,15 @@ def _check_merged_to_none(value: Any) -> None:
 
 
 def merge_after_join(merge: Callable[[Any, Any], Any], first: Any, second: Any) -> Any:
-    """In Spark, the tuples that a function makes of a join's matches are new pairs. Here, adding them would concatenate them."""
+    """In Spark, the tuples that a function makes of a join's matches are new pairs.
+
+    Here, adding them would concatenate them.
+    """
     result = merge(first, second)
     if type(first) is type(second) is type(result) is tuple and (len(first), len(second), len(result)) == (2, 2, 4):
         raise DefinitionError(
-            f"reduce has concatenated {describe(first)} and {describe(second)}, because the results of a join keep its key: to take"
-            " them as new pairs, call values().as_pairs() first; to concatenate them, use lists"
+            f"reduce has concatenated {describe(first)} and {describe(second)}, because the results of a join keep its"
+            " key: to take them as new pairs, call values().as_pairs() first; to concatenate them, use lists"
         )
     return result
 

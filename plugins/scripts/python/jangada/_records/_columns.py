@@ -95,7 +95,10 @@ def record_schema(columns: Mapping[str, Any], wrapper: str) -> str:
 
 
 def typed(value: Any, kind: Any, column: str = "value") -> Any:
-    """Checks a value against its declared type, and prepares it for JSON. The engine would drop a member that the type does not have."""
+    """Checks a value against its declared type, and prepares it for JSON.
+
+    The engine would drop a member that the type does not have.
+    """
     if type(value).__module__ == "numpy":
         value = value.tolist()
     if isinstance(kind, Mapping) and value is not None:

@@ -1,9 +1,10 @@
 """Encodes keys. Two keys get equal bytes if and only if they are equal in Python, and the bytes sort as the keys do.
 
-A value for which we cannot tell is refused. The exceptions are NaN and NaT, each of which is one key, as in pandas and Spark.
+A value for which we cannot tell is refused. The exceptions are NaN and NaT, each of which is one key, as in pandas and
+Spark.
 
-A key is never decoded, except for a plain string: any other key also travels inside its value. The first byte names the kind,
-so keys that Python cannot compare sort by their kinds, with None first.
+A key is never decoded, except for a plain string: any other key also travels inside its value. The first byte names the
+kind, so keys that Python cannot compare sort by their kinds, with None first.
 """
 
 from __future__ import annotations
@@ -77,7 +78,9 @@ def has_none(key: Any) -> bool:
 
 
 def kinds(key: Any) -> Iterator[tuple[int, str, str, Any]]:
-    """Yields a position, a property, its letter and the value for a key and its first elements. All keys of a join must agree.
+    """Yields a position, a property, its letter and the value for a key and its first elements.
+
+    All keys of a join must agree.
 
     Keys of different kinds are never equal. Floats and decimals are equal only for some values: 0.5, but not 0.1.
     """
@@ -99,7 +102,7 @@ def _nested(key: Any, sorts: bool) -> bytes:
     kind = type(key)
     if kind is int and 0 <= key <= _EXACT_INTEGERS:
         return _NUMBER(b"2", key, b"=")
-    if kind is not str and kind is not tuple and _compares_itself(kind, sorts):
+    if kind is not str and kind is not tuple and _compares_itself(kind, sorts):  # type: ignore[arg-type]
         return _dataclass(key, sorts)
     if isinstance(key, str):
         return STRING + _terminated(key.encode("utf-8", "surrogatepass"))
@@ -191,6 +194,7 @@ def _other(key: Any, sorts: bool) -> bytes:
     raise _refusal(key)
 
 
+# mypy does not accept a class as the hashable argument of a cached function, so the calls suppress that error.
 @functools.lru_cache(maxsize=256)
 def _compares_itself(kind: type, sorts: bool) -> bool:
     """Returns whether a class compares its objects in a way that its built-in base does not tell. A dataclass does."""
@@ -215,10 +219,12 @@ def _dataclass(key: Any, sorts: bool) -> bytes:
 
 
 def _class_name(key: Any, fields: tuple) -> str:
-    """Returns a name that only the class of this key has. Objects of two classes are unequal, even if the classes look alike.
+    """Returns a name that only the class of this key has.
 
-    A class that the job has not shipped may come from a cached function, which each process calls once. Its name and its fields
-    therefore identify it, unless one process has defined it twice.
+    Objects of two classes are unequal, even if the classes look alike.
+
+    A class that the job has not shipped may come from a cached function, which each process calls once. Its name and
+    its fields therefore identify it, unless one process has defined it twice.
     """
     kind = type(key)
     if id(kind) in _shipped_names:
@@ -226,8 +232,8 @@ def _class_name(key: Any, fields: tuple) -> str:
     name = " ".join((f"{kind.__module__}:{kind.__qualname__}", *fields))
     if _classes.setdefault((name, vars(kind).get(ORIGIN)), kind) is not kind:
         raise TypeError(
-            f"the {kind.__name__} {describe(key)} cannot be a key, because another key has another class of that name and is"
-            " never equal to it: define the class once, outside the function"
+            f"the {kind.__name__} {describe(key)} cannot be a key, because another key has another class of that name"
+            " and is never equal to it: define the class once, outside the function"
         )
     return name
 
@@ -242,7 +248,7 @@ def _refusal(key: Any) -> TypeError:
         advice = "use dict(key) to ignore its order, or tuple(key.items()) to compare it"
     elif isinstance(key, numbers.Number):
         advice = "convert it to an int, a float or a Decimal"
-    elif _compares_itself(type(key), True):
+    elif _compares_itself(type(key), True):  # type: ignore[arg-type]
         advice = "its class has its own __eq__ or __lt__, so use the value that it compares, such as a str or a tuple"
     elif isinstance(key, (frozenset, set, dict, enum.Enum)):
         advice = "it has no order, so sort by a value or a tuple"

@@ -1,7 +1,7 @@
 """Converts Python values to and from the bytes that pass through the engine.
 
-A record is a pickle. A pair is the length of its key in four bytes, the key, and the value. A value is converted as soon as a
-function produces it, so the function may reuse its objects.
+A record is a pickle. A pair is the length of its key in four bytes, the key, and the value. A value is converted as
+soon as a function produces it, so the function may reuse its objects.
 """
 
 from __future__ import annotations
@@ -37,8 +37,8 @@ PROTOCOL = 5
 _HAS_KEY = b"k"
 _length = struct.Struct(">I").pack
 
-#: The classes and functions that were shipped by value. A record refers to them by name, so it stays small, and it gets the
-#: fixed class after a resume.
+#: The classes and functions that were shipped by value. A record refers to them by name, so it stays small, and it gets
+#: the fixed class after a resume.
 _definitions: dict[str, Any] = {}
 _names: dict[int, str] = {}
 
@@ -58,7 +58,8 @@ def definition(name: str) -> Any:
     return _definitions[name]
 
 
-#: The names of the objects that the module dataclasses recognizes by their identity, such as MISSING and the kinds of fields.
+#: The names of the objects that the module dataclasses recognizes by their identity, such as MISSING and the kinds of
+#: fields.
 _MARKERS = {id(value): name for name, value in vars(dataclasses).items() if type(value).__module__ == "dataclasses"}
 
 
@@ -72,7 +73,10 @@ def _reduce_count(count: Any) -> tuple:
 
 
 def _set_enum_state(kind: Any, state: tuple) -> None:
-    """Completes a copied enum. cloudpickle creates the members from their values alone, and so loses what ``__init__`` has set."""
+    """Completes a copied enum.
+
+    cloudpickle creates the members from their values alone, and so loses what ``__init__`` has set.
+    """
     set_class_state, class_state, members = state
     set_class_state(kind, class_state)
     for name, attributes in members.items():
@@ -82,10 +86,12 @@ def _set_enum_state(kind: Any, state: tuple) -> None:
 
 
 class BasePickler(cloudpickle.Pickler):
-    """The base of all our picklers. It makes a copied class behave like its original, with every version of cloudpickle.
+    """The base of all our picklers.
 
-    cloudpickle before 3.0 copies the marker of a field, after which a dataclass has no fields. All its objects would then be one
-    key, and ``dataclasses.asdict`` would return nothing. Later versions still copy ``MISSING``.
+    It makes a copied class behave like its original, with every version of cloudpickle.
+
+    cloudpickle before 3.0 copies the marker of a field, after which a dataclass has no fields. All its objects would
+    then be one key, and ``dataclasses.asdict`` would return nothing. Later versions still copy ``MISSING``.
     """
 
     dispatch_table = collections.ChainMap(
@@ -107,7 +113,10 @@ class BasePickler(cloudpickle.Pickler):
         return reduced
 
     def prepare_namespace(self, kind: type, namespace: dict) -> None:
-        """cloudpickle before 2.2.1 creates a class with its slots and without its module. typing.NamedTuple refuses both."""
+        """Corrects the namespace from which a class is created again.
+
+        cloudpickle before 2.2.1 includes the slots and leaves out the module. typing.NamedTuple refuses both.
+        """
         namespace.pop("__slots__", None)
         namespace.setdefault("__module__", kind.__module__)
 
@@ -142,7 +151,8 @@ class _Pickler(BasePickler):
         return reduced
 
 
-#: Picklers that are not in use. Each call takes its own, because other threads and ``__reduce__`` may call `pack` meanwhile.
+#: Picklers that are not in use. Each call takes its own, because other threads and ``__reduce__`` may call `pack`
+#: meanwhile.
 _idle: list[_Pickler] = []
 
 
@@ -162,8 +172,8 @@ def pack(value: Any) -> bytes:
             careful.dump(value)
         except Exception as error:
             raise TypeError(
-                f"the {type(value).__name__} {describe(value)} cannot be pickled ({error}), so it cannot leave its task:"
-                " convert it to plain data, as with list(...) for an iterator"
+                f"the {type(value).__name__} {describe(value)} cannot be pickled ({error}), so it cannot leave its"
+                " task: convert it to plain data, as with list(...) for an iterator"
             ) from None
         return b"".join(careful.pieces)
     result = b"".join(fast.pieces)

@@ -1,5 +1,6 @@
 # Process 1 of a host of the test bed, started in new network, mount, UTS, IPC and PID namespaces.
 # Arguments: host name, the bed's directory, the shared directory, the temporary directory, then the paths of programs.
+# shellcheck shell=bash
 set -eu
 name=$1 bed=$2 shared=$3 temporary=$4
 shift 4
