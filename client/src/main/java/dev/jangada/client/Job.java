@@ -210,18 +210,6 @@ public interface Job {
     Job priority(Priority level);
 
     /**
-     * Lets the job run in the executor JVMs of your earlier jobs that asked for this, and keeps its JVMs for later ones.
-     * Their JIT compilers have already compiled the engine, so short jobs run faster.
-     *
-     * <p>The job's classes are still loaded again, so its static fields start empty. State that an earlier job left in
-     * the JDK remains, such as a loaded native library or a registered JDBC driver. This option has no effect on an
-     * embedded cluster, which has only one JVM.
-     *
-     * @return the changed job
-     */
-    Job reuseExecutors();
-
-    /**
      * Starts Java Flight Recorder with the job's first task, for a more exact flame graph. That costs about a second of CPU
      * time in each executor. Without this option, executors sample thread stacks, and start the recorder after a minute of
      * task time.

@@ -147,11 +147,6 @@ public class RunCommand implements Callable<Integer> {
     private boolean requireConvergence;
 
     @Option(
-            names = "--reuse-executors",
-            description = "share executor JVMs with your other jobs that have this option, to save their warm-up")
-    private boolean reusesExecutors;
-
-    @Option(
             names = "--report",
             paramLabel = "FILE",
             description = "write the job's pages of the console to one HTML file when it ends")
@@ -458,9 +453,6 @@ public class RunCommand implements Callable<Integer> {
         job = outputOptions.apply(job);
         if (attempts != null) {
             job = job.attempts(JobCommandLine.atLeastOne("--attempts", attempts));
-        }
-        if (reusesExecutors) {
-            job = job.reuseExecutors();
         }
         if (profiles) {
             job = job.profile();

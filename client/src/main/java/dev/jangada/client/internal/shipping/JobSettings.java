@@ -69,7 +69,6 @@ public final class JobSettings implements Job, Cloneable {
     private @Nullable String token;
     private boolean acceptsStale;
     private @Nullable Codec compression;
-    private boolean reusesExecutors;
     private boolean profiles;
     private Priority priority = Priority.NORMAL;
 
@@ -239,11 +238,6 @@ public final class JobSettings implements Job, Cloneable {
 
     public Priority priority() {
         return priority;
-    }
-
-    @Override
-    public JobSettings reuseExecutors() {
-        return with(job -> job.reusesExecutors = true);
     }
 
     @Override
@@ -470,7 +464,6 @@ public final class JobSettings implements Job, Cloneable {
                 .setEnvironmentVersion(environmentVersion)
                 .setReducers(reducers)
                 .setSplitBytes(splitSize)
-                .setReuseExecutors(reusesExecutors)
                 .setProfile(profiles);
         compression().ifPresent(codec -> options.setCompression(Compression.valueOf(codec.name())));
         return options.build();

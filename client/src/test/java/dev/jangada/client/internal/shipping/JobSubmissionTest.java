@@ -263,7 +263,6 @@ class JobSubmissionTest {
                 .input("a")
                 .output("b")
                 .compress(Codec.ZSTD)
-                .reuseExecutors()
                 .profile()
                 .reducers(3);
 
@@ -273,7 +272,6 @@ class JobSubmissionTest {
                 .isEqualTo(WorkerOptions.newBuilder()
                         .setDefaults(JobRequests.defaultsOfThisJvm())
                         .setCompression(Compression.ZSTD)
-                        .setReuseExecutors(true)
                         .setProfile(true)
                         .setReducers(3)
                         .build());

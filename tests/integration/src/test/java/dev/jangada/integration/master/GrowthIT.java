@@ -43,7 +43,7 @@ class GrowthIT {
     private static final int SAMPLES = 10;
     private static final int AT_ONCE = 4;
 
-    /** One job in this many fails, and one has its own executors. The others reuse executors, which is much faster. */
+    /** One job in this many fails. It has user code, so it also starts its own executors. */
     private static final int RARE = 50;
 
     /** The log of a master grows by up to this much between two snapshots. */
@@ -93,8 +93,7 @@ class GrowthIT {
         Job job = number % RARE == 0
                 ? Job.of(BrokenJob.class).attempts(1).holdFor(Duration.ZERO)
                 : Job.builtIn("wordcount");
-        return (number % RARE > 1 ? job.reuseExecutors() : job)
-                .token("growth-" + number)
+        return job.token("growth-" + number)
                 .input(input.toString())
                 .output(cluster.data().resolve("out-" + number).toString());
     }

@@ -107,10 +107,10 @@ class IsolationIT {
     void confinedExecutorsAreNeverReused() throws IOException {
         assumeSandbox();
         Job counting = Job.of(Counting.class);
-        Set<String> ana = jvms("ana", counting.reuseExecutors());
+        Set<String> ana = jvms("ana", counting);
 
         assertThat(ana).hasSize(4).allMatch(line -> line.startsWith("1 "));
-        assertThat(jvms("bob", counting.reuseExecutors())).doesNotContainAnyElementsOf(ana);
+        assertThat(jvms("bob", counting)).doesNotContainAnyElementsOf(ana);
     }
 
     private static String masters(String user) {

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A pool of child JVMs that are ready for a job, so that its first task starts immediately and at full speed. It holds
- * new children that were started and warmed up in advance. It also holds used children, for
- * reuse by other jobs of the same {@link ReuseGroup}. New children are started only while the worker is idle. Thread-safe.
+ * new children that were started and warmed up in advance. It also holds children that have run only built-in
+ * jobs, for the next built-in job. New children are started only while the worker is idle. Thread-safe.
  */
 final class ExecutorPool implements ChildProcess.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(ExecutorPool.class);
@@ -44,7 +44,7 @@ final class ExecutorPool implements ChildProcess.Owner {
     private boolean warmUpPaused;
 
     /** A child that has run a job, and the time at which it became idle. */
-    private record Used(ChildProcess child, ReuseGroup group, long sinceNanos) {}
+    private record Used(ChildProcess child, long sinceNanos) {}
 
     /** Creates an empty pool. {@link #refill} starts the spares. */
     ExecutorPool(
@@ -61,11 +61,11 @@ final class ExecutorPool implements ChildProcess.Owner {
     /**
      * Takes a live child from the pool, if there is one. Prefers a used child to a new one.
      *
-     * @param group the group whose used children the job may get
+     * @param isBuiltIn whether the job runs only built-in code; any other job gets only a new child
      * @param log the new path of the child's log
      */
-    Optional<ChildProcess> take(Optional<ReuseGroup> group, Path log) {
-        for (ChildProcess next = poll(group); next != null; next = poll(group)) {
+    Optional<ChildProcess> take(boolean isBuiltIn, Path log) {
+        for (ChildProcess next = poll(isBuiltIn); next != null; next = poll(isBuiltIn)) {
             if (next.isAlive()
                     && (!commandBuilder.sandbox().isEnabled() || next.hasCurrentMounts())
                     && isMoved(next, log)) {
@@ -76,12 +76,9 @@ final class ExecutorPool implements ChildProcess.Owner {
         return Optional.empty();
     }
 
-    private synchronized @Nullable ChildProcess poll(Optional<ReuseGroup> group) {
-        Optional<Used> last = used.stream()
-                .filter(one -> group.equals(Optional.of(one.group)))
-                .findFirst();
-        last.ifPresent(used::remove);
-        return last.isPresent() ? last.get().child : fresh.poll();
+    private synchronized @Nullable ChildProcess poll(boolean isBuiltIn) {
+        Used last = isBuiltIn ? used.pollFirst() : null;
+        return last != null ? last.child : fresh.poll();
     }
 
     private static boolean isMoved(ChildProcess child, Path to) {
@@ -95,16 +92,17 @@ final class ExecutorPool implements ChildProcess.Owner {
     }
 
     /**
-     * Takes back a child whose job leaked nothing. Stops it instead if it has logged anything or has run too many jobs.
+     * Takes back a child whose built-in job leaked nothing. Stops it instead if it has logged anything or has run too
+     * many jobs.
      */
-    void giveBack(ChildProcess child, ReuseGroup group) {
+    void giveBack(ChildProcess child) {
         Optional<ChildProcess> evicted = Optional.empty();
         child.begin(this); // Its job has ended, whether or not the child is kept.
         synchronized (this) {
             if (closed || child.jobDone() >= MAX_JOBS || !isEmpty(child.log())) {
                 evicted = Optional.of(child);
             } else {
-                used.addFirst(new Used(child, group, System.nanoTime()));
+                used.addFirst(new Used(child, System.nanoTime()));
                 if (used.size() > idlePolicy.maxIdle()) {
                     evicted = Optional.of(used.removeLast().child);
                 }

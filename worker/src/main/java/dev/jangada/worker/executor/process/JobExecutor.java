@@ -76,8 +76,8 @@ final class JobExecutor implements ChildProcess.Owner {
     private int childVersion;
 
     private boolean launching;
-    /** The group of the job when its child was launched. */
-    private Optional<ReuseGroup> childGroup = Optional.empty();
+    /** Whether the child was launched for a built-in job, and is not confined. */
+    private boolean isChildShareable;
 
     private boolean closing;
     /** The number of former children that have not yet exited or returned to the pool. */
@@ -203,10 +203,9 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
-    /** Returns the group in which the child may be reused. A resume with other jars can move the job to another group. */
-    private synchronized Optional<ReuseGroup> reuseGroup() {
-        return childGroup.filter(
-                group -> ReuseGroup.of(description.getRequest()).equals(Optional.of(group)));
+    /** Returns whether the child may serve another job. A resume can give a built-in job user code. */
+    private synchronized boolean mayReuseChild() {
+        return isChildShareable && JobLoader.isBuiltIn(description.getRequest());
     }
 
     synchronized boolean isRuntimeJob() {
@@ -258,7 +257,7 @@ final class JobExecutor implements ChildProcess.Owner {
             synchronized (this) {
                 described = description;
                 // The mounts of a confined child fit no other job.
-                childGroup = isConfined() ? Optional.empty() : ReuseGroup.of(described.getRequest());
+                isChildShareable = !isConfined() && JobLoader.isBuiltIn(described.getRequest());
                 number = resources.children().incrementAndGet();
             }
             JobLauncher.Launched launched = launcher.launch(this, resources, described, executorLog());
@@ -355,10 +354,7 @@ final class JobExecutor implements ChildProcess.Owner {
         synchronized (this) {
             closing = true;
             resources.idle().remove(this);
-            if (child != null
-                    && running.isEmpty()
-                    && killedFor == null
-                    && reuseGroup().isPresent()) {
+            if (child != null && running.isEmpty() && killedFor == null && mayReuseChild()) {
                 ChildProcess asked = child;
                 asked.send(ExecutorCommand.newBuilder()
                         .setClose(JobClosing.newBuilder().setJob(description.getJob()))
@@ -397,8 +393,8 @@ final class JobExecutor implements ChildProcess.Owner {
             if (!from.equals(child)) {
                 return;
             }
-            // User code can send this event, too. Its JVM must never serve a job outside its group.
-            if (!closing || reuseGroup().isEmpty() || !answer.getLeft().isEmpty()) {
+            // User code can send this event, too. Its JVM must never serve another job.
+            if (!closing || !mayReuseChild() || !answer.getLeft().isEmpty()) {
                 LOG.debug("the executor of {} is not reused: it leaked {}", answer.getJob(), answer.getLeft());
                 from.end();
                 return;
@@ -410,7 +406,7 @@ final class JobExecutor implements ChildProcess.Owner {
             from.end();
             return;
         }
-        resources.spares().giveBack(from, reuseGroup().orElseThrow());
+        resources.spares().giveBack(from);
         synchronized (this) {
             retiring--;
         }

@@ -6,6 +6,7 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.local.CurrentRecordFile;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.local.KeptOutputs;
@@ -37,8 +38,6 @@ final class JobLauncher {
 
     /** Written under the lock. Read without it, because a launch holds the lock for a long time. */
     private volatile @Nullable SandboxDirectory directory;
-
-    private boolean hasLaunched;
 
     /** A child, and its setup message. */
     record Launched(ChildProcess child, ExecutorSetup setup) {}
@@ -83,13 +82,11 @@ final class JobLauncher {
 
     private @Nullable ChildProcess adoptSpare(ChildExecutor.Resources resources, JobRequest request, Path log)
             throws IOException {
-        // If a job needs a second child, the state that earlier jobs left in the first may be the cause.
-        Optional<ReuseGroup> group = ReuseGroup.of(request).filter(found -> found.isBuiltIn() || !hasLaunched);
-        hasLaunched = true;
         if (resources.commandBuilder().sandbox().isEnabled() && KeptOutputs.existFor(context.directory(), job)) {
             return null;
         }
-        ChildProcess spare = resources.spares().take(group, log).orElse(null);
+        ChildProcess spare =
+                resources.spares().take(JobLoader.isBuiltIn(request), log).orElse(null);
         SandboxDirectory own = spare == null ? null : spare.directory();
         if (spare == null || own == null) {
             return spare;

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
-import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.TestJobs;
@@ -182,38 +181,12 @@ class ExecutorPoolIT {
         assertThat(childOfJob(misbehaving("job-3", "behave"))).isNotEqualTo(second);
     }
 
-    private static JobDescription reusing(String job, String principal) {
-        JobDescription described = misbehaving(job, "behave");
-        return described.toBuilder()
-                .setRequest(described.getRequest().toBuilder()
-                        .setPrincipal(principal)
-                        .setWorkerOptions(WorkerOptions.newBuilder()
-                                .setReuseExecutors(true)
-                                .build()
-                                .toByteString()))
-                .build();
-    }
-
     @Test
-    void jobsThatAskForReuseShareAChildWithNoOtherJob() throws Exception {
-        restart(NEVER_EXPIRES);
-        ProcessHandle first = childOfJob(reusing("job-1", "ana"));
-        childOfJob(reusing("job-2", "ana"));
-        assertThat(ChildExecutorIT.children()).containsExactly(first);
-
-        childOfJob(reusing("job-3", "bob"));
-        assertThat(ChildExecutorIT.children()).hasSize(2);
-        childOfJob(builtIn("job-4", "behave"));
-        assertThat(ChildExecutorIT.children()).hasSize(3);
-        busyChildOf(misbehaving("job-5", "behave"));
-        assertThat(ChildExecutorIT.children()).hasSize(4);
-    }
-
-    @Test
-    void childOfBuiltInJobsDoesNotJoinTheGroupOfAUser() throws Exception {
+    void childIsNotReusedAfterItsJobIsResumedWithUserCode() throws Exception {
         restart(NEVER_EXPIRES);
         ProcessHandle child = busyChildOf(builtIn("job-1", "behave"));
-        executor.describe(reusing("job-1", "ana").toBuilder().setVersion(1).build());
+        executor.describe(
+                misbehaving("job-1", "behave").toBuilder().setVersion(1).build());
         executor.closeJob("job-1").get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
 
         await().until(() -> !child.isAlive());
