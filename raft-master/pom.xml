@@ -30,6 +30,11 @@
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-protocol</artifactId>
     </dependency>
+    <!-- Only for DurableFiles. A master opens no input or output of a job. -->
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-storage</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-core</artifactId>

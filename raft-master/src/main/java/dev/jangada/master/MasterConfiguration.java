@@ -2,7 +2,6 @@ package dev.jangada.master;
 
 import dev.jangada.core.LogFormat;
 import dev.jangada.master.leader.LeaderSettings;
-import dev.jangada.master.ratis.config.HostAndPort;
 import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.SnapshotInterval;
@@ -11,6 +10,7 @@ import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.Security;
 import java.net.InetSocketAddress;
@@ -187,7 +187,7 @@ public record MasterConfiguration(
 
     /** Returns the socket address to listen on for the advertised {@code address}. */
     public InetSocketAddress listenAt(String address) {
-        HostAndPort parsed = HostAndPort.parse(address);
+        HostPort parsed = HostPort.parseListening(address);
         return new InetSocketAddress(bindHost != null ? bindHost : parsed.host(), parsed.port());
     }
 

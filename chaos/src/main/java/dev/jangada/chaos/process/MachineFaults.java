@@ -10,7 +10,7 @@ import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.Roles;
 import dev.jangada.chaos.fault.Variant;
-import dev.jangada.client.address.HostPort;
+import dev.jangada.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.jangada.cli.doctor;
 
 import dev.jangada.cli.doctor.Finding.Check;
-import dev.jangada.client.address.HostPort;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.v1.Reachability;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

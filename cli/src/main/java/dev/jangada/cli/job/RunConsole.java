@@ -1,12 +1,12 @@
 package dev.jangada.cli.job;
 
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.client.address.HostPort;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.console.http.ApiClient;
 import dev.jangada.console.http.ConsoleServer;
 import dev.jangada.console.http.HttpAuthenticator;
 import dev.jangada.console.http.MonitoringEndpoints;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.storage.ResultPaths;
 import java.io.IOException;
 import java.net.InetAddress;

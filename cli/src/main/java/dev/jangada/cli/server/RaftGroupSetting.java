@@ -1,7 +1,7 @@
 package dev.jangada.cli.server;
 
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
-import dev.jangada.client.address.HostPort;
+import dev.jangada.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.jangada.cli.terminal.CommandException;
-import dev.jangada.client.address.HostPort;
+import dev.jangada.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

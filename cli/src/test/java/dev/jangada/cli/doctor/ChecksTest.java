@@ -7,7 +7,7 @@ import dev.jangada.cli.doctor.ConnectionChecks.Port;
 import dev.jangada.cli.doctor.Finding.Check;
 import dev.jangada.cli.doctor.Finding.Result;
 import dev.jangada.cli.doctor.NodeReport.ClockOffset;
-import dev.jangada.client.address.HostPort;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.v1.CertificateInfo;
 import dev.jangada.protocol.v1.QueryStorageResponse;
 import dev.jangada.protocol.v1.Reachability;

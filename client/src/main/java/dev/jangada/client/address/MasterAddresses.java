@@ -1,5 +1,6 @@
 package dev.jangada.client.address;
 
+import dev.jangada.protocol.HostPort;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.Security;
 import java.io.File;

@@ -8,7 +8,6 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.master.FreePorts;
-import dev.jangada.master.ratis.config.HostAndPort;
 import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.StartMode;
@@ -16,6 +15,7 @@ import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.StateDigest;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
 import dev.jangada.testsupport.Timeouts;
@@ -71,7 +71,7 @@ public final class TestGroup implements AutoCloseable {
             throws MasterStartException, IOException {
         TestGroup group = new TestGroup(base, Relays.HOST, size, tuning);
         for (MasterAddress master : group.masters) {
-            relays.open(master.id(), HostAndPort.parse(master.raftAddress()).port());
+            relays.open(master.id(), HostPort.parse(master.raftAddress()).port());
         }
         return group.startAll();
     }

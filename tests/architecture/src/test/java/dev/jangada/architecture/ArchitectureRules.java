@@ -40,7 +40,7 @@ final class ArchitectureRules {
             storage:    api
             data:       api storage
             engine:     api formats planner data storage
-            master:     api core protocol security
+            master:     api core protocol security storage
             console:    api core master protocol security
             worker:     api formats pipe planner data engine protocol security storage
             client:     api pipe planner data protocol security storage

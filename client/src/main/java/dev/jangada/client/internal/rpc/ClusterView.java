@@ -1,7 +1,7 @@
 package dev.jangada.client.internal.rpc;
 
-import dev.jangada.client.address.HostPort;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.ResponseHeader;
 import dev.jangada.security.Security;

@@ -2,7 +2,7 @@ package dev.jangada.client.internal.rpc;
 
 import dev.jangada.client.InterruptedCallException;
 import dev.jangada.client.WaitTimedOutException;
-import dev.jangada.client.address.HostPort;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.GetJobRequest;
 import dev.jangada.protocol.v1.JobInfo;

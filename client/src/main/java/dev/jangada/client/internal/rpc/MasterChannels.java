@@ -1,6 +1,6 @@
 package dev.jangada.client.internal.rpc;
 
-import dev.jangada.client.address.HostPort;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.SingleResponse;
 import dev.jangada.protocol.Transport;
 import dev.jangada.security.Security;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.client.NoLeaderException;
-import dev.jangada.client.address.HostPort;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.testsupport.Slow;

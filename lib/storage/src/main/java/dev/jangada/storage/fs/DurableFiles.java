@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** File operations that survive a power failure, or that are safe to repeat. */
 public final class DurableFiles {
@@ -34,6 +35,20 @@ public final class DurableFiles {
         RegularFiles.check(directory);
         Platform.sync(directory);
         StorageRetries.reportProgress();
+    }
+
+    /** Syncs the directory that contains {@code path}. */
+    public static void syncParent(Path path) throws IOException {
+        syncDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent(), "the root has no parent"));
+    }
+
+    /** Syncs a local directory and everything in it. */
+    public static void syncTree(Path directory) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path path : paths.toList()) {
+                Platform.sync(path);
+            }
+        }
     }
 
     /** Creates a directory unless it already exists. Does not create its parents. */
@@ -96,6 +111,22 @@ public final class DurableFiles {
         }
     }
 
+    /** Creates or truncates a file, and syncs its content, but not its directory. */
+    public static void overwrite(Path file, ByteBuffer content) throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+            writeAll(channel, content);
+            channel.force(true);
+        }
+    }
+
+    /** Atomically and durably replaces a file that has one writer, through a temporary file beside it. */
+    public static void replace(Path file, byte[] content) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        overwrite(temporary, ByteBuffer.wrap(content));
+        renameAndSync(temporary, file);
+    }
+
     /** Writes all remaining bytes. One write of a channel may take only some. */
     public static void writeAll(FileChannel channel, ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
@@ -110,6 +141,12 @@ public final class DurableFiles {
         }
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         StorageRetries.reportProgress();
+    }
+
+    /** Like {@link #rename}, and makes the new name durable. */
+    public static void renameAndSync(Path from, Path to) throws IOException {
+        rename(from, to);
+        syncParent(to);
     }
 
     /** Renames atomically, and does nothing if the source does not exist. */

@@ -1,6 +1,7 @@
 package dev.jangada.master.ratis.config;
 
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.protocol.HostPort;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,7 +113,7 @@ public final class RaftSettings {
 
     private static void setTransport(RaftProperties properties, RatisConfiguration configuration) {
         MasterAddress self = configuration.self();
-        HostAndPort raft = HostAndPort.parse(self.raftAddress());
+        HostPort raft = HostPort.parseListening(self.raftAddress());
         String bindHost = configuration.bindHost();
         GrpcConfigKeys.Server.setHost(properties, bindHost == null ? raft.host() : bindHost);
         GrpcConfigKeys.Server.setPort(properties, raft.port());

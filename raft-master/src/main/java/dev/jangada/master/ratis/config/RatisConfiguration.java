@@ -3,6 +3,7 @@ package dev.jangada.master.ratis.config;
 import dev.jangada.api.internal.Checksums;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
 import java.nio.charset.StandardCharsets;
@@ -54,12 +55,12 @@ public record RatisConfiguration(
             check("cluster id", clusterId);
         }
         check("master id", self.id());
-        HostAndPort.parse(self.raftAddress());
+        HostPort.parseListening(self.raftAddress());
         Set<String> ids = new HashSet<>();
         Set<String> addresses = new HashSet<>();
         for (MasterAddress founder : founders) {
             check("master id", founder.id());
-            HostAndPort.parse(founder.raftAddress());
+            HostPort.parseListening(founder.raftAddress());
             if (!ids.add(founder.id()) || (!addresses.add(founder.raftAddress()) && mode == StartMode.BOOTSTRAP)) {
                 throw new IllegalArgumentException(
                         "each master of a group needs its own id and raft address; given twice: " + founder);

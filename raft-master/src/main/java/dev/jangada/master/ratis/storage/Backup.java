@@ -9,10 +9,10 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.ratis.workaround.OfflineLog;
-import dev.jangada.master.replication.DurableFiles;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.protocol.v1.SnapshotFile;
+import dev.jangada.storage.fs.DurableFiles;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -95,7 +95,7 @@ public final class Backup implements AutoCloseable {
             }
             Platform.sync(draft);
             open(draft).close();
-            DurableFiles.rename(draft, file);
+            DurableFiles.renameAndSync(draft, file);
         } finally {
             Files.deleteIfExists(draft);
         }
@@ -279,7 +279,7 @@ public final class Backup implements AutoCloseable {
         Path target = new OfflineLog(group).snapshotFile(place(snapshot));
         ByteBuffer content = ByteBuffer.wrap(snapshot.toByteArray());
         MD5FileUtil.saveMD5File(target.toFile(), Snapshots.digest(content.duplicate()));
-        DurableFiles.write(target, content);
+        DurableFiles.overwrite(target, content);
         NewGeneration.writeMetadata(
                 group,
                 generation,

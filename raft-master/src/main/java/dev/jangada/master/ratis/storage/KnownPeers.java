@@ -1,8 +1,8 @@
 package dev.jangada.master.ratis.storage;
 
-import dev.jangada.master.replication.DurableFiles;
 import dev.jangada.master.replication.PeerHandshake;
 import dev.jangada.master.replication.PeerHandshake.KnownPeer;
+import dev.jangada.storage.fs.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.jangada.master.ratis.storage;
 
-import dev.jangada.master.replication.DurableFiles;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.master.replication.MemberIds;
+import dev.jangada.storage.fs.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.jangada.master.ratis.storage;
 
 import dev.jangada.core.Generations;
-import dev.jangada.master.replication.DurableFiles;
+import dev.jangada.storage.fs.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -10,10 +10,10 @@ import dev.jangada.master.codec.SnapshotCodec;
 import dev.jangada.master.ratis.workaround.OfflineLog;
 import dev.jangada.master.ratis.workaround.SynchronizedStorage;
 import dev.jangada.master.replication.AppliedCore;
-import dev.jangada.master.replication.DurableFiles;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SnapshotFile;
+import dev.jangada.storage.fs.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -304,7 +304,7 @@ public final class Snapshots {
         int bytes = content.remaining();
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         write(temporary, content);
-        DurableFiles.rename(temporary, path);
+        DurableFiles.renameAndSync(temporary, path);
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(path, digest), place));
         LOG.info(
                 "took snapshot index={} term={} bytes={} millis={}",
@@ -317,7 +317,7 @@ public final class Snapshots {
 
     /** A separate method, so that a chaos test can halt the master between writing and renaming. */
     private static void write(Path temporary, ByteBuffer content) throws IOException {
-        DurableFiles.write(temporary, content);
+        DurableFiles.overwrite(temporary, content);
     }
 
     private ByteBuffer content(TermIndex place, AppliedCore.StateCopy frozen) {

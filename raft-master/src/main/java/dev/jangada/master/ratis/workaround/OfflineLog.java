@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis.workaround;
 
-import dev.jangada.master.replication.DurableFiles;
+import dev.jangada.storage.fs.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -12,6 +12,7 @@ import dev.jangada.master.ratis.workaround.OfflineLog;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
 import java.io.IOException;
@@ -181,7 +182,7 @@ class MasterStartIT {
     @Test
     void portInUseIsRefused() throws Exception {
         TestGroup group = new TestGroup(base, 1, RaftTuning.single());
-        int port = HostAndPort.parse(group.address("m1").raftAddress()).port();
+        int port = HostPort.parse(group.address("m1").raftAddress()).port();
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThat(taken.isBound()).isTrue();
             assertThat(refusal(group.configuration("m1", StartMode.BOOTSTRAP))).isEqualTo(Reason.ADDRESS_UNAVAILABLE);

@@ -3,10 +3,10 @@ package dev.jangada.master.ratis.workaround;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.master.ratis.TestGroup;
-import dev.jangada.master.ratis.config.HostAndPort;
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.master.ratis.config.StartMode;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +53,7 @@ final class LoneReplica implements AutoCloseable {
     LoneReplica(Path base, RaftTuning tuning) throws Exception {
         group = new TestGroup(base, 3, tuning);
         for (String peer : List.of("m1", "m2")) {
-            int port = HostAndPort.parse(group.address(peer).raftAddress()).port();
+            int port = HostPort.parse(group.address(peer).raftAddress()).port();
             silentPeers.add(new ServerSocket(port, 50, InetAddress.getLoopbackAddress()));
         }
         group.start(SELF, StartMode.BOOTSTRAP);

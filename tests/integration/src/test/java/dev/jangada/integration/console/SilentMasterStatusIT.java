@@ -2,10 +2,10 @@ package dev.jangada.integration.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.client.address.HostPort;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.embedded.EmbeddedCluster;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.GetStatusRequest;
 import dev.jangada.protocol.v1.StatusResponse;

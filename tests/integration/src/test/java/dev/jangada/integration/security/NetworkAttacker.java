@@ -1,6 +1,6 @@
 package dev.jangada.integration.security;
 
-import dev.jangada.client.address.HostPort;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ClientGrpc;

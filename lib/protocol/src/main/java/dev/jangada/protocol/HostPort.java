@@ -1,4 +1,4 @@
-package dev.jangada.client.address;
+package dev.jangada.protocol;
 
 import java.util.Optional;
 
@@ -6,7 +6,7 @@ import java.util.Optional;
  * An unresolved network address. Immutable.
  *
  * @param host a host name or IP address; an IPv6 address has no brackets
- * @param port the port, from 1 to 65535
+ * @param port the port, from 1 to 65535, or 0 in an address to listen on
  */
 public record HostPort(String host, int port) {
 
@@ -19,19 +19,32 @@ public record HostPort(String host, int port) {
         if (host.isEmpty() || host.chars().anyMatch(c -> c <= ' ' || c == '/' || c == ',')) {
             throw new IllegalArgumentException("'" + host + "' is not a host name");
         }
-        if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException(port + " is not a port: ports are 1 to 65535");
+        if (port < 0 || port > 65_535) {
+            throw notAPort(port);
         }
     }
 
+    private static IllegalArgumentException notAPort(int number) {
+        return new IllegalArgumentException(number + " is not a port: ports are 1 to 65535");
+    }
+
     /**
-     * Parses an address.
+     * Parses an address to connect to.
      *
      * @param text {@code host:port} or {@code [ipv6]:port}
      * @return the address
      * @throws IllegalArgumentException if {@code text} is malformed
      */
     public static HostPort parse(String text) {
+        HostPort address = parseListening(text);
+        if (address.port == 0) {
+            throw notAPort(0);
+        }
+        return address;
+    }
+
+    /** Like {@link #parse}, but also accepts the port 0, with which a server asks for any free port. */
+    public static HostPort parseListening(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) {
             throw new IllegalArgumentException("'" + text + "' has no port: write host:port, such as 127.0.0.1:7101");
