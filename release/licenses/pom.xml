@@ -51,7 +51,7 @@
                     <licenseMerge>BSD-3-Clause|Eclipse Distribution License - v 1.0</licenseMerge>
                     <licenseMerge>EPL-1.0|The Eclipse Public License Version 1.0|Eclipse Public License - v 1.0</licenseMerge>
                     <licenseMerge>EPL-2.0|Eclipse Public License, Version 2.0|Eclipse Public License - v 2.0</licenseMerge>
-                    <licenseMerge>MIT|MIT License</licenseMerge>
+                    <licenseMerge>MIT|MIT License|The MIT License</licenseMerge>
                   </licenseMerges>
                 </configuration>
               </execution>

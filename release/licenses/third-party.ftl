@@ -36,6 +36,7 @@
     "Unicode, Inc., for the data of characters, collations and time zones (Unicode license)",
     "the authors of FastPFor, Mbed TLS, t-digest, Apache Parquet and Apache Thrift (Apache-2.0)"
   ],
+  "org.jsoup": ["2009-2026 Jonathan Hedley"],
   "org.locationtech.jts": ["2007 Eclipse Foundation, Inc. and its licensors"],
   "org.ow2.asm": ["2000-2011 INRIA, France Telecom"],
   "org.slf4j": ["2004-2023 QOS.ch"],

@@ -6,6 +6,7 @@ import dev.jangada.api.function.Values;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -13,8 +14,8 @@ import java.util.TreeSet;
  * Reverses the link graph of a set of HTML pages, as in the MapReduce paper.
  *
  * <p>Input: one HTML page per file. Output: each link target, a tab, and the sorted, comma-separated names of the pages
- * that link to it. {@link HtmlLinks} defines what counts as a link. Relative links are resolved only if the page's name
- * is a URL, as in a data set saved by {@link Crawl}.
+ * that link to it. A link is an {@code a} or {@code area} element with an {@code href}. Relative links are resolved
+ * only if the page's name is a URL, as in a data set saved by {@link Crawl}.
  *
  * <p>The sources of one target must fit in memory.
  */
@@ -25,11 +26,10 @@ public final class LinkGraph implements JobDefinition {
         job.read(WholeFiles.documents())
                 .flatMapToPairs(Type.TEXT, Type.TEXT, (page, out) -> {
                     Utf8 source = Utf8.of(page.name());
-                    if (WebPage.isUrl(page.name())) {
-                        WebPage.links(page.name(), page.content()).forEach(target -> out.emit(Utf8.of(target), source));
-                    } else {
-                        new HtmlLinks(page.content()).forEach(target -> out.emit(target, source));
-                    }
+                    List<String> targets = WebPage.isUrl(page.name())
+                            ? WebPage.links(page.name(), page.content())
+                            : WebPage.targets(page.content());
+                    targets.forEach(target -> out.emit(Utf8.of(target), source));
                 })
                 .reduceGroups(Type.TEXT, Type.TEXT, LinkGraph::list)
                 .writeText();

@@ -2,10 +2,11 @@ package dev.jangada.examples.web;
 
 import dev.jangada.api.text.Utf8;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jsoup.Jsoup;
 
 /**
  * The response to an HTTP request.
@@ -16,18 +17,34 @@ import java.util.Optional;
  * @param links the URLs that the page links to, or the target of a redirect
  */
 record WebPage(String url, int status, String html, List<String> links) {
+    private static final Pattern LINE_BREAK_OR_TAB = Pattern.compile("[\\r\\n\\t]");
 
     /** Creates a page from HTML. Line breaks and tabs become spaces, and links are resolved to absolute URLs. */
     static WebPage of(String url, int status, String html) {
-
-        return new WebPage(url, status, html.replaceAll("[\\r\\n\\t]", " "), links(url, Utf8.of(html)));
+        return new WebPage(url, status, LINE_BREAK_OR_TAB.matcher(html).replaceAll(" "), links(url, Utf8.of(html)));
     }
 
     /** Returns the absolute URLs of the links in a page. */
     static List<String> links(String url, Utf8 html) {
-        List<String> links = new ArrayList<>();
-        new HtmlLinks(html).forEach(link -> resolve(url, link.toString()).ifPresent(links::add));
-        return List.copyOf(links);
+        return targets(html).stream()
+                .flatMap(target -> resolve(url, target).stream())
+                .toList();
+    }
+
+    /**
+     * Returns the {@code href} of each {@code a} and {@code area} element that has one, including duplicates. The page
+     * is parsed as a browser parses it, so malformed HTML is never an error. Like a browser, this method strips the
+     * whitespace around a target, removes tabs and line breaks within it, and percent-encodes invalid bytes.
+     */
+    static List<String> targets(Utf8 html) {
+        return Jsoup.parse(html.toString()).select("a[href], area[href]").stream()
+                .map(link -> LINE_BREAK_OR_TAB
+                        .matcher(link.attr("href"))
+                        .replaceAll("")
+                        .trim())
+                .filter(target -> !target.isEmpty())
+                .map(WebPage::withInvalidBytesEscaped)
+                .toList();
     }
 
     /** Returns whether a page's name is an HTTP or HTTPS URL. */
@@ -41,7 +58,8 @@ record WebPage(String url, int status, String html, List<String> links) {
      */
     static Optional<String> resolve(String page, String link) {
         try {
-            URI url = URI.create(page).resolve(escaped(link.strip())).normalize();
+            String escaped = withInvalidBytesEscaped(link.strip()).replace(" ", "%20");
+            URI url = URI.create(page).resolve(escaped).normalize();
             String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
             if (url.getHost() == null || !(scheme.equals("http") || scheme.equals("https"))) {
                 return Optional.empty();
@@ -54,11 +72,11 @@ record WebPage(String url, int status, String html, List<String> links) {
         }
     }
 
-    /** Percent-encodes spaces and bytes that are not valid UTF-8, as browsers do. */
-    private static String escaped(String link) {
+    /** Percent-encodes the bytes that are not valid UTF-8. {@link Utf8#toString} has made each a lone surrogate. */
+    private static String withInvalidBytesEscaped(String link) {
         StringBuilder escaped = new StringBuilder(link.length());
         link.codePoints().forEach(point -> {
-            if (point == ' ' || Character.getType(point) == Character.SURROGATE) {
+            if (Character.getType(point) == Character.SURROGATE) {
                 escaped.append(String.format(Locale.ROOT, "%%%02X", point & 0xff));
             } else {
                 escaped.appendCodePoint(point);

@@ -3,13 +3,10 @@ package dev.jangada.examples.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.text.Utf8;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class HtmlLinksTest {
+class LinkTargetsTest {
 
     @Test
     void anyQuotesAndAnyCaseMakeALink() {
@@ -36,15 +33,15 @@ class HtmlLinksTest {
     }
 
     @Test
-    void spaceAroundIsDroppedAndAmpersandUnescaped() {
+    void spaceAroundIsDroppedAndEntitiesAreDecoded() {
         assertThat(links("<a href=\" \n a?b=1&amp;c=2&lt;&amp;amp;\t \"><a href=\"\"><a href=\"x\n\ty\">"))
-                .containsExactly("a?b=1&c=2&lt;&amp;", "xy");
+                .containsExactly("a?b=1&c=2<&amp;", "xy");
     }
 
     @Test
     void malformedPagesYieldTheirRecognizableLinks() {
-        assertThat(links("<a href=a><a href=\"b")).containsExactly("a", "b");
-        assertThat(links("<a =x =href href>=<a href=><a href=c")).containsExactly("c");
+        assertThat(links("<a href=a><a href=\"b")).containsExactly("a");
+        assertThat(links("<a =x =href href>=<a href=><a href=c>")).containsExactly("c");
         assertThat(links("<!-- <a href=a>")).isEmpty();
         assertThat(links("<script><a href=a>")).isEmpty();
         assertThat(links("")).isEmpty();
@@ -52,33 +49,18 @@ class HtmlLinksTest {
     }
 
     @Test
-    void bytesThatAreNotUtf8PassThrough() {
+    void bytesThatAreNotUtf8ArePercentEncoded() {
         byte[] page = {'<', 'a', ' ', 'h', 'r', 'e', 'f', '=', (byte) 0xff, (byte) 0x80, '>'};
-        List<byte[]> targets = new ArrayList<>();
-        new HtmlLinks(Utf8.wrap(page)).forEach(target -> targets.add(target.toByteArray()));
 
-        assertThat(targets).containsExactly(new byte[] {(byte) 0xff, (byte) 0x80});
+        assertThat(WebPage.targets(Utf8.wrap(page))).containsExactly("%FF%80");
     }
 
     @Test
-    void scanTerminatesOnEveryPage() {
-        long seed = 7;
-        Random random = new Random(seed);
-        String[] pieces = {"<", "a", " ", "href", "=", "\"", "'", ">", "/", "<!--", "-->", "<script>", "</", "&amp;"};
-        for (int page = 0; page < 20_000; page++) {
-            StringBuilder text = new StringBuilder();
-            for (int i = random.nextInt(20); i > 0; i--) {
-                text.append(pieces[random.nextInt(pieces.length)]);
-            }
-            assertThat(links(text.toString()))
-                    .as("seed %d, page %d: %s", seed, page, text)
-                    .doesNotContain("");
-        }
+    void unclosedLinkContinuesInTheNextParagraphAsInABrowser() {
+        assertThat(links("<p><a href=a>1<p>2")).containsExactly("a", "a");
     }
 
     private static List<String> links(String page) {
-        List<String> links = new ArrayList<>();
-        new HtmlLinks(Utf8.wrap(page.getBytes(StandardCharsets.UTF_8))).forEach(target -> links.add(target.toString()));
-        return links;
+        return WebPage.targets(Utf8.of(page));
     }
 }
