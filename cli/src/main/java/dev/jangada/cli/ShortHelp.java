@@ -8,7 +8,10 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Shortens the help of a command that takes a job. Without {@code --verbose}, it only names the less common options. */
+/**
+ * Arranges the help of a command that takes a job. Without {@code --verbose}, it only names the less common options.
+ * With it, it describes all options by subject.
+ */
 final class ShortHelp {
     static final Set<String> COMMANDS = Set.of("run", "stream", "plan");
 
@@ -35,13 +38,23 @@ final class ShortHelp {
         command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, ShortHelp::options);
     }
 
+    private static String bySubject(Help help, List<OptionSpec> all) {
+        StringBuilder text = new StringBuilder();
+        OptionSubject.group(all.stream().filter(option -> !option.usageHelp()).toList())
+                .forEach((subject, options) -> text.append('\n')
+                        .append(subject.title())
+                        .append(":\n")
+                        .append(help.optionListExcludingGroups(options)));
+        return text.toString();
+    }
+
     private static String options(Help help) {
-        if (Boolean.TRUE.equals(help.commandSpec().findOption("--verbose").getValue())) {
-            return help.optionList();
-        }
         List<OptionSpec> all = help.commandSpec().options().stream()
                 .filter(option -> !option.hidden())
                 .toList();
+        if (Boolean.TRUE.equals(help.commandSpec().findOption("--verbose").getValue())) {
+            return bySubject(help, all);
+        }
         var plugin = help.commandSpec().mixins().get(PluginCommandLine.MIXIN);
         List<OptionSpec> common = all.stream()
                 .filter(option -> COMMON.contains(option.longestName())

@@ -84,6 +84,15 @@ class OptionNamesTest {
         assertThat(verbose.out()).contains("--split-size=SIZE").doesNotContain("--plan");
     }
 
+    @Test
+    void everyOptionOfRunHasASubject() {
+        assertThat(console.run("run", "--help", "--verbose")).isZero();
+
+        assertThat(console.out())
+                .contains(OptionSubject.RESUMING.title() + ":")
+                .doesNotContain(OptionSubject.OWN.title() + ":");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -1,6 +1,7 @@
 package dev.jangada.cli;
 
 import dev.jangada.cli.config.Setting;
+import dev.jangada.cli.job.PluginCommandLine;
 import dev.jangada.cli.server.ServerCommand;
 import dev.jangada.client.internal.shipping.BuiltInJobs;
 import java.util.ArrayList;
@@ -92,18 +93,28 @@ final class ReferencePages {
         section.append("```text\n").append(synopsis(command)).append("\n```\n");
 
         List<ArgSpec> arguments = new ArrayList<>(command.positionalParameters());
-        command.options().stream()
+        List<OptionSpec> options = command.options().stream()
                 .filter(option -> !option.hidden() && !option.usageHelp() && !isSetting(command, option))
                 .sorted(Comparator.comparing(OptionSpec::longestName))
-                .forEach(arguments::add);
-        if (!arguments.isEmpty()) {
-            section.append('\n').append(header("Argument", "Description"));
-            arguments.forEach(argument -> section.append(row(code(label(argument)), text(argument.description()))));
+                .toList();
+        if (ShortHelp.COMMANDS.contains(command.name()) || command.mixins().containsKey(PluginCommandLine.MIXIN)) {
+            section.append(table("Argument", arguments));
+            OptionSubject.group(options).forEach((subject, group) -> section.append(table(subject.title(), group)));
+        } else {
+            arguments.addAll(options);
+            section.append(table("Argument", arguments));
         }
         if (command.userObject() instanceof ServerCommand) {
             section.append("\nEach of its [settings](settings.md#jangada-" + command.name() + ") is also a flag.\n");
         }
         return section + footer(command);
+    }
+
+    private static String table(String title, List<? extends ArgSpec> arguments) {
+        String rows = arguments.stream()
+                .map(argument -> row(code(label(argument)), text(argument.description())))
+                .collect(Collectors.joining());
+        return rows.isEmpty() ? "" : "\n" + header(title, "Description") + rows;
     }
 
     private static boolean isSetting(CommandSpec command, OptionSpec option) {
