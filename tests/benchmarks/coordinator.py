@@ -1,13 +1,16 @@
-"""Measures the cost of scheduling on a real cluster.
+#!/usr/bin/env python3
+"""Measures the coordinator, and rewrites its section of the performance page. It needs Linux, and an idle machine."""
 
-It uses only the command line, so it works for any commit. It needs Linux.
-"""
-
+import argparse
 import os
+import re
 import subprocess
+import tempfile
 import time
 from pathlib import Path
 
+HOME = Path(__file__).resolve().parent.parent.parent
+HEADING = "## The coordinator"
 WARM_UP_TASKS = 10_000
 TASKS = 20_000
 MASTERS = ("m1", "m2", "m3")
@@ -49,3 +52,43 @@ def throughput(clone, work):
         "CPU ms per task, each follower": sum(followers) / len(followers),
         "CPU ms per task, workers without executors": sum(millis[worker] for worker in WORKERS),
     }
+
+
+def _output_of(*command):
+    return subprocess.run(list(map(str, command)), check=True, text=True, stdout=subprocess.PIPE).stdout.strip()
+
+
+def section():
+    """Measures this clone, and returns the section of the performance page."""
+    run = HOME / "tests/benchmarks/run"
+    lines = _output_of(run, "latency", "--jobs", 40).splitlines()[1:]
+    lines += _output_of(run, "failover", "--kills", 3).splitlines()[-1:]
+    with tempfile.TemporaryDirectory(prefix="jangada-coordinator") as work:
+        lines += [f"{name}: {value:,.2f}" for name, value in throughput(HOME, Path(work)).items()]
+    commit = _output_of("git", "-C", HOME, "describe", "--always", "--dirty", "--abbrev=8")
+    return "\n\n".join(
+        [
+            HEADING,
+            f"`tests/benchmarks/coordinator.py` measured commit `{commit}` on one machine with {os.cpu_count()} cores."
+            " These figures are from a real cluster:",
+            "```text\n" + "\n".join(lines) + "\n```",
+            "These are from a sort of 100 TB with real masters and simulated workers:",
+            "```text\n" + _output_of(run, "scale") + "\n```",
+        ]
+    )
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--page", type=Path, default=HOME / "docs/performance.md", help="the page to update")
+    page = parser.parse_args().page
+    old = re.search(rf"(?ms)^{HEADING}$.*?(?=\n\n## )", page.read_text())
+    if not old:
+        parser.error(f"{page} has no section {HEADING!r}")
+    new = section()
+    print(new)
+    page.write_text(page.read_text().replace(old.group(), new))
+
+
+if __name__ == "__main__":
+    main()
