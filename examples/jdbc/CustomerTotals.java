@@ -1,4 +1,6 @@
 import dev.jangada.api.*;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
@@ -39,7 +41,7 @@ public class CustomerTotals implements JobDefinition {
     }
 
     /** Takes the password from the worker's environment, because all users of a cluster can see a job's arguments. */
-    private static @HostDependent Connection connect(String url) throws SQLException {
+    private static @SuppressCheck(Check.HOST) Connection connect(String url) throws SQLException {
         Connection connection = DriverManager.getConnection(url, null, System.getenv("PGPASSWORD"));
         connection.setAutoCommit(false);
         return connection;

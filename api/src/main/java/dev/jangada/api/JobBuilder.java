@@ -194,7 +194,7 @@ public interface JobBuilder {
     /**
      * Declares that a map task may produce different output when it is run again, for example because it uses random
      * numbers or the clock. If a map output is lost, every reduce task that has read it is then restarted, so that the
-     * result stays consistent.
+     * result stays consistent. This turns off no {@linkplain dev.jangada.api.annotation.Check check}.
      *
      * <pre>{@code
      * job.nonDeterministic().readText().filter(line -> Math.random() < 0.01).writeText();

@@ -23,7 +23,8 @@ public interface JobDefinition {
      *
      * <p>A job is refused if this method, a static initializer or a function reads an environment variable, a system
      * property, a local file, or a static field that other code sets. Only functions may read the clock and random
-     * numbers. {@link HostDependent} lifts these rules. The default time zone and locale are those of the submitter.
+     * numbers. A value that only reaches a log is exempt, and {@link dev.jangada.api.annotation.SuppressCheck} lifts
+     * these rules. The default time zone and locale are those of the submitter.
      *
      * @param job provides the arguments and the sources
      * @throws JobDefinitionException if the job or its arguments are invalid

@@ -25,6 +25,7 @@ class JavadocExamplesTest {
     /** Declares the names that the examples may use without declaring them. */
     private static final String CONTEXT = """
             import dev.jangada.api.*;
+            import dev.jangada.api.annotation.*;
             import dev.jangada.api.format.*;
             import dev.jangada.api.function.*;
             import dev.jangada.api.text.*;

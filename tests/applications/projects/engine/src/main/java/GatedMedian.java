@@ -1,6 +1,7 @@
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.HostDependent;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.staged.StagePlan;
 import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.staged.StagedOperator;
@@ -14,7 +15,7 @@ import java.util.List;
  * Runs the engine of examples/Median.java, which the test copies here. The tasks of its second round create the file
  * "waiting" in a directory, and wait there for the file "go".
  */
-@HostDependent
+@SuppressCheck(Check.HOST)
 public class GatedMedian implements JobDefinition {
     @Override
     public void define(JobBuilder job) {

@@ -1,4 +1,4 @@
-/** Annotations that say how stable a part of the API is. This package depends on no other. */
+/** Annotations that mark a part of the API as experimental, or suppress a check. This package depends on no other. */
 @NullMarked
 package dev.jangada.api.annotation;
 

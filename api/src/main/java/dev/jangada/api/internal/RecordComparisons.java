@@ -1,6 +1,6 @@
 package dev.jangada.api.internal;
 
-import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.annotation.Check;
 import dev.jangada.api.internal.codec.RecordCodec;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
@@ -95,8 +95,9 @@ public final class RecordComparisons {
                 } catch (RuntimeException unsuitable) {
                     continue;
                 }
-                if (differs) {
-                    throw new JobDefinitionException(
+                if (differs && !Checks.suppressedBy(record).contains(Check.RECORD_COMPARISON)) {
+                    throw Checks.refusal(
+                            Check.RECORD_COMPARISON,
                             "record " + record.getName()
                                     + (isSorted
                                             ? " has its own compareTo, but Jangada orders records by their components, from the first to the last: sort by"

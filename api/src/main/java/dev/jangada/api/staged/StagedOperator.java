@@ -9,7 +9,7 @@ import java.util.List;
  *
  * <p>Every planning attempt and every task calls {@code define} again, and so gets its own instance. A field therefore does not
  * carry a value from {@link #plan} to a task, or from one stage to the next. The bytes of the plan and of the {@linkplain
- * StagePlan#passing state} do.
+ * StagePlan#passing state} do. The job fails if {@code plan} changes a field that the tasks only read.
  *
  * <p>Any attempt can be repeated on another worker, and must then give the same result. {@code LocalRun} checks that.
  *

@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Text;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.chaos.fault.Healing;
 import dev.jangada.cli.cluster.LocalCluster;
@@ -51,7 +52,7 @@ class ChangingMachinesIT {
     private final List<Healing> faults = new ArrayList<>();
 
     /** Each map task writes random keys of 256 bytes. The last one waits while the file {@code gate} exists. */
-    @HostDependent
+    @SuppressCheck(Check.HOST)
     public static final class Gated implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

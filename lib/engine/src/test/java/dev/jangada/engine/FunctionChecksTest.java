@@ -10,6 +10,8 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Text;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.function.AggregateFunction;
 import dev.jangada.api.function.CombineFunction;
 import dev.jangada.api.function.Emitter;
@@ -121,7 +123,12 @@ class FunctionChecksTest {
     void combinerThatChangesTheResultFails(JobDefinition program) throws Exception {
         assertThatThrownBy(() -> run(program, INPUT))
                 .hasMessageContainingAll("the combiner changes the result", "FunctionChecksTest.java:");
-        run(job -> program.define(job.nonDeterministic()), INPUT);
+        run(job -> defineUnchecked(program, job), INPUT);
+    }
+
+    @SuppressCheck(Check.COMBINER)
+    private static void defineUnchecked(JobDefinition program, JobBuilder job) {
+        program.define(job);
     }
 
     static Stream<JobDefinition> rightCombiners() {

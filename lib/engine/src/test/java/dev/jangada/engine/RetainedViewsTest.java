@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Text;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.JobContractException;
@@ -68,9 +70,9 @@ class RetainedViewsTest {
     }
 
     @Test
+    @SuppressCheck(Check.STATE)
     void reduceKeysRemainValid() throws Exception {
         assertThat(run(job -> {
-                    job.nonDeterministic();
                     Set<Utf8> seen = new LinkedHashSet<>();
                     job.read(Text.utf8())
                             .flatMapToPairs(TEXT, TEXT, (line, out) -> out.emit(line.slice(0, 1), line.slice(2)))

@@ -9,10 +9,18 @@ import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Tsv;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.function.AggregateFunction;
 import dev.jangada.api.function.MergeFunction;
+import dev.jangada.api.staged.StagePlan;
+import dev.jangada.api.staged.StagePlanning;
+import dev.jangada.api.staged.StagedOperator;
+import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.storage.memory.InMemoryStorage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -306,11 +314,55 @@ class SilentMistakesTest {
     void aggregateWhoseMergeDisagreesWithAddFails(MergeFunction<Mean> merge) throws Exception {
         JobDefinition program = job ->
                 letters(job).keyBy(n -> "all").aggregate(new Average(merge)).writeText();
-        JobDefinition approximate = job -> program.define(job.nonDeterministic());
+        JobDefinition approximate = job -> defineUnchecked(program, job);
 
         assertThatThrownBy(() -> engine(program, "b\na\nc\na\n"))
                 .hasMessageContainingAll("merge disagrees with add", "SilentMistakesTest.java:");
         assertThat(engine(approximate, "b\na\nc\na\n")).hasSize(1);
+    }
+
+    @SuppressCheck(Check.MERGE)
+    private static void defineUnchecked(JobDefinition program, JobBuilder job) {
+        program.define(job);
+    }
+
+    private static final class RemembersInAField implements JobDefinition {
+        private final Set<String> seen = new HashSet<>();
+
+        @Override
+        public void define(JobBuilder job) {
+            words(job).filter(word -> seen.add(word)).writeText();
+        }
+    }
+
+    @Test
+    void fieldOfTheJobThatRemembersRecordsFails() {
+        assertThatThrownBy(() -> engine(new RemembersInAField(), "a\nb\na\n"))
+                .hasMessageContainingAll("remembers earlier records", "Check.STATE");
+    }
+
+    @Test
+    void ioFailureOfAStagedOperatorIsOneOfUserCode() {
+        StagedOperator operator = new StagedOperator() {
+            @Override
+            public byte[] plan(byte[] state, StagePlanning planning) {
+                return state;
+            }
+
+            @Override
+            public StagePlan stage(byte[] plan) {
+                return StagePlan.of("fails", 1, task -> {
+                    throw new IOException("no dictionary");
+                });
+            }
+        };
+
+        assertThatThrownBy(() -> engine(
+                        job -> job.runStages(operator, List.of(words(job).map(Utf8::of)), Type.STRING)
+                                .writeText(),
+                        "a\n"))
+                .isInstanceOf(UserCodeException.class)
+                .hasMessageContaining("no dictionary");
     }
 
     @Test

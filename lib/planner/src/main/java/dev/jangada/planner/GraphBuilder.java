@@ -294,8 +294,9 @@ final class GraphBuilder implements JobBuilder {
         return loop != BroadcastValue.NO_LOOP;
     }
 
+    /** Returns whether checks may call the job's functions again. */
     boolean allowsExtraCalls() {
-        return deterministic && !expensiveFunctions;
+        return !expensiveFunctions;
     }
 
     Captures captures() {

@@ -8,6 +8,7 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.planner.check.StateCheck;
+import dev.jangada.planner.check.code.CodeChecks;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Destination;
@@ -20,7 +21,6 @@ import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
-import dev.jangada.planner.host.HostCheck;
 import dev.jangada.planner.join.Join;
 import dev.jangada.planner.physical.GraphFingerprint;
 import dev.jangada.planner.physical.JoinChoice;
@@ -113,7 +113,7 @@ public final class JobGraph {
 
     /** Checks the bytecode of a job that is a lambda. Only a call reveals which of the lambdas in a class it is. */
     public void checkLambda() {
-        nodes.definition().ifPresent(body -> HostCheck.checkLambda(body.type(), body.method()));
+        nodes.definition().ifPresent(body -> CodeChecks.checkLambda(body.type(), body.method()));
     }
 
     /**
@@ -192,7 +192,7 @@ public final class JobGraph {
 
     /** Adds a {@link StateCheck} to the new operator of a transform, if the job allows extra calls. */
     public Operator<Object, Object> checked(Operator<Object, Object> operator, Transform transform) {
-        return traits.allowsExtraCalls() ? StateCheck.around(operator, transform, nodes) : operator;
+        return traits.expensiveFunctions() ? operator : StateCheck.around(operator, transform, nodes);
     }
 
     /** Returns the options that the definition sets for the whole job. */

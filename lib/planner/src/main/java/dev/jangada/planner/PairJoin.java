@@ -69,8 +69,8 @@ record PairJoin<K, A, B>(PairDataSet<K, ?> left, PairDataSet<K, ?> right, Kind k
 
     private <R> KeyedDataSet<K, R> results(
             BiMapFunction<Object, Object, Object> function, boolean isFlat, LazyType type) {
-        CallSite site =
-                new CallSite(call.method(), call.line(), CallSite.current().instruction(), call.code());
+        CallSite site = new CallSite(
+                call.method(), call.line(), CallSite.current().instruction(), call.code(), call.suppressed());
         ValueJoin inner = new ValueJoin(ValueJoin.Kind.INNER, function, isFlat, isSorted);
         return switch (kind) {
             case INNER -> left.withoutMissingKeys().joined(right.withoutMissingKeys(), type, inner, site);

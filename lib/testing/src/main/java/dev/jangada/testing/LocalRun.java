@@ -6,8 +6,8 @@ import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.pipe.CommandScope;
 import dev.jangada.pipe.ShippedFiles;
+import dev.jangada.planner.check.code.CodeChecks;
 import dev.jangada.planner.graph.InputNames;
-import dev.jangada.planner.host.HostCheck;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -206,7 +206,7 @@ public final class LocalRun {
     }
 
     private LocalResult runTwice() {
-        HostCheck.check(definition.getClass());
+        CodeChecks.check(definition.getClass());
         ProgramGraph program = new ProgramGraph(definition, arguments);
         if (definition.getClass().isHidden()) {
             program.graph().checkLambda();

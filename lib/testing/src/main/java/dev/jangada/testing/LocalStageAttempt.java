@@ -2,6 +2,7 @@ package dev.jangada.testing;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
@@ -35,13 +36,13 @@ final class LocalStageAttempt implements StagePlanning, StageTask, AutoCloseable
      * What all attempts of a stage see.
      *
      * @param results the blocks of each part of each result
-     * @param measured what the previous stage has counted
+     * @param measured what the previous stage has counted, or empty while the operator checks its inputs
      * @param encode copies a record of the last stage
      */
     record Sources(
             InputReader inputs,
             Map<Integer, List<List<Block>>> results,
-            Size measured,
+            Optional<Size> measured,
             Function<Object, LocalShuffle.EncodedPair> encode) {}
 
     private final Sources sources;
@@ -93,20 +94,26 @@ final class LocalStageAttempt implements StagePlanning, StageTask, AutoCloseable
     }
 
     private List<List<Block>> result(int result) {
+        if (measured().isEmpty()) {
+            throw new JobDefinitionException(
+                    "an operator reads a result in check(...), before any step has run: read it in plan(...)");
+        }
         return requireNonNull(sources.results().get(result));
     }
 
     @Override
     public OptionalLong bytes(int result) {
-        return OptionalLong.of(result(result).stream()
-                .flatMap(List::stream)
-                .mapToLong(block -> block.bytes().length())
-                .sum());
+        return measured().isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(result(result).stream()
+                        .flatMap(List::stream)
+                        .mapToLong(block -> block.bytes().length())
+                        .sum());
     }
 
     @Override
     public Optional<Size> measured() {
-        return Optional.of(sources.measured());
+        return sources.measured();
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.jangada.api.staged.StagePlan;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.StageContract;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.testing.LocalShuffle.EncodedPair;
@@ -47,7 +48,7 @@ final class LocalStages {
     private final Function<Boolean, LocalTask> newAttempt;
     private final Map<Integer, List<List<Block>>> results = new HashMap<>();
     private Map<Integer, Integer> kept = Map.of();
-    private Size measured = Size.ZERO;
+    private Optional<Size> measured = Optional.empty();
     private int number;
     private @Nullable StagedOperator operator;
 
@@ -67,6 +68,16 @@ final class LocalStages {
 
     /** Runs all stages on the records of the operator's data sets, and returns what the last one emits. */
     List<EncodedPair> run(List<List<Utf8>> dataSets) {
+        if (program.graph()
+                .staged(PlanCursor.START)
+                .filter(first -> first.operator().equals(node.operator()))
+                .isEmpty()) {
+            attempt(false, PLANNER, Optional.empty(), (contract, attempt) -> {
+                StageContract.check(requireNonNull(operator), attempt);
+                return attempt;
+            });
+        }
+        measured = Optional.of(Size.ZERO);
         for (List<Utf8> records : dataSets) {
             results.put(StagedOperator.resultOfInput(results.size()), divide(records));
         }
@@ -78,7 +89,7 @@ final class LocalStages {
             if (stage.isLast()) {
                 return tasks.stream().flatMap(task -> task.emitted().stream()).toList();
             }
-            measured = tasks.stream().map(LocalStageAttempt::counted).reduce(Size.ZERO, Size::plus);
+            measured = tasks.stream().map(LocalStageAttempt::counted).reduce(Size::plus);
             kept = StageContract.keptAfter(kept, number, stage);
             results.keySet().removeIf(result -> result >= 0 && !kept.containsKey(result));
             results.put(number, tasks.stream().map(LocalStageAttempt::written).toList());

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Text;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.text.Utf8;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -237,6 +239,7 @@ class MistakesTest {
     }
 
     @Test
+    @SuppressCheck(Check.STATE)
     void nonDeterministicJobMayDiffer() {
         AtomicLong runs = new AtomicLong();
         JobDefinition program = job -> {

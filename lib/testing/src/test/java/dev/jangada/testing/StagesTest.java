@@ -11,8 +11,11 @@ import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
@@ -193,7 +196,123 @@ class StagesTest {
         JobDefinition job = builder ->
                 builder.runStages(new Forgetful(), List.of(), Type.STRING).writeText();
 
-        assertThatThrownBy(() -> LocalRun.of(job).run()).hasMessageContaining("keeps state between calls");
+        assertThatThrownBy(() -> LocalRun.of(job).run())
+                .hasMessageContainingAll("StagesTest.java:", "reads the field message", "Check.STATE");
+    }
+
+    /** Its plan runs some code, and its only task runs other code. */
+    private abstract static class OneStage implements StagedOperator {
+        abstract void prepare() throws IOException;
+
+        @Override
+        public byte[] plan(byte[] state, StagePlanning planning) throws IOException {
+            prepare();
+            return state;
+        }
+
+        List<String> output() {
+            return LocalRun.of(
+                            job -> job.runStages(this, List.of(), Type.STRING).writeText())
+                    .run()
+                    .output();
+        }
+    }
+
+    private static final class Limits {
+        static long shared;
+        long own;
+    }
+
+    @Test
+    void valueInACollectionOrAnotherObjectIsFound() {
+        List<String> words = new ArrayList<>();
+        Limits limits = new Limits();
+        OneStage collects = new OneStage() {
+            @Override
+            void prepare() {
+                words.add("a");
+            }
+
+            @Override
+            public StagePlan stage(byte[] plan) {
+                return last(task -> task.emit(words.toString()));
+            }
+        };
+        OneStage assigns = new OneStage() {
+            @Override
+            void prepare() {
+                limits.own = 1;
+            }
+
+            @Override
+            public StagePlan stage(byte[] plan) {
+                return last(task -> task.emit("" + limits.own));
+            }
+        };
+        OneStage assignsStatic = new OneStage() {
+            @Override
+            void prepare() {
+                Limits.shared += limits.own + 1;
+            }
+
+            @Override
+            public StagePlan stage(byte[] plan) {
+                return last(task -> task.emit("" + Limits.shared));
+            }
+        };
+
+        assertThatThrownBy(collects::output).hasMessageContaining("reads the field val$words");
+        assertThatThrownBy(assigns::output).hasMessageContaining("reads the field own");
+        assertThatThrownBy(assignsStatic::output).hasMessageContaining("reads the field shared");
+    }
+
+    @Test
+    void operatorMayLogCacheAndCountInFields() {
+        OneStage operator = new OneStage() {
+            private final Map<String, String> cache = new HashMap<>();
+            private int plans;
+
+            private String twice(String word) {
+                return cache.computeIfAbsent(word, absent -> word + word);
+            }
+
+            @Override
+            void prepare() {
+                plans += twice("a").length();
+            }
+
+            @Override
+            public StagePlan stage(byte[] plan) {
+                return last(task -> {
+                    System.err.println("planned " + plans);
+                    task.emit(twice("a"));
+                });
+            }
+        };
+
+        assertThat(operator.output()).containsExactly("aa");
+    }
+
+    @Test
+    void operatorAfterTheFirstStepIsAskedToCheck() {
+        StagedOperator operator = new OneStage() {
+            @Override
+            public void check(StagePlanning planning) throws IOException {
+                throw new IOException("no dictionary");
+            }
+
+            @Override
+            void prepare() {}
+
+            @Override
+            public StagePlan stage(byte[] plan) {
+                return last(task -> {});
+            }
+        };
+        JobDefinition job = builder -> builder.runStages(operator, List.of(builder.read(Text.utf8())), Type.STRING)
+                .writeText();
+
+        assertThatThrownBy(() -> LocalRun.of(job).input("a").run()).hasMessageContaining("no dictionary");
     }
 
     @Test

@@ -3,10 +3,11 @@ package org.example.jobs;
 import static dev.jangada.api.type.Type.LONG;
 import static dev.jangada.api.type.Type.STRING;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Text;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -174,7 +175,7 @@ public final class EverydayJobs {
 
     /** Removes duplicate lines with a static set, and fails once on the line "c". */
     public static final class RemembersLines implements JobDefinition {
-        @HostDependent
+        @SuppressCheck(Check.STATE)
         private static final Set<String> SEEN = new HashSet<>();
 
         @Override
@@ -195,7 +196,7 @@ public final class EverydayJobs {
 
     /** Removes duplicate lines with a static set, and sorts them, which needs a sample first. */
     public static final class SortsWhatItRemembers implements JobDefinition {
-        @HostDependent
+        @SuppressCheck(Check.STATE)
         private static final Set<String> SEEN = new HashSet<>();
 
         @Override

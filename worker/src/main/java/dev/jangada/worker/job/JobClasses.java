@@ -5,8 +5,8 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
 import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.check.code.CodeChecks;
 import dev.jangada.planner.graph.OutputOptions;
-import dev.jangada.planner.host.HostCheck;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.planner.loader.UserClassLoader;
 import dev.jangada.protocol.JobRequests;
@@ -17,8 +17,6 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.worker.attempt.TaskHistory;
-import dev.jangada.worker.code.CommandFiles;
-import dev.jangada.worker.code.OperatorCode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.Driver;
@@ -119,7 +117,7 @@ public final class JobClasses implements Closeable {
      * @throws JobDefinitionException if the job reads something that differs between hosts
      */
     public void checkHostIndependence() {
-        HostCheck.check(loaded());
+        CodeChecks.check(loaded());
     }
 
     private synchronized Class<?> loaded() {

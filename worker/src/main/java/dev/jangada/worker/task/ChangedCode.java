@@ -6,7 +6,7 @@ import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.protocol.v1.JobCode;
 import dev.jangada.protocol.v1.WorkChange;
-import dev.jangada.worker.code.OperatorCode;
+import dev.jangada.worker.job.OperatorCode;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -22,10 +22,10 @@ import java.util.Optional;
 record ChangedCode(JobGraph graph, List<Integer> firstSteps, int step, Optional<StepOperators> current) {
     List<WorkChange> between(JobCode before, JobCode now) {
         List<WorkChange> changes = new ArrayList<>();
-        if (before.getSetup() != now.getSetup()) {
+        if (!before.getSetup().equals(now.getSetup())) {
             changes.add(change(1, false, "the setup code, such as define or a static initializer, has changed"));
         }
-        if (before.getCommandFiles() != now.getCommandFiles()) {
+        if (!before.getCommandFiles().equals(now.getCommandFiles())) {
             changes.add(change(1, false, "a file that a command names has changed"));
         }
         BitSet changed = OperatorCode.changed(graph, before, now);

@@ -14,9 +14,9 @@ import dev.jangada.data.Warehouse;
 import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.check.code.CodeChecks;
 import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.graph.ResultFormat;
-import dev.jangada.planner.host.HostCheck;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.planner.loader.LinkageAdvice;
 import dev.jangada.planner.loader.LocalClassRegistry;
@@ -188,7 +188,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         OutputOptions output = new OutputOptions(job.compression(), resultLimit);
         Function<Class<?>, PhysicalStep> planner = definition -> {
             if (job.builtInName().isEmpty()) {
-                HostCheck.check(definition);
+                CodeChecks.check(definition);
             }
             return JobGraph.of(definition, Arguments.of(job.arguments()), output)
                     .firstStep();

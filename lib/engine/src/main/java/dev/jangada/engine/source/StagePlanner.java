@@ -14,6 +14,7 @@ import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.planner.physical.StageContract;
 import dev.jangada.planner.physical.StagedStep;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;
@@ -68,7 +69,7 @@ public final class StagePlanner extends StageSources implements StagePlanning {
                 if (at.results().isEmpty()
                         && step.filter(first -> first.operator().equals(operator))
                                 .isEmpty()) {
-                    operator.check(checker);
+                    StageContract.check(operator, checker);
                 }
             }
             if (step.isEmpty() || (measured.isEmpty() && at.stages().stage() >= MAX_PREVIEWED_STAGES)) {

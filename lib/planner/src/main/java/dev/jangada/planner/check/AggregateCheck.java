@@ -1,6 +1,6 @@
 package dev.jangada.planner.check;
 
-import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.annotation.Check;
 import dev.jangada.api.function.AggregateFunction;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.CallSite;
@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks on the first values of a few keys that a user's aggregate gives the same numbers whether it adds the last value or
- * merges it. Owned by the task's thread.
+ * Checks on the first values of a few keys that a user's aggregate gives the same numbers whether it adds the last
+ * value or merges it. Owned by the task's thread.
  */
 public final class AggregateCheck {
     private static final int MAX_SAMPLES = 256;
@@ -32,7 +32,7 @@ public final class AggregateCheck {
             AggregateFunction<Object, Object, Object> function, Type<Object> type, BooleanSupplier isChecked) {
         this.function = function;
         this.type = type;
-        this.isChecked = isChecked;
+        this.isChecked = call.hasCheck(Check.MERGE) ? isChecked : () -> false;
     }
 
     /** Returns a list for the first values of a new accumulator, or null if enough accumulators have one. */
@@ -69,11 +69,13 @@ public final class AggregateCheck {
                                 || (one.accumulator().stream().anyMatch(CheckedMerge::isFractional)
                                         && CheckedMerge.agree(one.accumulator(), other.accumulator(), inputs)))
                 .ifPresent(outcomes -> {
-                    throw new JobDefinitionException("in the function of " + call + ", merge disagrees with add, so the"
-                            + " result depends on the splits: adding " + values.size() + " values gives "
-                            + outcomes.get(0).result() + ", but merging the last one gives "
-                            + outcomes.get(1).result()
-                            + "; make merge return an accumulator of the values of both arguments");
+                    throw call.refusal(
+                            Check.MERGE,
+                            "in the function of " + call + ", merge disagrees with add, so the"
+                                    + " result depends on the splits: adding " + values.size() + " values gives "
+                                    + outcomes.get(0).result() + ", but merging the last one gives "
+                                    + outcomes.get(1).result()
+                                    + "; make merge return an accumulator of the values of both arguments");
                 });
     }
 

@@ -1,15 +1,22 @@
 package dev.jangada.planner.check;
 
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.annotation.Check;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.planner.check.code.Effects;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,8 +24,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a definition in which two functions capture one {@linkplain Copies container} with different contents. Both
- * would see the last contents, because they run after {@code define}. Owned by the thread that calls {@code define}.
+ * Refuses a definition in which two functions capture one {@linkplain Copies container} or use one field with different
+ * contents. Both would see the last contents, because they run after {@code define}. Owned by the thread that calls
+ * {@code define}.
  */
 public final class Captures {
     private static final int MAX_DEPTH = 12;
@@ -33,7 +41,9 @@ public final class Captures {
     /** The identity hashes of the thread-safe containers that definitions in this JVM have captured. */
     private static final Set<Integer> CAPTURED = ConcurrentHashMap.newKeySet();
 
-    private final IdentityHashMap<Object, Capture> latest = new IdentityHashMap<>();
+    /** By the container, or by the job and the name of its field. */
+    private final IdentityHashMap<Object, Map<String, Capture>> latest = new IdentityHashMap<>();
+
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     private int checkedNodes;
 
@@ -55,7 +65,9 @@ public final class Captures {
     /** Checks a function, or the functions that an object of the planner holds. */
     public void check(Object function, CallSite call) {
         visited.clear();
-        visit(function, call, 0);
+        if (call.hasCheck(Check.CAPTURE)) {
+            visit(function, call, 0);
+        }
     }
 
     private void visit(@Nullable Object value, CallSite call, int depth) {
@@ -73,8 +85,12 @@ public final class Captures {
                 for (Object field : Copies.fields(value)) {
                     if (isOurs || field == null || isFunction(field)) {
                         visit(field, call, depth + 1);
+                    } else if (field instanceof JobDefinition) {
+                        for (Field part : Copies.declared(field.getClass())) {
+                            note(value, field, part.trySetAccessible() ? part : null, call);
+                        }
                     } else {
-                        note(value, field, call);
+                        note(value, field, null, call);
                     }
                 }
             }
@@ -98,11 +114,16 @@ public final class Captures {
                 && !CAPTURED.add(System.identityHashCode(container));
     }
 
-    private void note(Object function, Object captured, CallSite call) throws IllegalAccessException {
+    /** Notes the contents of a captured object, or of one of its fields. */
+    private void note(Object function, Object captured, @Nullable Field part, CallSite call)
+            throws IllegalAccessException {
         Copies copies = new Copies();
-        if (copies.of(captured).isEmpty()
-                || !copies.isMutable
-                || (!latest.containsKey(captured)
+        Object value = part == null ? captured : part.get(captured);
+        String name = part == null ? "" : part.getName();
+        if (value == null
+                || copies.of(value).isEmpty()
+                || (!copies.isMutable && (part == null || Modifier.isFinal(part.getModifiers())))
+                || (!latest.getOrDefault(captured, Map.of()).containsKey(name)
                         && copies.containers.keySet().stream().anyMatch(Captures::isShared))) {
             return;
         }
@@ -114,11 +135,18 @@ public final class Captures {
             }
         }
         Capture now = new Capture(function, constants, new HashSet<>(copies.parts), call);
-        Capture before = latest.put(captured, now);
-        if (before != null && !before.contents().equals(now.contents()) && !isFilled(captured, before, now)) {
-            throw new JobDefinitionException("the functions of " + before.call() + " and " + call + " capture the same "
-                    + captured.getClass().getSimpleName() + " with different contents, but both would see only its last"
-                    + " contents: give each function its own copy, or fill it before the first function captures it");
+        Capture before =
+                latest.computeIfAbsent(captured, absent -> new HashMap<>()).put(name, now);
+        if (before != null
+                && !before.contents().equals(now.contents())
+                && !isFilled(value, before, now)
+                && (part == null || (Effects.uses(before.function(), part) && Effects.uses(function, part)))) {
+            throw call.refusal(
+                    Check.CAPTURE,
+                    "the functions of " + before.call() + " and " + call + " capture the same "
+                            + (part == null ? value.getClass().getSimpleName() : "field " + name)
+                            + " with different contents, but both would see only its last contents: give each function"
+                            + " its own copy, or fill it before the first function captures it");
         }
     }
 

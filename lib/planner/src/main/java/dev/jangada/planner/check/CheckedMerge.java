@@ -1,6 +1,6 @@
 package dev.jangada.planner.check;
 
-import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.annotation.Check;
 import dev.jangada.api.function.MergeFunction;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.text.Utf8;
@@ -18,16 +18,19 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Merges the values of a key, and checks on a few of them that the merge function is associative. Owned by the task's thread.
+ * Merges the values of a key, and checks on a few of them that the merge function is associative. Owned by the task's
+ * thread.
  *
- * <p>The check merges copies of three consecutive values in both groupings. It compares only the numbers in the two results,
- * because a text or a list may stand for a set, whose order does not matter.
+ * <p>The check merges copies of three consecutive values in both groupings. It compares only the numbers in the two
+ * results, because a text or a list may stand for a set, whose order does not matter.
  */
 public final class CheckedMerge {
     /** The number of checks at the start of a task. Afterwards, the distance between two checks doubles. */
     private static final int FIRST_CHECKS = 8;
 
-    /** Relative to the largest fractional number of the values. It is far above the rounding error of a {@code float}. */
+    /**
+     * Relative to the largest fractional number of the values. It is far above the rounding error of a {@code float}.
+     */
     static final double ROUNDING = 1e-5;
 
     private final MergeFunction<Object> function;
@@ -41,7 +44,7 @@ public final class CheckedMerge {
     public CheckedMerge(MergeFunction<Object> function, Type<Object> type, BooleanSupplier isChecked) {
         this.function = function;
         this.type = type;
-        this.isChecked = isChecked;
+        this.isChecked = call.hasCheck(Check.MERGE) ? isChecked : () -> false;
     }
 
     /** Merges one or more values from first to last. */
@@ -85,7 +88,8 @@ public final class CheckedMerge {
                     numbers(List.of(merge(copy(a), merge(copy(b), copy(c))))));
             Trial.disagreement(groupings, (left, right) -> agree(left, right, inputs))
                     .ifPresent(results -> {
-                        throw new JobDefinitionException(
+                        throw call.refusal(
+                                Check.MERGE,
                                 "the function of " + call + " is not associative, so its result"
                                         + " depends on the splits: three values with the numbers " + inputs
                                         + " give one of " + results

@@ -2,14 +2,15 @@ package dev.jangada.planner.check;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.annotation.Check;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.CombineFunction;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.Values;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.planner.check.code.Effects;
 import dev.jangada.planner.graph.CallSite;
-import dev.jangada.planner.host.Effects;
 import dev.jangada.planner.transform.Erasure;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -21,8 +22,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs a user's combiner, and checks on the first values of a few keys that the reduction gives the same numbers with and
- * without it. The reduction sees only a part of a group here, so it must be free of effects. Owned by the task's thread.
+ * Runs a user's combiner, and checks on the first values of a few keys that the reduction gives the same numbers with
+ * and without it. The reduction sees only a part of a group here, so it must be free of effects. Owned by the task's
+ * thread.
  */
 public final class CombinerCheck implements CombineFunction<Object, Object> {
     /** The context of an additional call. It has no location, and ignores counters. */
@@ -44,7 +46,7 @@ public final class CombinerCheck implements CombineFunction<Object, Object> {
     public CombinerCheck(CombineFunction<Object, Object> combiner, Replay reduction, BooleanSupplier isChecked) {
         this.combiner = combiner;
         this.reduction = reduction;
-        this.isChecked = isChecked;
+        this.isChecked = call.hasCheck(Check.COMBINER) ? isChecked : () -> false;
     }
 
     @Override
@@ -72,8 +74,8 @@ public final class CombinerCheck implements CombineFunction<Object, Object> {
         if (!first.isEmpty() && checks[first.size()]++ < CHECKS_PER_SIZE) {
             Trial.disagreement(() -> results(key, first), (a, b) -> agree(a, b, first))
                     .ifPresent(results -> {
-                        throw new JobDefinitionException(
-                                message("the combiner changes the result of " + call, first, results));
+                        throw call.refusal(
+                                Check.COMBINER, message("the combiner changes the result of " + call, first, results));
                     });
         }
     }
@@ -91,7 +93,8 @@ public final class CombinerCheck implements CombineFunction<Object, Object> {
     }
 
     private boolean mayReduce() {
-        Copies copies = new Copies();
+        // The bytecode does not show the effects of the other objects that a job holds.
+        Copies copies = new Copies(JobDefinition.class::isAssignableFrom);
         return isChecked.getAsBoolean()
                 && copies.of(reduction).isPresent()
                 && copies.functions.stream().allMatch(each -> each == reduction || Effects.isFree(each));
@@ -121,11 +124,16 @@ public final class CombinerCheck implements CombineFunction<Object, Object> {
     private List<?> reduced(Object key, List<Object> values) throws Exception {
         List<Object> results = values.isEmpty()
                 ? List.of()
-                : Copies.copy(reduction).results(key, new Sample.Group(values, 0), NO_CONTEXT);
+                : ((Replay) new Copies(JobDefinition.class::isAssignableFrom)
+                                .of(reduction)
+                                .orElseThrow())
+                        .results(key, new Sample.Group(values, 0), NO_CONTEXT);
         return results.stream().map(CombinerCheck::numbers).toList();
     }
 
-    /** Returns whether two lists of results have the same length and, apart from order and rounding, the same numbers. */
+    /**
+     * Returns whether two lists of results have the same length and, apart from order and rounding, the same numbers.
+     */
     public static boolean agree(List<?> one, List<?> other, List<?> values) {
         List<BigDecimal> left = numbers(one);
         List<BigDecimal> right = numbers(other);

@@ -2,9 +2,12 @@ package dev.jangada.planner.check;
 
 import dev.jangada.api.Broadcast;
 import dev.jangada.api.Counter;
+import dev.jangada.api.JobDefinition;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.planner.check.classfile.OwnClasses;
+import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
 import java.lang.reflect.Array;
@@ -31,13 +34,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes deep copies of records and lambdas, so that a call of the copy changes no object of the job. They may hold constants,
- * objects without fields, and <i>containers</i>: arrays, atomic variables, string builders and collections of the JDK.
- * Owned by one thread.
+ * Makes deep copies of records and lambdas, so that a call of the copy changes no object of the job. They may hold
+ * constants, loggers, objects without fields, and <i>containers</i>: arrays, atomic variables, string builders and
+ * collections of the JDK. Owned by one thread.
+ *
+ * <p>A function may also hold the job and other objects of the user's classes. A field of these that cannot be copied
+ * is null in the copy. A call that needs it then throws and proves nothing, and any other call can be checked.
  */
 final class Copies {
     /** With more, a check would take longer than a small task. */
@@ -47,6 +56,8 @@ final class Copies {
     private static final int TEXT_PER_ELEMENT = 100;
     private static final Pattern IMMUTABLE = Pattern.compile("java\\.(time\\..*|math\\..*|util\\.(UUID|regex\\.Pattern)"
             + "|lang\\.(String|Boolean|Character|Byte|Short|Integer|Long|Float|Double))");
+    private static final Pattern LOGGER = Pattern.compile(
+            "(org\\.slf4j|ch\\.qos|org\\.apache\\.log\\w+|java\\.util\\.logging|sun|jdk)\\..*Logger\\w*");
 
     /** The constants that were copied. They describe the originals, and are equal if those have equal contents. */
     final List<Part> parts = new ArrayList<>();
@@ -57,20 +68,47 @@ final class Copies {
     /** Whether anything that was copied can change. */
     boolean isMutable;
 
-    /** Whether the copy failed at a connection or an output, which a new copy might obtain again. */
-    boolean hasResource;
+    /** The paths of the connections and outputs that were not copied. A new copy might obtain them again. */
+    final Set<Integer> resources = new HashSet<>();
+
+    /** The paths of the fields that were null. */
+    final Set<Integer> unset = new HashSet<>();
+
+    /** The paths of the fields that could not be copied. */
+    final Set<Integer> omitted = new HashSet<>();
 
     final IdentityHashMap<Object, Object> containers = new IdentityHashMap<>();
+    private final Predicate<Class<?>> isOwn;
     private long elements;
+
+    /** Prepares to copy data, which holds no objects of the user's classes other than records. */
+    Copies() {
+        this(type -> false);
+    }
+
+    /** Prepares to copy a function, together with the objects of some classes. */
+    Copies(Predicate<Class<?>> isOwn) {
+        this.isOwn = isOwn;
+    }
+
+    /** Returns the test for the classes of the user who has made an API call. */
+    static Predicate<Class<?>> classesOf(CallSite call) {
+        return type -> call.instruction()
+                .filter(at -> new OwnClasses(at.type()).contains(type))
+                .isPresent();
+    }
 
     /** A constant, with a hash of the fields, indexes and keys that lead to it. */
     record Part(int path, Object value) {}
 
-    /** Returns a copy, or empty if the object is large or refers to anything else that could change, such as a connection. */
+    /**
+     * Returns a copy, or empty if the object is large or refers to anything else that could change, such as a
+     * connection.
+     */
     Optional<Object> of(Object value) {
         try {
             return Optional.ofNullable(copy(value, 0, 0));
-        } catch (ReflectiveOperationException | RuntimeException e) {
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             return Optional.empty();
         }
     }
@@ -87,9 +125,11 @@ final class Copies {
 
     private @Nullable Object copy(@Nullable Object value, int path, int depth) throws ReflectiveOperationException {
         elements += 1 + (value instanceof Utf8 view ? view.length() / TEXT_PER_ELEMENT : 0);
-        hasResource = value instanceof AutoCloseable || value instanceof Emitter || value instanceof Collector;
-        if (hasResource || elements > MAX_ELEMENTS || depth > MAX_DEPTH) {
+        if (value instanceof AutoCloseable || value instanceof Emitter || value instanceof Collector) {
+            resources.add(path);
             throw new InstantiationException();
+        } else if (elements > MAX_ELEMENTS || depth > MAX_DEPTH) {
+            throw new TooLargeException();
         } else if (value == null || isConstant(value) || value instanceof Utf8) {
             return value == null ? null : noted(value instanceof Utf8 view ? view.copy() : value, path);
         } else if (value instanceof Broadcast<?> || value instanceof Counter || value instanceof LazyType) {
@@ -100,6 +140,10 @@ final class Copies {
             return new SimpleEntry<>(copy(entry.getKey(), path, depth + 1), copy(entry.getValue(), ~path, depth + 1));
         } else if (value instanceof Record || value.getClass().isHidden() || isStateless(value)) {
             return construct(value, path, depth + 1);
+        } else if (LOGGER.matcher(value.getClass().getName()).matches()) {
+            return value;
+        } else if (!containers.containsKey(value) && hasOwnFields(value.getClass(), isOwn)) {
+            copyFields(value, path, depth + 1);
         } else if (!containers.containsKey(value)) {
             isMutable |= !value.getClass().getName().contains("Immutable");
             containers.put(value, copyContainer(value, path, depth + 1));
@@ -118,6 +162,56 @@ final class Copies {
         return type.getSuperclass() == Object.class
                 && !type.isArray()
                 && declared(type).isEmpty();
+    }
+
+    /** Returns whether all fields of an object are declared by the user's classes. */
+    static boolean hasOwnFields(Class<?> type, Predicate<Class<?>> isOwn) {
+        Class<?> parent = type.getSuperclass();
+        return isOwn.test(type) && parent != null && (declared(parent).isEmpty() || hasOwnFields(parent, isOwn));
+    }
+
+    private void copyFields(Object value, int path, int depth) throws ReflectiveOperationException {
+        Object result = allocate(value.getClass());
+        containers.put(value, result); // A field may lead back to the object.
+        boolean isSame = true;
+        for (Field field : declared(value.getClass())) {
+            int own = 31 * path + field.getName().hashCode();
+            int known = parts.size();
+            long before = elements;
+            field.setAccessible(true);
+            Object original = field.get(value);
+            Object copy = null;
+            try {
+                copy = copy(original, own, depth);
+            } catch (InstantiationException | IllegalAccessException | RuntimeException e) {
+                omitted.add(own);
+                parts.subList(known, parts.size()).clear();
+                if (e instanceof TooLargeException) {
+                    noted("too large", own); // It has changed if it was small before.
+                }
+            }
+            if (original == null) {
+                unset.add(own);
+            }
+            // The fields of a job stand for the variables of all its functions, so each has the whole limit.
+            elements = value instanceof JobDefinition ? before : elements;
+            field.set(result, field.getType().isPrimitive() ? original : copy);
+            isSame &= copy == original && Modifier.isFinal(field.getModifiers());
+        }
+        isMutable |= !isSame;
+        containers.put(value, isSame ? value : result);
+    }
+
+    /** Creates an object without calling its constructor. The JDK exports this factory, but javac warns of its use. */
+    private static Object allocate(Class<?> type) throws ReflectiveOperationException {
+        Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
+        Object constructor = factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+                .invoke(factory.getMethod("getReflectionFactory").invoke(null), type, Object.class.getConstructor());
+        return ((Constructor<?>) constructor).newInstance();
+    }
+
+    private static final class TooLargeException extends InstantiationException {
+        private static final long serialVersionUID = 1;
     }
 
     private Object construct(Object value, int path, int depth) throws ReflectiveOperationException {
@@ -143,8 +237,11 @@ final class Copies {
 
     @SuppressWarnings("UnnecessaryStringBuilder") // The copy of a builder must be a builder.
     private Object copyContainer(Object value, int path, int depth) throws ReflectiveOperationException {
-        if (value.getClass().isArray() && elements + Array.getLength(value) <= MAX_ELEMENTS) {
+        if (value.getClass().isArray()) {
             int length = Array.getLength(value);
+            if (elements + length > MAX_ELEMENTS) {
+                throw new TooLargeException();
+            }
             Object array = Array.newInstance(value.getClass().getComponentType(), length);
             for (int i = 0; i < length; i++) {
                 // An array of one element stands for a variable, whose first value counts even if it is zero.
@@ -163,6 +260,10 @@ final class Copies {
             return new AtomicInteger(noted(number.get(), path));
         } else if (value instanceof AtomicLong number) {
             return new AtomicLong(noted(number.get(), path));
+        } else if (value instanceof LongAdder sum) {
+            LongAdder copy = new LongAdder();
+            copy.add(noted(sum.sum(), path));
+            return copy;
         } else if (value instanceof StringBuilder text && text.length() <= MAX_ELEMENTS * TEXT_PER_ELEMENT) {
             return new StringBuilder(noted(text.toString(), path));
         }
@@ -190,8 +291,10 @@ final class Copies {
     private static Object emptyLike(Object value) throws ReflectiveOperationException {
         Class<?> type = value.getClass();
         int size = value instanceof Map<?, ?> map ? map.size() : value instanceof Collection<?> all ? all.size() : -1;
-        if (!type.getName().matches("(java\\.util|dev\\.jangada\\.api)\\..*") || size < 0 || size > MAX_ELEMENTS) {
+        if (!type.getName().matches("(java\\.util|dev\\.jangada\\.api)\\..*") || size < 0) {
             throw new InstantiationException(type.getName());
+        } else if (size > MAX_ELEMENTS) {
+            throw new TooLargeException();
         } else if (value instanceof Cloneable && type != HashMap.class && type != HashSet.class) {
             Object clone = type.getMethod("clone").invoke(value);
             type.getMethod("clear").invoke(clone);
@@ -219,8 +322,10 @@ final class Copies {
         return values;
     }
 
-    private static List<Field> declared(Class<?> type) {
-        return Arrays.stream(type.getDeclaredFields())
+    /** Returns the fields of the objects of a class, including inherited ones. */
+    static List<Field> declared(Class<?> type) {
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
                 .toList();
     }

@@ -1,6 +1,6 @@
 package dev.jangada.planner.check;
 
-import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.annotation.Check;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses the last sort before an output if nothing uses its order, as in {@code orderBy(...).distinct()}. Thread-safe. */
+/**
+ * Refuses the last sort before an output if nothing uses its order, as in {@code orderBy(...).distinct()}. Thread-safe.
+ */
 public final class LostOrder {
     private static final Pattern SORTS = Pattern.compile("orderBy|sortByKey");
 
@@ -37,9 +39,15 @@ public final class LostOrder {
         CallSite call = nodes.callSite(node);
         boolean sorts = SORTS.matcher(call.method()).matches();
         boolean discards = UNORDERED.matcher(call.method()).matches();
-        if (sorts && node instanceof Node.Grouping && loss != null && !loss.equals(call)) {
-            throw new JobDefinitionException(call + " has no effect, because " + loss + " does not keep the order:"
-                    + " sort once, with all sort keys, after the other operators");
+        if (sorts
+                && node instanceof Node.Grouping
+                && loss != null
+                && !loss.equals(call)
+                && call.hasCheck(Check.LOST_ORDER)) {
+            throw call.refusal(
+                    Check.LOST_ORDER,
+                    call + " has no effect, because " + loss + " does not keep the order:"
+                            + " sort once, with all sort keys, after the other operators");
         } else if (call.method().equals("sortByKey")
                 || (loss != null && loss.method().equals("orderBy") && !sorts && (discards || !keepsOrder(node)))) {
             return; // Whatever happens before this node, the output is sorted.

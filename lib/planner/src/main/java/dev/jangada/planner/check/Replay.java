@@ -11,7 +11,9 @@ import dev.jangada.planner.transform.PairObjectEmitter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A job's function in the form in which checks call it. It is a lambda, so {@link Copies} copies the function with it. */
+/**
+ * A job's function in the form in which checks call it. It is a lambda, so {@link Copies} copies the function with it.
+ */
 public interface Replay {
     void call(Object first, Object second, Collector<Object> out) throws Exception;
 

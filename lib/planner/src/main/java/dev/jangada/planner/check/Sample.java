@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 record Sample(Object first, Object second, String file, long offset, boolean hasLocation) implements TaskContext {
     /** Copies of the first values of a key. */
     record Group(List<Object> read, int limit) {
-        /** Returns a view of real values that adds copies to this group as they are read, or any other argument itself. */
+        /**
+         * Returns a view of real values that adds copies to this group as they are read, or any other argument itself.
+         */
         <T> T recording(T argument) {
             Copies copies = new Copies();
             Values<Object> view = () -> {

@@ -1,6 +1,6 @@
 package dev.jangada.planner.check;
 
-import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.annotation.Check;
 import dev.jangada.api.function.BiMapFunction;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
@@ -16,15 +16,17 @@ import dev.jangada.planner.transform.PairObjectEmitter;
 import dev.jangada.planner.transform.StageClasses;
 import dev.jangada.planner.transform.Transform;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fails a task if a lambda's result depends on earlier records, as in {@code filter(seen::add)}, and thus on the splits.
- * If the task has changed a {@linkplain Copies container} of the lambda, copies of the lambda get the arguments of a few calls
- * again. With a cache, a buffer or a count for a log, they give the same result each time. Owned by the task's thread.
+ * Fails a task if a function's result depends on earlier records, as in {@code filter(seen::add)}, and thus on the
+ * splits. If the task has changed a {@linkplain Copies variable or a field} of the function, copies of the function get
+ * the arguments of a few calls again. With a cache, a buffer or a count for a log, they give the same result each time.
+ * Owned by the task's thread.
  */
 public final class StateCheck {
     /** The number of sampled calls at the start of a task. Afterwards, the distance between two of them doubles. */
@@ -35,22 +37,28 @@ public final class StateCheck {
     private final Replay function;
     private final CallSite site;
     private final BooleanSupplier isChecked;
-    private final Copies copies = new Copies();
+    private final Copies copies;
     private final List<Sample> pending = new ArrayList<>();
     private Optional<Object> atStart = Optional.empty();
     private int samples;
+    private int trials;
     private long untilSample;
 
     private StateCheck(Replay function, CallSite site, BooleanSupplier isChecked) {
         this.function = function;
         this.site = site;
         this.isChecked = isChecked;
+        this.copies = newCopies(site);
     }
 
-    /** Most functions capture no container, and need no check. */
-    private static boolean isNeeded(Object function) {
-        Copies copies = new Copies();
-        return copies.of(function).isPresent() && copies.isMutable;
+    private static Copies newCopies(CallSite site) {
+        return new Copies(Copies.classesOf(site));
+    }
+
+    /** Most functions hold nothing that can change, and need no check. */
+    private static boolean isNeeded(Object function, CallSite site) {
+        Copies copies = newCopies(site);
+        return site.hasCheck(Check.STATE) && copies.of(function).isPresent() && copies.isMutable;
     }
 
     /** Adds the check to the new operator of a transform. It runs after the last record. */
@@ -59,7 +67,21 @@ public final class StateCheck {
                 || transform instanceof Transform.Expand
                 || (transform instanceof Transform.FlatMap flat
                         && !(flat.function() instanceof Transform.Parameterized));
-        if (!hasFunction || !isNeeded(transform)) {
+        if (!hasFunction) {
+            return next;
+        }
+        // The planner adds transforms that have no node. They may hold a function of the job, too.
+        CallSite site = nodes.all().stream()
+                .filter(node -> node instanceof Node.Transformed each && each.transform() == transform)
+                .map(nodes::callSite)
+                .findFirst()
+                .orElseGet(() -> new CallSite(
+                        "the job",
+                        "",
+                        nodes.definition(),
+                        "",
+                        nodes.callSite(nodes.all().get(0)).suppressed()));
+        if (!isNeeded(transform, site)) {
             return next;
         }
         Replay replay = (record, unused, out) -> {
@@ -67,21 +89,21 @@ public final class StateCheck {
             operator.open(out.context(), out);
             operator.accept(record);
         };
-        CallSite site = nodes.all().stream()
-                .filter(node -> node instanceof Node.Transformed each && each.transform() == transform)
-                .map(nodes::callSite)
-                .findFirst()
-                .orElseGet(CallSite::current);
+
         return StageClasses.create(SampledStage.class, new StateCheck(replay, site, () -> true), next);
     }
 
-    /** Adds the check to the function of a join or a group. {@code isChecked} is asked after {@code define} has returned. */
+    /**
+     * Adds the check to the function of a join or a group. {@code isChecked} is asked after {@code define} has
+     * returned.
+     */
     public static BiMapFunction<Object, Object, Object> around(
             BiMapFunction<Object, Object, Object> function, BooleanSupplier isChecked) {
-        if (!isNeeded(function)) {
+        CallSite site = CallSite.current();
+        if (!isNeeded(function, site)) {
             return function;
         }
-        StateCheck check = new StateCheck(Replay.of(function), CallSite.current(), isChecked);
+        StateCheck check = new StateCheck(Replay.of(function), site, isChecked);
         return (a, b) -> {
             Object result = check.isDue() ? check.watch(a, b, function) : function.map(a, b);
             check.run();
@@ -95,10 +117,11 @@ public final class StateCheck {
             LazyType keys,
             LazyType values,
             BooleanSupplier isChecked) {
-        if (!isNeeded(function)) {
+        CallSite site = CallSite.current();
+        if (!isNeeded(function, site)) {
             return function;
         }
-        StateCheck check = new StateCheck(Replay.of(function, keys, values), CallSite.current(), isChecked);
+        StateCheck check = new StateCheck(Replay.of(function, keys, values), site, isChecked);
         return (key, group, out) -> {
             function.reduce(key, check.isDue() ? Erasure.erase(check.watch(key, group, (a, b) -> b)) : group, out);
             check.run();
@@ -111,11 +134,12 @@ public final class StateCheck {
             LazyType keys,
             LazyType values,
             BooleanSupplier isChecked) {
-        if (!isNeeded(function)) {
+        CallSite site = CallSite.current();
+        if (!isNeeded(function, site)) {
             return function;
         }
         Replay replay = (record, unused, out) -> function.map(record, new PairObjectEmitter(out, keys, values));
-        StateCheck check = new StateCheck(replay, CallSite.current(), isChecked);
+        StateCheck check = new StateCheck(replay, site, isChecked);
         return (record, out) -> {
             if (check.isDue()) {
                 check.remember(record, "", out.context());
@@ -151,32 +175,55 @@ public final class StateCheck {
 
     /** Checks the calls that were sampled since the last run. */
     void run() {
-        boolean hasChanged = !pending.isEmpty() && atStart.isPresent() && hasChanged(function);
-        while (!pending.isEmpty()) {
-            Sample sample = pending.remove(0);
+        if (pending.isEmpty()) {
+            return;
+        }
+        Copies now = newCopies(site);
+        boolean hasChanged = atStart.isPresent() && hasChanged(function, now);
+        // Each new copy would load a model or a large table again.
+        boolean hasLoaded = !Collections.disjoint(now.omitted, copies.unset);
+        for (Sample sample : pending) {
             if (hasChanged
+                    && !(hasLoaded && trials++ > 0)
                     && Trial.disagreement(() -> results(sample), Object::equals).isPresent()) {
-                throw new JobDefinitionException("the function of " + site + " remembers earlier"
-                        + " records in a captured variable, so its result depends on how the input is divided among"
-                        + " tasks: use distinct, limit or mapGroups, or transform for state that belongs to a task");
+                throw site.refusal(
+                        Check.STATE,
+                        "the function of " + site + " remembers earlier records in a variable or a field, so its"
+                                + " result depends on how the input is divided among tasks: use distinct, limit or"
+                                + " mapGroups, or transform for state that belongs to a task");
             }
         }
+        pending.clear();
     }
 
-    private boolean hasChanged(Object current) {
-        Copies now = new Copies();
-        return now.of(current).isPresent() ? !now.parts.equals(copies.parts) : !now.hasResource;
+    private boolean hasChanged(Object current, Copies now) {
+        return (now.of(current).isEmpty() || !now.parts.equals(copies.parts))
+                && copies.resources.containsAll(now.resources);
+    }
+
+    /** Returns a copy, or empty if it would lack more fields than the function did at the start. */
+    private Optional<Object> copy(Object original) {
+        Copies now = newCopies(site);
+        return now.of(original).filter(unused -> copies.omitted.containsAll(now.omitted));
     }
 
     private List<Object> results(Sample sample) throws Exception {
-        Replay fresh = (Replay) Copies.copy(atStart.orElseThrow());
-        List<Object> results = new ArrayList<>();
-        for (Object copy :
-                List.of(fresh, fresh, fresh, new Copies().of(function).orElse(fresh))) {
-            List<Object> emitted = ((Replay) copy).results(sample.first(), sample.second(), sample);
-            results.add(Copies.contents(emitted).orElseThrow());
-        }
+        Object fresh = copy(atStart.orElseThrow()).orElseThrow();
+        List<Object> results = List.of(result(fresh, sample), result(fresh, sample), result(fresh, sample));
         // A function that only reads the container may get a value of the same record from an earlier function.
-        return hasChanged(fresh) ? results : results.subList(0, 3);
+        if (results.stream().distinct().count() > 1 || !hasChanged(fresh, newCopies(site))) {
+            return results;
+        }
+        Object late = result(copy(function).orElse(fresh), sample);
+        // Copying itself changes the result of a cache that recognizes an entry by its identity.
+        return late.equals(results.get(0))
+                        || !result(copy(fresh).orElse(fresh), sample).equals(result(fresh, sample))
+                ? results
+                : List.of(results.get(0), late);
+    }
+
+    private static Object result(Object copy, Sample sample) throws Exception {
+        return Copies.contents(((Replay) copy).results(sample.first(), sample.second(), sample))
+                .orElseThrow();
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record JobTraits(
         boolean deterministic, boolean inMemory, boolean expensiveFunctions, Optional<SaveTarget> saveTarget) {
-    /** Returns whether checks and estimates may make additional calls of the job's functions. */
+    /** Returns whether estimates may call the job's functions, and rely on the results. */
     public boolean allowsExtraCalls() {
         return deterministic && !expensiveFunctions;
     }

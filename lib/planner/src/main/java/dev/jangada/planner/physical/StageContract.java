@@ -12,6 +12,8 @@ import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.staged.StageTask;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.planner.check.PlanStateCheck;
+import dev.jangada.planner.loader.UserClassLoader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -64,9 +67,32 @@ public final class StageContract {
         return after;
     }
 
+    /** Lets an operator report mistakes before the job's first step. */
+    public static void check(StagedOperator operator, StagePlanning planning) throws Exception {
+        try {
+            operator.check(planning);
+        } catch (IOException e) {
+            throw attributed(operator, e);
+        }
+    }
+
+    /**
+     * Wraps an I/O failure of the user's own code, which would otherwise count as a failure of the worker's disk. A
+     * failure of the storage has one of our classes.
+     */
+    private static Exception attributed(StagedOperator operator, Exception thrown) {
+        return thrown instanceof IOException
+                        && !thrown.getClass().getName().startsWith("dev.jangada.")
+                        && !UserClassLoader.isShared(operator.getClass().getName())
+                ? new ExecutionException(thrown)
+                : thrown;
+    }
+
     /** Lets the operator plan the stage, and returns the plan. */
     public byte[] plan(byte[] state, StagePlanning planning) throws Exception {
+        PlanStateCheck fields = new PlanStateCheck(operator);
         byte[] plan = guarded(() -> operator.plan(state, new CheckedPlanning(planning)));
+        fields.run();
         if (plan == null) {
             throw broken("has the plan null: return an empty array instead");
         } else if (plan.length > StagedOperator.MAX_PLAN_BYTES) {
@@ -111,7 +137,7 @@ public final class StageContract {
         try {
             result = call.call();
         } catch (Exception e) {
-            throw Objects.requireNonNullElse(failure.get(), e);
+            throw Objects.requireNonNullElse(failure.get(), attributed(operator, e));
         }
         Exception caught = failure.get();
         if (caught != null) {

@@ -37,7 +37,11 @@ public record StepName(
     /** Returns a copy for a stage, which its operator has named. */
     public StepName ofStage(String name) {
         return new StepName(
-                nodes, operators, new CallSite(name, call.line(), call.instruction(), call.code()), List.of(), false);
+                nodes,
+                operators,
+                new CallSite(name, call.line(), call.instruction(), call.code(), call.suppressed()),
+                List.of(),
+                false);
     }
 
     /** Returns the source line of the step's main operator, or an empty string. */

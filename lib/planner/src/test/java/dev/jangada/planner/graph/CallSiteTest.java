@@ -3,12 +3,13 @@ package dev.jangada.planner.graph;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CallSiteTest {
     @Test
     void statedCodeNestsWithAPlaceInEitherOrder() {
-        CallSite expected = new CallSite("map", "job.py:3", Optional.empty(), "ab");
+        CallSite expected = new CallSite("map", "job.py:3", Optional.empty(), "ab", Set.of());
 
         assertThat(CallSite.withCode("ab", () -> CallSite.as("map", "job.py:3", CallSite::current)))
                 .isEqualTo(expected);

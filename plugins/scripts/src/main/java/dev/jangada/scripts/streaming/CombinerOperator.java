@@ -3,6 +3,7 @@ package dev.jangada.scripts.streaming;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.jangada.api.Command;
+import dev.jangada.api.annotation.Check;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
@@ -137,9 +138,10 @@ final class CombinerOperator implements Operator<Utf8, Utf8> {
             return; // The job itself does not need this run, or its output is too large to compare.
         }
         throw CommandException.permanent(CombinerCheck.message(
-                "the combiner changes the result of the reducer",
-                lines,
-                outcomes.iterator().next()));
+                        "the combiner changes the result of the reducer",
+                        lines,
+                        outcomes.iterator().next())
+                + " (check " + Check.COMBINER + ")");
     }
 
     private List<String> output(List<String> lines) throws InterruptedException {

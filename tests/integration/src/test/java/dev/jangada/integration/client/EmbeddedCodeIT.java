@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
@@ -37,7 +38,7 @@ class EmbeddedCodeIT {
     private Path directory;
 
     /** Starts a process that has a child. With {@code wait=true} it blocks on their output, ignoring interrupts. */
-    @HostDependent
+    @SuppressCheck({Check.HOST, Check.STATE})
     static final class StartsProcesses implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

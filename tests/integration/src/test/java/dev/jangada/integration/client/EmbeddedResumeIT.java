@@ -52,7 +52,7 @@ class EmbeddedResumeIT {
     void failedRunIsResumedWithFixedCode() throws IOException {
         ResumableJob job = ResumableJob.in(directory);
         assertThat(jangada(1, job.run(ResumableJob.BUG))).contains("a bug", "jangada jobs resume job-1 --state-dir");
-        String readsItsHost = job.source(code -> code.replace("@HostDependent", ""));
+        String readsItsHost = job.source(code -> code.replace("@SuppressCheck(Check.HOST)", ""));
         assertThat(jangada(1, List.of("jobs", "resume", "job-1", "--jar", readsItsHost)))
                 .contains("calls Files.exists");
 

@@ -1,8 +1,9 @@
 package dev.jangada.integration.compatibility;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.type.Type;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -30,7 +31,7 @@ final class TaskGate implements AutoCloseable {
     private final Set<Integer> released = new TreeSet<>();
 
     /** Sums numbers by key. Each map task first waits at the gate whose port is the argument {@code gate}. */
-    @HostDependent
+    @SuppressCheck(Check.HOST)
     public static final class Gated implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

@@ -1,6 +1,7 @@
 package dev.jangada.integration.jobs;
 
-import dev.jangada.api.HostDependent;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,7 +9,7 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
 /** Blocks the functions of a job until a test releases them. A gate is closed while its file exists. */
-@HostDependent
+@SuppressCheck(Check.HOST)
 public record Gate(Path file) {
     private static final long POLL_INTERVAL_NANOS = 10_000_000;
 

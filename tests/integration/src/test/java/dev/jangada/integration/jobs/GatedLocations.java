@@ -1,10 +1,11 @@
 package dev.jangada.integration.jobs;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Tsv;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class GatedLocations implements JobDefinition {
 
     /** Drops records if a step runs again with the same static state. */
-    @HostDependent
+    @SuppressCheck(Check.STATE)
     private static final Set<Object> SEEN = ConcurrentHashMap.newKeySet();
 
     record User(String name, String country) {}

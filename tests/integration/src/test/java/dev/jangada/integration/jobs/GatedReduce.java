@@ -3,10 +3,11 @@ package dev.jangada.integration.jobs;
 import static dev.jangada.api.type.Type.LONG;
 import static dev.jangada.api.type.Type.TEXT;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Text;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.text.Utf8;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  * Counts words. The reduce function of the word {@code @gate} waits until the file named by the argument {@code gate}
  * exists.
  */
-@HostDependent
+@SuppressCheck(Check.HOST)
 public final class GatedReduce implements JobDefinition {
     private static final long POLL_INTERVAL_NANOS = 20_000_000;
 

@@ -3,10 +3,11 @@ package dev.jangada.integration.jobs;
 import static dev.jangada.api.type.Type.LONG;
 import static dev.jangada.api.type.Type.TEXT;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Text;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.text.Utf8;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.zip.CRC32C;
  * Counts words. A line with the word {@code @gate} waits until the file named by the argument {@code gate} exists. The
  * argument {@code work} adds CPU time to each line, as a number of checksums over 64 KiB.
  */
-@HostDependent
+@SuppressCheck(Check.HOST)
 public final class GatedWordCount implements JobDefinition {
     private static final long POLL_INTERVAL_NANOS = 20_000_000;
 

@@ -1,9 +1,10 @@
 package dev.jangada.integration.jobs;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Text;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.type.Type;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Job;
@@ -61,7 +62,7 @@ public final class IncidentJobs {
     }
 
     /** Waits in each task. */
-    @HostDependent
+    @SuppressCheck(Check.HOST)
     public static final class Holding implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

@@ -1,11 +1,12 @@
 package dev.jangada.integration.jobs;
 
 import dev.jangada.api.DataSet;
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Text;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.type.Type;
 import java.nio.file.Path;
 import java.util.Set;
@@ -20,7 +21,7 @@ public final class Resizing implements JobDefinition {
     private static final String PADDING = "x".repeat(92);
 
     /** Drops records if a job that starts again sees the static state of its first start. */
-    @HostDependent
+    @SuppressCheck(Check.STATE)
     private static final Set<Long> SEEN = ConcurrentHashMap.newKeySet();
 
     @Override

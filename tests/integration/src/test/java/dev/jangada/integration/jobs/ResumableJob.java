@@ -18,10 +18,10 @@ public record ResumableJob(Path directory) {
     public static final UnaryOperator<String> BUG = code -> code.replace("/* bug */", "Long.parseLong(\"a bug\");");
 
     private static final String SOURCE = """
-            import dev.jangada.api.*;
+            import dev.jangada.api.*; import dev.jangada.api.annotation.*;
             import java.nio.file.*;
 
-            @HostDependent public class Totals implements JobDefinition {
+            @SuppressCheck(Check.HOST) public class Totals implements JobDefinition {
                 enum Parity { EVEN, ODD }
 
                 record Key(Parity parity, long rest) {}

@@ -1,17 +1,18 @@
 package dev.jangada.integration.jobs;
 
 import dev.jangada.api.Counter;
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 /** Jobs that are slow for a known reason, which the console must reveal. */
-@HostDependent
+@SuppressCheck(Check.HOST)
 public final class SlowJobs {
 
     private SlowJobs() {}

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.cli.TestTerminal;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Jangada;
@@ -51,7 +52,7 @@ class ClusterIT {
     private static DefaultCluster cluster;
 
     /** Writes the start time and the options of its JVM, and whether it can see the file {@code secret}. */
-    @HostDependent
+    @SuppressCheck(Check.HOST)
     public static final class EnvironmentProbe implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

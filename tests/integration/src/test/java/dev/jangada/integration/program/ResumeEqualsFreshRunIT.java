@@ -28,14 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 class ResumeEqualsFreshRunIT {
     private static final String JOB = """
-            import dev.jangada.api.*;
+            import dev.jangada.api.*; import dev.jangada.api.annotation.*;
             import dev.jangada.tables.*;
 
             public class Report implements JobDefinition {
                 record Sale(String country, %s long net) {}
                 record Total(String country, long sum) {}
 
-                static @HostDependent int seen;
+                static @SuppressCheck({Check.HOST, Check.STATE}) int seen;
 
                 static <T> T check(T value, boolean isBad) {
                     <<if (isBad) throw new IllegalStateException("a bug");~>>

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.type.Type;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Jangada;
@@ -67,7 +68,7 @@ class IsolationIT {
 
     /** Writes the number of its calls in this class loader, and the start time of its JVM. */
     public static final class Counting implements JobDefinition {
-        @HostDependent
+        @SuppressCheck(Check.STATE)
         private static final AtomicInteger CALLS = new AtomicInteger();
 
         @Override

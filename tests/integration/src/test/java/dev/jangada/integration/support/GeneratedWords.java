@@ -3,9 +3,10 @@ package dev.jangada.integration.support;
 import static dev.jangada.api.type.Type.LONG;
 import static dev.jangada.api.type.Type.TEXT;
 
-import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.client.Job;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
  * <p>Task {@link #GATED} and later tasks stop halfway until the file named by the argument {@code gate} exists. While
  * they wait, they write the current time to the file named by the optional argument {@code clock}.
  */
-@HostDependent
+@SuppressCheck(Check.HOST)
 public final class GeneratedWords implements JobDefinition {
     /** The number of map tasks. */
     static final int MAPS = 6;

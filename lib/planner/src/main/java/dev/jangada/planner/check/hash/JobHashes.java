@@ -1,0 +1,168 @@
+package dev.jangada.planner.check.hash;
+
+import dev.jangada.planner.check.classfile.ClassFiles;
+import dev.jangada.planner.check.classfile.ClassFiles.Call;
+import dev.jangada.planner.check.classfile.Method;
+import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.loader.UserClassLoader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URL;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+
+/**
+ * Hashes the arguments of each operator of a job, and its setup code. A hash has 32 bytes: half of a SHA-256 of the
+ * code that the instructions name, and half of a SHA-256 of all that can affect the result. Not thread-safe.
+ */
+public final class JobHashes {
+    /** The length of the first half of a hash. */
+    static final int OWN_BYTES = 16;
+
+    /** Bounds the time for code that uses large libraries. Code that reaches more methods depends on all jars. */
+    private static final int MAX_METHODS = 500;
+
+    private final UserClassLoader loader;
+    private final ClassFiles classes;
+    private final String definition;
+    private final Set<AbstractInsnNode> operatorCalls = new HashSet<>();
+    /** The methods that contain the calls. */
+    private final Set<Method> callers = new LinkedHashSet<>();
+
+    private final Set<String> definingClasses = new HashSet<>();
+    private final Map<Method, SetupCode> flows = new HashMap<>();
+    private final Map<Call, byte[]> arguments = new HashMap<>();
+    private byte @Nullable [] rest;
+
+    /** Prepares the hashes of a job from the jars of a loader, given the API calls that have added its operators. */
+    public JobHashes(UserClassLoader loader, Class<?> definition, List<CallSite> sites) {
+        this.loader = loader;
+        this.classes = new ClassFiles(loader, this::isInJars, false);
+        this.definition = definition.getName().replace('.', '/');
+        for (Call call : sites.stream().flatMap(site -> call(site).stream()).toList()) {
+            operatorCalls.add(call.instruction());
+            callers.add(call.caller());
+            definingClasses.add(call.caller().owner().name);
+        }
+    }
+
+    /** Returns the part of a hash that depends only on the code that the instructions name. */
+    public static byte[] ownPart(byte[] hash) {
+        return Arrays.copyOf(hash, OWN_BYTES);
+    }
+
+    private boolean isInJars(String name) {
+        return !name.startsWith("java/")
+                && !name.startsWith("[")
+                && !UserClassLoader.isShared(name.replace('/', '.'))
+                && loader.findResource(name + ".class") != null;
+    }
+
+    /** Returns the call that gives an operator its arguments. If it is not known, they are part of the setup code. */
+    private Optional<Call> call(CallSite site) {
+        return site.instruction()
+                .filter(at -> !site.method().equals("iterate")) // Its body consists of operators and setup code.
+                .flatMap(at -> classes.call(at.type().getName().replace('.', '/'), at.method(), at.offset()))
+                .filter(call -> SetupCode.addsOperator(call.instruction()));
+    }
+
+    ClassFiles classes() {
+        return classes;
+    }
+
+    SetupCode flow(Method method) {
+        return flows.computeIfAbsent(method, SetupCode::new);
+    }
+
+    Set<AbstractInsnNode> operatorCalls() {
+        return operatorCalls;
+    }
+
+    boolean addsOperators(Method method) {
+        return callers.contains(method);
+    }
+
+    /** Returns whether a class adds operators, or is nested in the same top-level class as one that does. */
+    boolean isOwn(String type) {
+        return definingClasses.stream().anyMatch(defining -> topLevel(defining).equals(topLevel(type)));
+    }
+
+    private static String topLevel(String type) {
+        return type.contains("$") ? type.substring(0, type.indexOf('$')) : type;
+    }
+
+    /** Hashes the arguments of an operator. The result is empty if they are part of the setup code. */
+    public byte[] ofArguments(CallSite site) {
+        return call(site)
+                .map(call -> arguments.computeIfAbsent(call, this::ofArguments))
+                .orElse(new byte[0]);
+    }
+
+    /** The setup code covers the initialization of the classes that add operators. */
+    private byte[] ofArguments(Call call) {
+        CodeHash hash = new CodeHash(this, MAX_METHODS, definingClasses);
+        hash.addPart(call.caller(), flow(call.caller()).of(call.instruction()));
+        return hash.finish(this::ofRest);
+    }
+
+    /** Hashes all that the job does when it is defined, apart from computing the arguments of operators. */
+    public byte[] ofSetup() {
+        CodeHash hash = new CodeHash(this, MAX_METHODS, Set.of());
+        classes.type(definition).ifPresent(hash::addReflectiveObject);
+        callers.forEach(hash::addMethod);
+        return hash.finish(this::ofRest);
+    }
+
+    /**
+     * Hashes every file of the jars, except for the lambdas that only operators receive. No other code can call those,
+     * because they have no stable names. The time of a file is ignored.
+     */
+    private byte[] ofRest() {
+        if (rest == null) {
+            CodeHash hash = new CodeHash(this, 0, Set.of());
+            for (URL url : loader.getURLs()) {
+                try (ZipFile jar = new ZipFile(new File(URI.create(url.toString())))) {
+                    for (ZipEntry entry : jar.stream()
+                            .filter(each -> !each.isDirectory())
+                            .sorted(Comparator.comparing(ZipEntry::getName))
+                            .toList()) {
+                        addFile(jar, entry, hash);
+                    }
+                } catch (IOException e) {
+                    throw new UncheckedIOException("cannot read " + url, e);
+                }
+            }
+            rest = hash.finish(() -> new byte[0]);
+        }
+        return rest;
+    }
+
+    private void addFile(ZipFile jar, ZipEntry entry, CodeHash hash) throws IOException {
+        String type = entry.getName().replaceFirst("\\.class$", "");
+        hash.add(entry.getName());
+        Optional<ClassNode> own = !type.equals(entry.getName()) && isOwn(type) ? classes.type(type) : Optional.empty();
+        if (own.isPresent()) {
+            hash.addWholeClass(own.get());
+        } else {
+            hash.add(entry.getSize());
+            try (InputStream in = jar.getInputStream(entry)) {
+                hash.addContents(in);
+            }
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package dev.jangada.worker.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.OutputOptions;
+import dev.jangada.planner.loader.UserClassLoader;
+import dev.jangada.protocol.v1.JobCode;
+import dev.jangada.testsupport.Slow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Compiles a job before and after an edit. An edit that can change what a function returns must change its hash, or
+ * that of the setup code.
+ *
+ * <p>A case consists of members of the job's class, statements of {@code define}, and the arguments of a {@code map}.
+ * The edit replaces {@code 11} with {@code 12}, and {@code <<old~new>>} with its second part.
+ */
+@Slow
+class EditedSourceTest {
+    private static final String JOB = """
+            import dev.jangada.api.*;
+            import dev.jangada.api.function.*;
+            import java.util.*;
+            import java.util.regex.*;
+            public class Edited implements JobDefinition {
+                %s
+                public void define(JobBuilder job) {
+                    DataSet<Long> all = job.generate(1);
+                    %s
+                    all.map(%s).writeText();
+                }
+            }
+            """;
+
+    private static final String LIBRARY = """
+            public class Library {
+                public static long rate() { return %d; }
+                public static byte[] rates() {
+                    try {
+                        return Library.class.getResourceAsStream("/rates").readAllBytes();
+                    } catch (java.io.IOException e) {
+                        throw new IllegalStateException(e);
+                    }
+                }
+            }
+            """;
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            enum E { A(11); final int x; E(int x) { this.x = x; } } | | n -> n + E.A.x
+            enum E { A(11); final int x; E(int x) { this.x = x; } } | | n -> n + E.valueOf("A").x
+            enum E { A; final List<Long> x = new ArrayList<>(); } | E.A.x.add(11L); | n -> E.A.x.contains(n)
+            enum E { A; int x; } | E.A.x = 11; | n -> n + E.A.x
+            static final Set<Long> S = new HashSet<>(); static { S.add(11L); } | | n -> S.contains(n)
+            static long x; | x = 11; | n -> n + x
+            static class C { static long x; } | C.x = 11; | n -> n + C.x
+            static final Map<Long, Long> M = new HashMap<>(); static void put(long v) { M.put(0L, v); } | put(11); | n -> M.get(n)
+            static final long[] A = {11}; | | n -> n + A[0]
+            static final long X; static { if (Math.abs(5) > 11) X = 1; else X = 2; } | | n -> n + X
+            interface I { long[] A = {11}; } static class C implements I {} | | n -> n + C.A[0]
+            static final Pattern P = Pattern.compile("11"); | | n -> P.matcher("" + n).find()
+            final List<Long> list = new ArrayList<>(); { list.add(11L); } | | n -> list.contains(n)
+            | List<Long> list = new ArrayList<>(); list.add(11L); | n -> list.contains(n)
+            | List<Long> list = new ArrayList<>(); List<Long> alias = list; alias.add(11L); | list::contains
+            | List<Long> list = new ArrayList<>(); List.of(1L).forEach(x -> list.add(x + 11)); | list::contains
+            | List<Long> list = new ArrayList<>(); list.add(11L); long first = list.get(0); | n -> n + first
+            static class C { long x; } | C c = new C(); c.x = 11; | n -> n + c.x
+            | long x = Math.abs(5) > 11 ? 1 : 2; | n -> n + x
+            | long sum = 0; for (int i = 0; i < 11; i++) sum += i; long x = sum; | n -> n + x
+            | long[] a = {11}; | n -> n + a[0]
+            record F(long x) implements MapFunction<Long, Long> { public Long map(Long n) { return n + x; } } | | new F(11)
+            static DataSet<Long> add(DataSet<Long> d, long x) { return d.map(n -> n + x); } | all = add(all, 11); | n -> n
+            static DataSet<Long> use(DataSet<Long> d, MapFunction<Long, Long> f) { return d.map(f); } | all = use(all, n -> n + 11); | n -> n
+            | long x = 11; long y = Math.abs(x); all = all.iterate(2, (d, round) -> d.map(n -> n + y)); | n -> n
+            | | n -> "11" + n
+            | | n -> "" + <<"1"~1>> + Objects.hash(n, <<"1"~(Object) 1>>)
+            static long twice(long n) { return 11 * n; } | | Edited::twice
+            static final int X = 11; | | n -> n + X
+            | long a = Math.abs(2), b = Math.abs(3); | n -> <<a - b~b - a>>
+            | long[] a = new long[1], b = new long[1]; a[0] = 1; | n -> <<a~b>>[0]
+            | Broadcast<Long> a = all.broadcastReduce(0L, Long::sum), b = all.broadcastReduce(0L, Long::max); | n -> <<a~b>>.get()
+            | long x = 1; if (Math.abs(5) > 6) { x += 1; <<} x *= 2;~x *= 2; }>> long y = x; | n -> n + y
+            | long x = job.arguments().longValue("x", 11); | n -> n + x
+            | TimeZone.setDefault(TimeZone.getDefault()); System.getProperties().remove("no.11"); | n -> n
+            static class C { static long x; } static class D { static final Long Y = 1L; static { C.x = 11; } } | Long y = D.Y; | n -> n + C.x
+            enum E { <<A, B~B, A>> } | | n -> E.values()[0].name()
+            static class B { long f() { return 0; } } static class C extends B { long f() { return 11; } } | B b = new C(); | n -> b.f()
+            static class B { long f() { return 0; } long g() { return 0; } } static class C extends B { long f() { return 1; } } | | n -> ((B) new C()).<<f~g>>()
+            interface I { default long f() { return 11; } } static class C implements I {} | | n -> new C().f()
+            interface I { long f(); } static class B { public long f() { return 11; } } static class C extends B implements I {} | | n -> ((I) new C()).f()
+            static class C { public String toString() { return "11"; } } | | n -> "" + ((java.util.function.Supplier<C>) C::new).get()
+            record R(long x) { public long x() { return x + 11; } } | | R::new
+            interface M {} static class C <<~implements M>> {} | | n -> (Object) new C() instanceof M
+            public static long hidden() { return 11; } | | n -> "" + Edited.class.getMethod("hidden").invoke(null)
+            public static long hidden() { return List.of(1L).stream().mapToLong(x -> x + 11).sum(); } | | n -> "" + Edited.class.getMethod("hidden").invoke(null)
+            public static class Plugin implements Runnable { public void run() { Math.abs(11); } } | | n -> ServiceLoader.load(Runnable.class).stream().count()
+            /* resource */ | | n -> Edited.class.getResourceAsStream("/rates").read()
+            /* resource */ | byte[] rates = Library.rates(); | n -> rates[0]
+            /* library */ | | n -> Library.rate()
+            | Counter c = job.counter("c"); all = all.iterate(2, (d, round) -> { round.until(c, x -> x > 11); return d.filter(n -> true); }); | n -> n
+            static DataSet<Long> keys(KeyedDataSet<Long, Long> d) { return d.count().keys(); } | all = keys(all.keyBy(n -> n).partitionBy((k, parts) -> 11 % parts)); | n -> n
+            """)
+    void editThatAffectsAFunctionChangesIt(String members, String statements, String function) throws Exception {
+        assertThat(changed(members, statements, function)).containsAnyOf("map", "setup");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            static final Pattern A = Pattern.compile("a"), B = Pattern.compile("11"); | all = all.filter(n -> B.matcher("").find()); | n -> A.matcher("").find()
+            static final Set<Long> S = Set.of(1L, 2L); | long x = Math.abs(11); all = all.filter(n -> n > x); | n -> S.contains(n)
+            enum E { A, B } | long x = Math.abs(11); all = all.filter(n -> n > x); | n -> switch (E.valueOf("A")) { case A -> 1; case B -> 2; }
+            | List<Long> list = new ArrayList<>(); list.add(1L); all = all.filter(n -> n > 11); | list::contains
+            static long x; static boolean large(long n) { return n > 11; } | x = 1; all = all.filter(Edited::large); | n -> n + x
+            | all = all.filter(n -> <<true~List.of(n).stream().anyMatch(x -> ("" + x).isEmpty())>>); | n -> List.of(n).stream().map(x -> x + 1).count()
+            <<~static final Pattern P = Pattern.compile("a"); static boolean ok(long n) { return P.matcher("").find(); }>> | all = all.filter(n -> <<true~ok(n)>>); | n -> n
+            | <<~long x = Math.abs(1);>> long y = Math.abs(2); all = all.filter(n -> n > <<0~x>>); | n -> n + y
+            boolean large(long n) { return n > 11; } long same(long n) { return n; } | all = all.filter(this::large); | this::same
+            record R(long x) { boolean large() { return x > 11; } } | all = all.filter(n -> new R(n).large()); | R::new
+            | all = all.filter(new FilterFunction<Long>() { public boolean test(Long n) { return n > 11; } }); | n -> n
+            | all = all.iterate(2, (d, round) -> d.filter(n -> n > 11)); | n -> n
+            static DataSet<Long> large(DataSet<Long> d) { return d.filter(n -> n > 11); } | all = large(all); | n -> n
+            | all = all.filter(n -> n > 11); | n -> Edited.class.getResourceAsStream("/rates").read()
+            /* library */ | all = all.filter(n -> n > Library.rate()); | n -> n
+            /* resource */ | all = all.filter(n -> Library.rates().length > 0); | n -> n
+            """)
+    void editOfOneFunctionLeavesTheOthersUnchanged(String members, String statements, String function)
+            throws Exception {
+        assertThat(changed(members, statements, function)).containsExactly("filter");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            record R(long x) { R { x = Math.min(x, 11); } } | all = all.union(job.read(Tsv.of(R.class)).map(r -> 1L)); | read
+            record Q(long x) { Q { x = Math.min(x, 11); } } record R(Q q) {} | all = all.union(job.read(Tsv.of(R.class)).map(r -> 1L)); | read
+            record R(long x) {} | all = all.aggregate(R.class, a -> a.sum(n -> n + 11)).map(r -> 1L); | aggregate
+            | all = all.orderBy(by -> by.asc(n -> n % 11)); | orderBy
+            | all = all.keyBy(n -> n % 11).count().keys(); | keyBy
+            | all = all.keyBy(n -> n).partitionBy((key, parts) -> 11 % parts).count().keys(); | count
+            @interface Name { String value(); } record R(@Name("11") long x) {} | all = all.union(job.read(Tsv.of(R.class)).map(r -> 1L)); | read
+            """)
+    void editChangesOnlyTheOperatorThatUsesIt(String members, String statements, String operator) throws Exception {
+        String withList = "List<Long> list = new ArrayList<>(); " + statements;
+        assertThat(changed(members, withList, "list::contains")).containsOnly(operator);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            all = all.filter(n -> true)<<~.named("all")>>;
+            all = all.filter(n -> true).named("version " + 11);
+            all = all.keyBy(n -> n).count()<<.named("counts")~>>.keys();
+            all = all.orderBy(by -> by.asc(n -> n))<<~.named("sorted")>>;
+            all = all.iterate(2, (d, round) -> d.filter(n -> true)<<~.named("round")>>);
+            try { all = all.filter(n -> true)<<~.named("all")>>; } catch (IllegalStateException e) { return; }
+            """)
+    void namesDoNotMatter(String statements) throws Exception {
+        assertThat(changed("", statements, "n -> n")).isEmpty();
+    }
+
+    @Test
+    void linesAndUnusedCodeDoNotMatter() throws Exception {
+        assertThat(changed("<<~\n\nstatic long unused() { return 1; }>>", "<<~\n>>", "n -> n"))
+                .isEmpty();
+    }
+
+    @Test
+    void operatorsBeyondTheLimitAreCompared() throws Exception {
+        assertThat(changed("", "for (int i = 0; i < 250; i++) all = all.filter(n -> true);", "n -> n + 11"))
+                .contains("map");
+    }
+
+    @Test
+    void methodsBeyondTheLimitAreCompared() throws Exception {
+        String chain = IntStream.range(1000, 1600)
+                .mapToObj(i -> "static long f%s() { return f%s(); }"
+                        .formatted(Integer.toString(i, 26), Integer.toString(i + 1, 26)))
+                .collect(Collectors.joining())
+                .replace("11", "xx");
+        String last = "static long f%s() { return 11; }".formatted(Integer.toString(1600, 26));
+        String other = "class Other { " + chain + last + "}";
+        assertThat(changedSource(JOB.formatted("", "", "n -> Other.f" + Integer.toString(1000, 26) + "()") + other))
+                .containsExactly("map");
+    }
+
+    private List<String> changed(String members, String statements, String function) throws Exception {
+        return changedSource(
+                JOB.formatted(members == null ? "" : members, statements == null ? "" : statements, function));
+    }
+
+    private List<String> changedSource(String source) throws Exception {
+        String edit = "(?s)<<(.*?)~(.*?)>>";
+        try (UserClassLoader before = compile(source.replaceAll(edit, "$1"), 0);
+                UserClassLoader after = compile(source.replaceAll(edit, "$2").replace("11", "12"), 1)) {
+            JobCode old = OperatorCode.of(graph(before), before.loadClass("Edited"));
+            JobGraph graph = graph(after);
+            JobCode now = OperatorCode.of(graph, after.loadClass("Edited"));
+            return !old.getSetup().equals(now.getSetup())
+                    ? List.of("setup")
+                    : OperatorCode.changed(graph, old, now).stream()
+                            .mapToObj(operator ->
+                                    OperatorCode.callSites(graph).get(operator).method())
+                            .toList();
+        }
+    }
+
+    private static JobGraph graph(ClassLoader loader) throws ClassNotFoundException {
+        return JobGraph.of(loader.loadClass("Edited"), Arguments.none(), OutputOptions.NONE);
+    }
+
+    /** Builds the job's jar and a library. A comment in the source tells whether the library or a resource changes. */
+    private UserClassLoader compile(String source, int version) throws Exception {
+        Path classes = Files.createDirectory(directory.resolve("v" + version));
+        Path job = Files.writeString(classes.resolve("Edited.java"), source);
+        Path library = Files.writeString(
+                classes.resolve("Library.java"), LIBRARY.formatted(source.contains("/* library */") ? version : 0));
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", job.toString(), library.toString()))
+                .isZero();
+        Files.delete(job);
+        Files.delete(library);
+        Files.writeString(classes.resolve("rates"), source.contains("/* resource */") ? "v" + version : "same");
+        return new UserClassLoader(
+                List.of(jar(classes, false), jar(classes, true)), getClass().getClassLoader());
+    }
+
+    private static Path jar(Path classes, boolean isLibrary) throws IOException {
+        Path jar = classes.resolveSibling(classes.getFileName() + (isLibrary ? "-library.jar" : ".jar"));
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
+                Stream<Path> files = Files.list(classes)) {
+            for (Path file : files.filter(each -> each.endsWith("Library.class") == isLibrary)
+                    .toList()) {
+                out.putNextEntry(new JarEntry(file.getFileName().toString()));
+                Files.copy(file, out);
+            }
+        }
+        return jar;
+    }
+}
