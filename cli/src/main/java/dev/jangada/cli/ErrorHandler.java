@@ -22,7 +22,12 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Converts an exception to a message and an exit code. Stack traces are printed only with {@code --verbose}. */
-record ErrorHandler(Terminal terminal) implements IExecutionExceptionHandler, IParameterExceptionHandler {
+final class ErrorHandler implements IExecutionExceptionHandler, IParameterExceptionHandler {
+    private final Terminal terminal;
+
+    ErrorHandler(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     @Override
     public int handleParseException(ParameterException e, String[] args) {

@@ -49,7 +49,17 @@ final class LargeStackMatcher {
     }
 
     /** Aborts the match when the thread is interrupted, because the matcher itself ignores interrupts. */
-    private record InterruptibleText(CharSequence text, int from, int to) implements CharSequence {
+    private static final class InterruptibleText implements CharSequence {
+        private final CharSequence text;
+        private final int from;
+        private final int to;
+
+        InterruptibleText(CharSequence text, int from, int to) {
+            this.text = text;
+            this.from = from;
+            this.to = to;
+        }
+
         @Override
         public int length() {
             return to - from;

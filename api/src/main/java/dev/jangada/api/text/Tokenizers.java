@@ -163,8 +163,21 @@ final class Tokenizers {
     }
 
     /** Presents ASCII bytes as characters, so that a regular expression can match them without decoding. */
-    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-    record AsciiSequence(byte[] bytes, int offset, int length) implements CharSequence {
+    static final class AsciiSequence implements CharSequence {
+        private final byte[] bytes;
+        private final int offset;
+        private final int length;
+
+        AsciiSequence(byte[] bytes, int offset, int length) {
+            this.bytes = bytes;
+            this.offset = offset;
+            this.length = length;
+        }
+
+        @Override
+        public int length() {
+            return length;
+        }
 
         @Override
         public char charAt(int index) {

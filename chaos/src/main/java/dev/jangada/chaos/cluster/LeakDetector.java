@@ -13,9 +13,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds files and processes that finished jobs have left behind in a local cluster. */
-public record LeakDetector(ProcessCluster cluster) {
+public final class LeakDetector {
     /** The name of a staging directory, which is created beside the output. */
     private static final Pattern STAGING = Pattern.compile("\\..+\\.jangada-.+");
+
+    private final ProcessCluster cluster;
+
+    public LeakDetector(ProcessCluster cluster) {
+        this.cluster = cluster;
+    }
 
     /** Describes each leaked file or process. Call it only while no job is live. */
     List<String> find(Path outputs) throws IOException {

@@ -18,14 +18,19 @@ import java.util.stream.Stream;
 /**
  * Finds the node at the other end of a loopback connection by reading {@code /proc}. This works on Linux, for processes
  * of the same user. Any other caller is reported as {@link Link#CLIENT}. Thread-safe.
- *
- * @param processes supplies the current process id of each node. These processes and their descendants are searched.
  */
-record SocketOwners(Supplier<Map<String, Long>> processes) implements Proxies.Callers {
+final class SocketOwners implements Proxies.Callers {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final int LOCAL = 1;
     private static final int REMOTE = 2;
     private static final int INODE = 9;
+
+    /** Supplies the current process id of each node. These processes and their descendants are searched. */
+    private final Supplier<Map<String, Long>> processes;
+
+    SocketOwners(Supplier<Map<String, Long>> processes) {
+        this.processes = processes;
+    }
 
     @Override
     public String name(int callerPort, int proxyPort) {

@@ -11,11 +11,16 @@ import java.util.Map;
  * Lets this JVM resolve the host names of containers. Masters redirect clients by these names, but Docker's DNS server
  * answers only inside its networks, and addresses change. The JVM therefore uses a hosts file
  * ({@code jdk.net.hosts.file}), which it reads on every lookup.
- *
- * @param file the hosts file, which need not exist yet
  */
-record HostsFile(Path file) {
+final class HostsFile {
     private static final String PROPERTY = "jdk.net.hosts.file";
+
+    /** The hosts file, which need not exist yet. */
+    private final Path file;
+
+    HostsFile(Path file) {
+        this.file = file;
+    }
 
     /** Returns the hosts file with which this JVM was started. */
     static HostsFile ofThisProcess() throws UnknownHostException {

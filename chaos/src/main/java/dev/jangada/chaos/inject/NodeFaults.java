@@ -34,7 +34,7 @@ import java.util.Set;
  * The faults of processes and disks, for any target. Only one fault may be in effect at a time. A method returns empty
  * if there is no suitable node or the system refuses.
  */
-public record NodeFaults(ChaosTarget target) {
+public final class NodeFaults {
     /** The time between SIGTERM and SIGKILL. It exceeds a worker's default drain grace period of 30 s. */
     private static final Duration NOTICE = Duration.ofSeconds(45);
 
@@ -44,6 +44,12 @@ public record NodeFaults(ChaosTarget target) {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration ELECTION_POLL = Duration.ofMillis(50);
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(10);
+
+    private final ChaosTarget target;
+
+    public NodeFaults(ChaosTarget target) {
+        this.target = target;
+    }
 
     List<Variant> variants() {
         List<Variant> all = new ArrayList<>(kills());

@@ -25,13 +25,21 @@ import java.util.List;
 import java.util.Optional;
 
 /** Sets the wall clock of a node off by days, while a job is held. Used by one thread. */
-record ClockFaults(ProcessCluster cluster, Path data) {
+final class ClockFaults {
     private static final Duration OFFSET = Duration.ofDays(2);
 
     /** Much longer than a fault, and much shorter than {@link #OFFSET}. */
     private static final Duration HOLD = Duration.ofHours(12);
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private final ProcessCluster cluster;
+    private final Path data;
+
+    ClockFaults(ProcessCluster cluster, Path data) {
+        this.cluster = cluster;
+        this.data = data;
+    }
 
     List<Variant> variants() {
         return List.of(

@@ -26,7 +26,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /** The faults of a master's log. A master that cannot write or read its log must exit. */
-record LogFaults(ProcessCluster cluster) {
+final class LogFaults {
     private static final String SYNC = "org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream#flush";
     private static final Duration SLOW_SYNC = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -34,6 +34,12 @@ record LogFaults(ProcessCluster cluster) {
     private static final Duration HAND_OVER_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration DETACH_TIMEOUT = Duration.ofSeconds(10);
+
+    private final ProcessCluster cluster;
+
+    LogFaults(ProcessCluster cluster) {
+        this.cluster = cluster;
+    }
 
     List<Variant> variants() {
         return List.of(

@@ -19,10 +19,18 @@ import java.util.Optional;
 import java.util.Random;
 
 /** The faults of a node's power, disk and connections. */
-record MachineFaults(ProcessCluster cluster, NodeDisks disks) {
+final class MachineFaults {
 
     /** Longer than the time that a master first gives a connection, and than Netty's default for a TLS handshake. */
     private static final Duration SLOW_OPENING = Duration.ofSeconds(12);
+
+    private final ProcessCluster cluster;
+    private final NodeDisks disks;
+
+    MachineFaults(ProcessCluster cluster, NodeDisks disks) {
+        this.cluster = cluster;
+        this.disks = disks;
+    }
 
     List<Variant> variants() {
         return List.of(

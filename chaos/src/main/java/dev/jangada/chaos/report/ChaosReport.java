@@ -17,13 +17,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/**
- * Formats the result of a chaos run as Markdown and HTML.
- *
- * @param build the tested version
- * @param replay the command that repeats the same faults
- */
-public record ChaosReport(RunResult result, String build, String replay) {
+/** Formats the result of a chaos run as Markdown and HTML. */
+public final class ChaosReport {
+    private final RunResult result;
+
+    /** The tested version. */
+    private final String build;
+
+    /** The command that repeats the same faults. */
+    private final String replay;
+
+    public ChaosReport(RunResult result, String build, String replay) {
+        this.result = result;
+        this.build = build;
+        this.replay = replay;
+    }
 
     /** Writes {@code report.md} and {@code report.html}. */
     public void write(Path directory) throws IOException {

@@ -14,7 +14,7 @@ import java.util.List;
  * Renders the report as a self-contained HTML page, with the console's stylesheet and icon. The timeline is an SVG chart
  * with one lane per kind of entry, and a tooltip on each mark.
  */
-record HtmlPage(RunResult result, String title, List<Section> sections) {
+final class HtmlPage {
     private static final int WIDTH = 1_200;
     private static final int LEFT = 110;
     private static final int LANE = 28;
@@ -28,6 +28,16 @@ record HtmlPage(RunResult result, String title, List<Section> sections) {
             new Lane(Kind.HEALTHY, "healthy again", "healthy"),
             new Lane(Kind.WORK_RESUMED, "new job done", "healthy"),
             new Lane(Kind.VIOLATION, "violation", "bad"));
+
+    private final RunResult result;
+    private final String title;
+    private final List<Section> sections;
+
+    HtmlPage(RunResult result, String title, List<Section> sections) {
+        this.result = result;
+        this.title = title;
+        this.sections = sections;
+    }
 
     /** A row of the chart. Its color is the name of a variable in the stylesheet. */
     private record Lane(Kind kind, String label, String color) {}

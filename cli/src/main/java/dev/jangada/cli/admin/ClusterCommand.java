@@ -37,10 +37,16 @@ import picocli.CommandLine.Parameters;
             "  jangada cluster restart m2 --dir /tmp/jangada",
             "  jangada cluster stop --dir /tmp/jangada"
         })
-public record ClusterCommand(Terminal terminal) {
+public final class ClusterCommand {
     private static final int DEFAULT_MASTERS = 3;
     private static final int DEFAULT_WORKERS = 2;
     private static final String DEFAULT_EXECUTOR = "process";
+
+    private final Terminal terminal;
+
+    public ClusterCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     /** The options that all subcommands share: the cluster directory and verbosity. */
     static final class DirectoryOption {

@@ -34,7 +34,12 @@ import picocli.CommandLine.Parameters;
             "  jangada masters backup masters.zip",
             "  jangada masters recover --directory /var/lib/jangada/m1"
         })
-public record MastersCommand(Terminal terminal) {
+public final class MastersCommand {
+    private final Terminal terminal;
+
+    public MastersCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     @Command(
             name = "list",

@@ -22,7 +22,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the commands that take, check and restore backups, and that recover from a surviving master. */
-record Recovery(Terminal terminal) {
+final class Recovery {
+    private final Terminal terminal;
+
+    Recovery(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
     void backUp(MasterClient client, Path file) {
         Backup.Source cluster = new Backup.Source() {
             @Override

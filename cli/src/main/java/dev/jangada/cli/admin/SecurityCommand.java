@@ -42,7 +42,12 @@ import picocli.CommandLine.Parameters;
             "  jangada security issue worker w7 --ca blue",
             "  jangada security issue user ana --ca blue --role submit --masters m1:7102,m2:7102,m3:7102"
         })
-public record SecurityCommand(Terminal terminal) {
+public final class SecurityCommand {
+    private final Terminal terminal;
+
+    public SecurityCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     /** The option that names the CA directory. */
     static final class AuthorityOption {

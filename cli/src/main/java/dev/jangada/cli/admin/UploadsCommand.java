@@ -24,8 +24,14 @@ import picocli.CommandLine.Parameters;
         description = "List and delete the jars and inputs that the masters store. The default subcommand is list.",
         footerHeading = "%nExamples:%n",
         footer = {"  jangada uploads list", "  jangada uploads remove --unused"})
-public record UploadsCommand(Terminal terminal) {
+public final class UploadsCommand {
     private static final int DIGEST_SHOWN = 12;
+
+    private final Terminal terminal;
+
+    public UploadsCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     @Command(name = "list", description = "List your uploads, largest first. Operators see those of all users.")
     void list(@Mixin ClusterOptions options, @Mixin OutputOption form) {

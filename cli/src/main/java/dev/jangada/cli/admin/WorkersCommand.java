@@ -25,7 +25,12 @@ import picocli.CommandLine.Parameters;
         description = "List, drain and resume workers. The default subcommand is list.",
         footerHeading = "%nExamples:%n",
         footer = {"  jangada workers list --json", "  jangada workers drain w2"})
-public record WorkersCommand(Terminal terminal) {
+public final class WorkersCommand {
+    private final Terminal terminal;
+
+    public WorkersCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     @Command(name = "list", description = "List the workers known to the leader.")
     void list(@Mixin ClusterOptions options, @Mixin OutputOption form) {

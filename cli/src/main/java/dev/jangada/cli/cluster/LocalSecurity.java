@@ -24,7 +24,13 @@ import java.util.stream.Stream;
  * Manages the CA and certificates of a local cluster in its {@code security} subdirectory. Security is on while that
  * directory names an owner.
  */
-public record LocalSecurity(Path cluster) {
+public final class LocalSecurity {
+    private final Path cluster;
+
+    public LocalSecurity(Path cluster) {
+        this.cluster = cluster;
+    }
+
     private CertificateAuthority authority() {
         return new CertificateAuthority(cluster.resolve("security"));
     }

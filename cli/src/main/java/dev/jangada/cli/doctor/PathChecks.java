@@ -23,12 +23,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Checks that all workers share a directory and can write to it, or that they can list an S3 or HDFS location.
- *
- * @param workers the ids of the active workers that are connected.
- */
-record PathChecks(Function<QueryStorageRequest, QueryStorageResponse> leader, List<String> workers) {
+/** Checks that all workers share a directory and can write to it, or that they can list an S3 or HDFS location. */
+final class PathChecks {
     /** Hosts inspect a path at different moments, so a difference counts only if two consecutive samples agree. */
     private static final int MAX_SAMPLES = 4;
 
@@ -36,6 +32,16 @@ record PathChecks(Function<QueryStorageRequest, QueryStorageResponse> leader, Li
 
     /** The maximum number of workers to ask for a listing. They are asked one at a time. */
     private static final int MAX_LISTINGS = 20;
+
+    private final Function<QueryStorageRequest, QueryStorageResponse> leader;
+
+    /** The ids of the active workers that are connected. */
+    private final List<String> workers;
+
+    PathChecks(Function<QueryStorageRequest, QueryStorageResponse> leader, List<String> workers) {
+        this.leader = leader;
+        this.workers = workers;
+    }
 
     /** One sample of a path: the views of the responding workers and of this host. */
     private record Sample(

@@ -27,9 +27,19 @@ import java.util.List;
 import java.util.Locale;
 
 /** Implements the subcommands of {@code jangada jobs} that write reports and print profiles and thread dumps. */
-record JobInspection(Terminal terminal, MasterClient client, String job) {
+final class JobInspection {
     /** Frames with a smaller share of the time are not printed. */
     private static final double MIN_SHARE = 0.02;
+
+    private final Terminal terminal;
+    private final MasterClient client;
+    private final String job;
+
+    JobInspection(Terminal terminal, MasterClient client, String job) {
+        this.terminal = terminal;
+        this.client = client;
+        this.job = job;
+    }
 
     /** Refuses a path that cannot be written, so that a job does not run for nothing. */
     static void checkWritable(Path file) {

@@ -9,7 +9,15 @@ import java.io.PrintStream;
 import java.util.SortedMap;
 
 /** Prints the metadata of named data sets as text or JSON. It does not read their objects. */
-public record DataReport(PrintStream out, boolean asJson) {
+public final class DataReport {
+    private final PrintStream out;
+    private final boolean asJson;
+
+    public DataReport(PrintStream out, boolean asJson) {
+        this.out = out;
+        this.asJson = asJson;
+    }
+
     public static String summary(Version version) {
         return "version " + version.number() + ", " + atMost(version) + Format.count(version.records(), "object")
                 + " in " + Format.count(version.runs().size(), "run") + ", " + Format.bytes(version.bytes());

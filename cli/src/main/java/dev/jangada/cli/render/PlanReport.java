@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Formats the plan preview of a job, with warnings about skew and large shuffles. */
-public record PlanReport(String job, PlanPreview forecast) {
+public final class PlanReport {
     /** Smaller shuffles are too fast to warn about. */
     private static final long LARGE_SHUFFLE_BYTES = 100_000_000;
     /** A reduce task is reported if it gets at least this multiple of the average load. */
@@ -32,6 +32,18 @@ public record PlanReport(String job, PlanPreview forecast) {
     private static final Set<String> GROUP_OPERATORS = Set.of("reduce", "mapGroups", "flatMapGroups");
 
     private static final Pattern INNERMOST = Pattern.compile("\\([^()]*\\)");
+
+    private final String job;
+    private final PlanPreview forecast;
+
+    public PlanReport(String job, PlanPreview forecast) {
+        this.job = job;
+        this.forecast = forecast;
+    }
+
+    public PlanPreview forecast() {
+        return forecast;
+    }
 
     /** A range of step numbers that belong to one loop. */
     private record Loop(int first, int last, StepLabel.Loop label) {}

@@ -9,15 +9,36 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Connects a command to the session that runs it. Thread-safe.
- *
- * @param id the id that each reply repeats
- * @param replies the standard output of the session
- * @param client the connection that all commands of the session share
- * @param isEmbedded whether the cluster runs in this process
- */
-public record SessionRequest(long id, PrintStream replies, MasterClient client, boolean isEmbedded) {
+/** Connects a command to the session that runs it. Thread-safe. */
+public final class SessionRequest {
+
+    /** The id that each reply repeats. */
+    private final long id;
+
+    /** The standard output of the session. */
+    private final PrintStream replies;
+
+    /** The connection that all commands of the session share. */
+    private final MasterClient client;
+
+    /** Whether the cluster runs in this process. */
+    private final boolean isEmbedded;
+
+    public SessionRequest(long id, PrintStream replies, MasterClient client, boolean isEmbedded) {
+        this.id = id;
+        this.replies = replies;
+        this.client = client;
+        this.isEmbedded = isEmbedded;
+    }
+
+    public MasterClient client() {
+        return client;
+    }
+
+    public boolean isEmbedded() {
+        return isEmbedded;
+    }
+
     /** Sends a line of JSON with the id and these members. */
     public void reply(Map<String, Object> members) {
         Map<String, Object> reply = new HashMap<>(members);

@@ -14,32 +14,78 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The output streams and environment of a command. Tests supply their own instance to capture the output.
- *
- * @param out the stream for results
- * @param err the stream for progress and messages
- * @param environment the environment variables
- * @param interactive whether {@code err} is a terminal
- * @param width the width of the terminal in columns
- * @param ofOwnProcess whether the process exits when the command ends
- * @param request the request of a session that the command answers, if any
- */
-public record Terminal(
-        PrintStream out,
-        PrintStream err,
-        Map<String, String> environment,
-        boolean interactive,
-        int width,
-        boolean ofOwnProcess,
-        @Nullable SessionRequest request) {
+/** The output streams and environment of a command. Tests supply their own instance to capture the output. */
+public final class Terminal {
     private static final int DEFAULT_WIDTH = 80;
     private static final int MIN_WIDTH = 10;
 
+    /** The stream for results. */
+    private final PrintStream out;
+
+    /** The stream for progress and messages. */
+    private final PrintStream err;
+
+    /** The environment variables. */
+    private final Map<String, String> environment;
+
+    /** Whether {@code err} is a terminal. */
+    private final boolean interactive;
+
+    /** The width of the terminal in columns. */
+    private final int width;
+
+    /** Whether the process exits when the command ends. */
+    private final boolean ofOwnProcess;
+
+    /** The request of a session that the command answers, if any. */
+    private final @Nullable SessionRequest request;
+
     /** Wraps both streams so that {@code println} escapes control characters. */
-    public Terminal {
+    public Terminal(
+            PrintStream out,
+            PrintStream err,
+            Map<String, String> environment,
+            boolean interactive,
+            int width,
+            boolean ofOwnProcess,
+            @Nullable SessionRequest request) {
         out = new PrintableStream(out);
         err = new PrintableStream(err);
+        this.out = out;
+        this.err = err;
+        this.environment = environment;
+        this.interactive = interactive;
+        this.width = width;
+        this.ofOwnProcess = ofOwnProcess;
+        this.request = request;
+    }
+
+    public PrintStream out() {
+        return out;
+    }
+
+    public PrintStream err() {
+        return err;
+    }
+
+    public Map<String, String> environment() {
+        return environment;
+    }
+
+    public boolean interactive() {
+        return interactive;
+    }
+
+    public int width() {
+        return width;
+    }
+
+    public boolean ofOwnProcess() {
+        return ofOwnProcess;
+    }
+
+    public @Nullable SessionRequest request() {
+        return request;
     }
 
     /** Returns the terminal of this process. */

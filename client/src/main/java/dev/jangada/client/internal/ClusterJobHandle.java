@@ -20,21 +20,40 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Implements {@link JobHandle} with calls to the leader. Thread-safe.
- *
- * @param token the token with which this client submitted the job, if it did
- * @param outputCheck throws if the output of the successful job is not visible on this host
- * @param classes the loader of the job's class, if that is part of this program
- */
-record ClusterJobHandle(
-        MasterClient masters,
-        Completions completions,
-        String id,
-        @Nullable Token token,
-        Runnable outputCheck,
-        Optional<ClassLoader> classes)
-        implements JobHandle {
+/** Implements {@link JobHandle} with calls to the leader. Thread-safe. */
+final class ClusterJobHandle implements JobHandle {
+    private final MasterClient masters;
+    private final Completions completions;
+    private final String id;
+
+    /** The token with which this client submitted the job, if it did. */
+    private final @Nullable Token token;
+
+    /** Throws if the output of the successful job is not visible on this host. */
+    private final Runnable outputCheck;
+
+    /** The loader of the job's class, if that is part of this program. */
+    private final Optional<ClassLoader> classes;
+
+    ClusterJobHandle(
+            MasterClient masters,
+            Completions completions,
+            String id,
+            @Nullable Token token,
+            Runnable outputCheck,
+            Optional<ClassLoader> classes) {
+        this.masters = masters;
+        this.completions = completions;
+        this.id = id;
+        this.token = token;
+        this.outputCheck = outputCheck;
+        this.classes = classes;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
 
     @Override
     public JobStatus status() {

@@ -70,7 +70,13 @@ public final class DefaultProvider implements JangadaProvider {
     }
 
     /** Hides the classes of the storage modules, which are not part of the API. */
-    private record DirectDataSet<K, V>(dev.jangada.data.NamedDataSet<K, V> stored) implements NamedDataSet<K, V> {
+    private static final class DirectDataSet<K, V> implements NamedDataSet<K, V> {
+        private final dev.jangada.data.NamedDataSet<K, V> stored;
+
+        DirectDataSet(dev.jangada.data.NamedDataSet<K, V> stored) {
+            this.stored = stored;
+        }
+
         @Override
         public boolean exists() throws IOException {
             return stored.exists();

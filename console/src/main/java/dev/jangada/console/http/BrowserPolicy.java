@@ -15,15 +15,23 @@ import org.eclipse.jetty.server.Response;
  * Enforces the browser security policy of the console. A page may load only its own files and may call only the
  * masters. It may call all of them, so that it survives the failure of the master that served it. Pages from other
  * origins can neither read nor change anything. Thread-safe.
- *
- * @param consoles supplies the HTTP addresses of the masters, as {@code host:port}
  */
-record BrowserPolicy(Supplier<List<String>> consoles, HttpAuthenticator admission) {
+final class BrowserPolicy {
     /**
      * The header that every POST needs, to prevent cross-site request forgery. A form cannot send it, and a script from
      * another origin needs a CORS preflight.
      */
     static final String INTENT = "X-Jangada-Request";
+
+    /** Supplies the HTTP addresses of the masters, as {@code host:port}. */
+    private final Supplier<List<String>> consoles;
+
+    private final HttpAuthenticator admission;
+
+    BrowserPolicy(Supplier<List<String>> consoles, HttpAuthenticator admission) {
+        this.consoles = consoles;
+        this.admission = admission;
+    }
 
     /** Sets the security headers of the response. Returns an error response if the request must be refused. */
     Optional<HttpReply> apply(Request request, Response response) {

@@ -59,7 +59,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Serves the calls that look into workers: profiles, thread dumps and previews of data. Thread-safe. */
-record Inspections(RequestGuard guard, StateQueries queries, WorkerQueries sessions, Supplier<String> warehouse) {
+final class Inspections {
     private static final int MAX_FRAMES = 2_000;
 
     /** The limit for the frames of all workers together, which is about 4 MB. */
@@ -67,6 +67,18 @@ record Inspections(RequestGuard guard, StateQueries queries, WorkerQueries sessi
 
     private static final int MAX_WORKERS = 100;
     private static final int MAX_FUNCTIONS = 8;
+
+    private final RequestGuard guard;
+    private final StateQueries queries;
+    private final WorkerQueries sessions;
+    private final Supplier<String> warehouse;
+
+    Inspections(RequestGuard guard, StateQueries queries, WorkerQueries sessions, Supplier<String> warehouse) {
+        this.guard = guard;
+        this.queries = queries;
+        this.sessions = sessions;
+        this.warehouse = warehouse;
+    }
 
     /** The workers that may have a profile, those that ran tasks of the job, and those that joined again since. */
     private record ProfileSearch(

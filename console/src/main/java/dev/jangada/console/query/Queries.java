@@ -62,9 +62,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Serves the read-only calls that explain jobs and the cluster. Thread-safe. */
-record Queries(RequestGuard guard, StateQueries reads, PeerCalls peers, WorkerQueries logs, MetricHistory history) {
+final class Queries {
     private static final long DEFAULT_HISTORY_MILLIS = 15 * 60_000;
     private static final int MAX_MARKERS = 100;
+
+    private final RequestGuard guard;
+    private final StateQueries reads;
+    private final PeerCalls peers;
+    private final WorkerQueries logs;
+    private final MetricHistory history;
+
+    Queries(RequestGuard guard, StateQueries reads, PeerCalls peers, WorkerQueries logs, MetricHistory history) {
+        this.guard = guard;
+        this.reads = reads;
+        this.peers = peers;
+        this.logs = logs;
+        this.history = history;
+    }
 
     CompletableFuture<ExplainJobResponse> explanation(GetJobRequest request) throws MalformedMessageException {
         JobId id = IdCodec.step(request.getJob()).job();

@@ -14,11 +14,17 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Injects the timed faults of a schedule and heals them. */
-record FaultInjector(Simulation sim) {
+final class FaultInjector {
     private static final long REPLACE = 2 * EventQueue.SECOND;
     private static final long LONGEST_OVERSTAY = 18 * EventQueue.SECOND;
     private static final long FOR_GOOD = Long.MAX_VALUE / 4;
     private static final long FLAP = 80 * EventQueue.MILLI;
+
+    private final Simulation sim;
+
+    FaultInjector(Simulation sim) {
+        this.sim = sim;
+    }
 
     void plan() {
         long healAt = sim.schedule().healAt();

@@ -20,8 +20,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Implements the leader's view of the replicated core on top of the {@link RaftNode} model. */
-record SimReplicatedCore(SimMaster self, Simulation sim) implements ReplicatedCore {
+final class SimReplicatedCore implements ReplicatedCore {
     private static final long READ_WAIT = 150 * EventQueue.MILLI;
+
+    private final SimMaster self;
+    private final Simulation sim;
+
+    SimReplicatedCore(SimMaster self, Simulation sim) {
+        this.self = self;
+        this.sim = sim;
+    }
 
     @Override
     public CompletableFuture<AppliedBatch> propose(long term, List<Command> batch) {

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * Merges the runs of a data set and deletes expired versions. May run concurrently with any readers and writers.
  * Thread-safe.
  */
-public record Maintenance(VersionLog log) {
+public final class Maintenance {
     /** How long a version stays readable after it has been superseded. */
     public static final Duration GRACE = Duration.ofDays(1);
 
@@ -31,6 +31,12 @@ public record Maintenance(VersionLog log) {
     private static final long SMALL_BYTES = 1 << 20;
 
     private static final long PART_BYTES = 128L << 20;
+
+    private final VersionLog log;
+
+    public Maintenance(VersionLog log) {
+        this.log = log;
+    }
 
     /**
      * Expires and merges after a commit. A failure is only logged: the commit has succeeded, and the next writer tries

@@ -18,11 +18,8 @@ import java.util.stream.Stream;
 /**
  * A least-recently-used cache of data set parts on a worker's disk. All state is in the directory, so the worker's JVMs
  * share the cache. A cache failure only makes a read slower. Thread-safe.
- *
- * @param directory the directory that holds the cached files
- * @param maxBytes the limit on their total size; tasks that start copying at the same moment can exceed it
  */
-public record PartCache(Path directory, long maxBytes) {
+public final class PartCache {
     /** A cache that stores nothing. */
     public static final PartCache NONE = new PartCache(Path.of(""), 0);
 
@@ -33,6 +30,17 @@ public record PartCache(Path directory, long maxBytes) {
 
     /** The cache uses at most 1/N of the space that would be free without it. Map outputs need the rest. */
     private static final int SHARE_OF_DISK = 4;
+
+    /** The directory that holds the cached files. */
+    private final Path directory;
+
+    /** The limit on their total size; tasks that start copying at the same moment can exceed it. */
+    private final long maxBytes;
+
+    public PartCache(Path directory, long maxBytes) {
+        this.directory = directory;
+        this.maxBytes = maxBytes;
+    }
 
     /** Reads a part from the warehouse. */
     @FunctionalInterface

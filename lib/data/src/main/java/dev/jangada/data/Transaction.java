@@ -15,9 +15,17 @@ import java.util.UUID;
  * Adds one run to a data set atomically. All state is in the storage, so each process of a job creates its own
  * instance. Every method may be repeated after a crash, and may be called by several processes at once.
  */
-public record Transaction(VersionLog log, JobIdentity job) {
+public final class Transaction {
     /** Each run costs a lookup a request, and costs a scan an open file. */
     private static final int MAX_RUNS = 100;
+
+    private final VersionLog log;
+    private final JobIdentity job;
+
+    public Transaction(VersionLog log, JobIdentity job) {
+        this.log = log;
+        this.job = job;
+    }
 
     /** How a transaction treats the existing objects. */
     public enum Mode {

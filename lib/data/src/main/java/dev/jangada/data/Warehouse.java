@@ -23,12 +23,30 @@ import java.util.TreeMap;
  * Warehouse warehouse = Warehouse.at("s3://bucket/jangada");
  * Optional<Long> degrees = warehouse.data("hottest", Long.class, Long.class).get(1950L);
  * }</pre>
- *
- * @param location the location, as an absolute path or a URI
  */
-public record Warehouse(String location, Storage storage, Clock clock) {
+public final class Warehouse {
     /** The environment variable that names the warehouse. */
     public static final String VARIABLE = "JANGADA_WAREHOUSE";
+
+    /** The location, as an absolute path or a URI. */
+    private final String location;
+
+    private final Storage storage;
+    private final Clock clock;
+
+    public Warehouse(String location, Storage storage, Clock clock) {
+        this.location = location;
+        this.storage = storage;
+        this.clock = clock;
+    }
+
+    public String location() {
+        return location;
+    }
+
+    public Storage storage() {
+        return storage;
+    }
 
     /**
      * Returns the warehouse at a location. The directory is created by the first write.

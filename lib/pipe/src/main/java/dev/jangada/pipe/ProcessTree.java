@@ -20,10 +20,8 @@ import java.util.stream.Stream;
  *
  * <p>A <i>guard</i> shell waits for a list of processes, or for the end of its standard input. It then kills these, the command's
  * process group and every process whose environment has the command's mark. The input ends if this JVM is killed.
- *
- * @param mark the word that starts the supervisor's reports
  */
-record ProcessTree(String mark, Process guard, Process supervisor, MemoryWatch memory) {
+final class ProcessTree {
     private static final String SHELL = "/bin/sh";
     private static final String MARK_VARIABLE = "JANGADA_COMMAND";
     private static final long GUARD_TIMEOUT_SECONDS = 5;
@@ -52,6 +50,32 @@ record ProcessTree(String mark, Process guard, Process supervisor, MemoryWatch m
               for file in $files; do file=${file#/proc/}; kill -9 "${file%/environ}"; done
             done
             """;
+
+    /** The word that starts the supervisor's reports. */
+    private final String mark;
+
+    private final Process guard;
+    private final Process supervisor;
+    private final MemoryWatch memory;
+
+    ProcessTree(String mark, Process guard, Process supervisor, MemoryWatch memory) {
+        this.mark = mark;
+        this.guard = guard;
+        this.supervisor = supervisor;
+        this.memory = memory;
+    }
+
+    String mark() {
+        return mark;
+    }
+
+    Process supervisor() {
+        return supervisor;
+    }
+
+    MemoryWatch memory() {
+        return memory;
+    }
 
     /** Starts a command in its working directory. */
     static ProcessTree start(Command command, DataChannels channels, WorkingDirectory directory, String host)

@@ -17,12 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * The private directory of one command, with links to the shipped files, and the environment that refers to it.
- *
- * @param path the directory
- */
-record WorkingDirectory(Path path) {
+/** The private directory of one command, with links to the shipped files, and the environment that refers to it. */
+final class WorkingDirectory {
     /** The mark lets a worker find the processes of a dead executor. */
     private static final List<String> INHERITED =
             List.of("HOME", "USER", "LOGNAME", "LD_LIBRARY_PATH", StartedProcesses.MARK_VARIABLE);
@@ -68,6 +64,17 @@ record WorkingDirectory(Path path) {
             except ImportError:
                 sys.modules[__name__] = _ours
             """;
+
+    /** The directory. */
+    private final Path path;
+
+    WorkingDirectory(Path path) {
+        this.path = path;
+    }
+
+    Path path() {
+        return path;
+    }
 
     static WorkingDirectory create(CommandScope scope, Path parent) throws IOException {
         Optional<Path> shipped = scope.shippedFiles();

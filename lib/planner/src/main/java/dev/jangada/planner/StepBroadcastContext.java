@@ -7,13 +7,23 @@ import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.physical.PlanCursor;
 import java.util.List;
 
-/**
- * Supplies broadcast variables to the functions of one step, from the cursor and the results of earlier steps.
- *
- * @param loop the id of the loop that contains the step, or {@link BroadcastValue#NO_LOOP}
- */
-record StepBroadcastContext(JobGraph graph, PlanCursor cursor, int loop, StepResults results)
-        implements BroadcastValue.Context {
+/** Supplies broadcast variables to the functions of one step, from the cursor and the results of earlier steps. */
+final class StepBroadcastContext implements BroadcastValue.Context {
+    private final JobGraph graph;
+    private final PlanCursor cursor;
+
+    /** The id of the loop that contains the step, or {@link BroadcastValue#NO_LOOP}. */
+    private final int loop;
+
+    private final StepResults results;
+
+    StepBroadcastContext(JobGraph graph, PlanCursor cursor, int loop, StepResults results) {
+        this.graph = graph;
+        this.cursor = cursor;
+        this.loop = loop;
+        this.results = results;
+    }
+
     @Override
     public boolean isVisible(BroadcastValue<?> value) {
         return value.isVisibleIn(loop);

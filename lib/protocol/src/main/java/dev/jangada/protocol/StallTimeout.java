@@ -19,10 +19,15 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Use it for transfers. A deadline for the whole call is too short for a slow link, or too long for a silent host.
  * Thread-safe.
- *
- * @param timeout the time that each call has between two messages
  */
-public record StallTimeout(Duration timeout) implements ClientInterceptor {
+public final class StallTimeout implements ClientInterceptor {
+
+    /** The time that each call has between two messages. */
+    private final Duration timeout;
+
+    public StallTimeout(Duration timeout) {
+        this.timeout = timeout;
+    }
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {

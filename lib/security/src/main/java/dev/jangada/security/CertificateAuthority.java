@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * <p>Every operation can be repeated after an interruption. Methods throw {@link CredentialsException} on failure. Only
  * one process may use the directory at a time.
  */
-public record CertificateAuthority(Path directory) {
+public final class CertificateAuthority {
     /** The validity period of a CA: ten years. */
     public static final Duration VALIDITY = Duration.ofDays(3_653);
 
@@ -36,6 +36,16 @@ public record CertificateAuthority(Path directory) {
     private static final String NEXT_KEY = "ca.next.key";
     private static final String REVOKED = "revoked.crt";
     private static final List<String> KINDS = List.of("master", "worker", "pool", "user");
+
+    private final Path directory;
+
+    public CertificateAuthority(Path directory) {
+        this.directory = directory;
+    }
+
+    public Path directory() {
+        return directory;
+    }
 
     private interface Work<T> {
         T run() throws GeneralSecurityException, IOException;

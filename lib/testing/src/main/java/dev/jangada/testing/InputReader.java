@@ -33,10 +33,32 @@ import java.util.stream.LongStream;
  * Reads the inputs of a test with the job's formats. It reads a splittable file twice, whole and in several ranges, to
  * detect a format that loses or repeats records at the boundary of a range.
  */
-record InputReader(InputNames names, List<InputFile> files, StoredObjects objects) {
+final class InputReader {
 
     /** The number of even ranges in that check, and of records at which it splits the file further. */
     private static final int MAX_RANGES = 16;
+
+    private final InputNames names;
+    private final List<InputFile> files;
+    private final StoredObjects objects;
+
+    InputReader(InputNames names, List<InputFile> files, StoredObjects objects) {
+        this.names = names;
+        this.files = files;
+        this.objects = objects;
+    }
+
+    InputNames names() {
+        return names;
+    }
+
+    List<InputFile> files() {
+        return files;
+    }
+
+    StoredObjects objects() {
+        return objects;
+    }
 
     /** Returns the records of a source in input order. Each call creates new objects. */
     List<InputRecord> records(Node.Read read) {

@@ -14,7 +14,14 @@ import java.util.function.Function;
  * The transforms between a source of records and a sink, in a local run. The interpreter builds it backwards from
  * the sink, and runs it once for each task. Immutable.
  */
-record LocalPipeline(List<Link> lastToFirst, Operator<Object, Object> sink) {
+final class LocalPipeline {
+    private final List<Link> lastToFirst;
+    private final Operator<Object, Object> sink;
+
+    LocalPipeline(List<Link> lastToFirst, Operator<Object, Object> sink) {
+        this.lastToFirst = lastToFirst;
+        this.sink = sink;
+    }
 
     /**
      * One transform of the pipeline.
@@ -89,8 +96,17 @@ record LocalPipeline(List<Link> lastToFirst, Operator<Object, Object> sink) {
     }
 
     /** Records which node is running, so that the operator can read only the broadcast variables defined before it. */
-    private record AtNode(Operator<Object, Object> operator, int node, MaterializedResults results)
-            implements Operator<Object, Object> {
+    private static final class AtNode implements Operator<Object, Object> {
+        private final Operator<Object, Object> operator;
+        private final int node;
+        private final MaterializedResults results;
+
+        AtNode(Operator<Object, Object> operator, int node, MaterializedResults results) {
+            this.operator = operator;
+            this.node = node;
+            this.results = results;
+        }
+
         @Override
         public void open(TaskContext context, Collector<Object> out) throws Exception {
             call(() -> operator.open(context, out));

@@ -12,7 +12,13 @@ import io.grpc.Status;
 import java.net.InetSocketAddress;
 
 /** Counts the calls that end with a refusal from any part of the master. */
-record RefusalInterceptor(RefusalCounter refusals) implements ServerInterceptor {
+final class RefusalInterceptor implements ServerInterceptor {
+    private final RefusalCounter refusals;
+
+    RefusalInterceptor(RefusalCounter refusals) {
+        this.refusals = refusals;
+    }
+
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {

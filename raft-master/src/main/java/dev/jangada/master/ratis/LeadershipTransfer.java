@@ -25,25 +25,42 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Transfers leadership to a given master, or to the follower that responded most recently. Thread-safe.
- *
- * @param executor runs the continuations of Ratis replies. Ratis may reply under the replica's lock when this
- *     master is re-elected, and starting another transfer from that thread would deadlock.
- * @param scaled gives the current length of a timeout, from its usual length
- */
-record LeadershipTransfer(
-        RaftServer server,
-        RaftServer.Division division,
-        ClientId client,
-        AtomicLong callIds,
-        Executor executor,
-        UnaryOperator<Duration> scaled) {
+/** Transfers leadership to a given master, or to the follower that responded most recently. Thread-safe. */
+final class LeadershipTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** A follower that has been silent for this long is not chosen as the successor. */
     private static final Duration SILENCE = Duration.ofSeconds(1);
+
+    private final RaftServer server;
+    private final RaftServer.Division division;
+    private final ClientId client;
+    private final AtomicLong callIds;
+
+    /**
+     * Runs the continuations of Ratis replies. Ratis may reply under the replica's lock when this master is re-elected,
+     * and starting another transfer from that thread would deadlock.
+     */
+    private final Executor executor;
+
+    /** Gives the current length of a timeout, from its usual length. */
+    private final UnaryOperator<Duration> scaled;
+
+    LeadershipTransfer(
+            RaftServer server,
+            RaftServer.Division division,
+            ClientId client,
+            AtomicLong callIds,
+            Executor executor,
+            UnaryOperator<Duration> scaled) {
+        this.server = server;
+        this.division = division;
+        this.client = client;
+        this.callIds = callIds;
+        this.executor = executor;
+        this.scaled = scaled;
+    }
 
     /** Returns the time within which a transfer succeeds or fails. */
     long timeoutMillis() {

@@ -28,17 +28,31 @@ import org.slf4j.LoggerFactory;
 /**
  * Adds and removes members of the Raft group, one at a time, on the leader. A change is rejected if the configuration
  * has changed since it was requested. Thread-safe.
- *
- * @param executor runs the continuations of Ratis replies, which may arrive under Ratis locks
  */
-record Membership(
-        RaftServer server, RaftServer.Division division, ClientId client, AtomicLong callIds, Executor executor) {
+final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
     /** A new master may have to fetch a large snapshot. Ratis gives up much earlier on one that makes no progress. */
     private static final long TIMEOUT_MILLIS = 600_000;
 
     /** A healthy follower responds several times per second. */
     private static final long SILENT_MILLIS = 1_500;
+
+    private final RaftServer server;
+    private final RaftServer.Division division;
+    private final ClientId client;
+    private final AtomicLong callIds;
+
+    /** Runs the continuations of Ratis replies, which may arrive under Ratis locks. */
+    private final Executor executor;
+
+    Membership(
+            RaftServer server, RaftServer.Division division, ClientId client, AtomicLong callIds, Executor executor) {
+        this.server = server;
+        this.division = division;
+        this.client = client;
+        this.callIds = callIds;
+        this.executor = executor;
+    }
 
     /** Completes once the new master has caught up and is a member. */
     CompletableFuture<Void> add(MasterAddress master, String memberId) {

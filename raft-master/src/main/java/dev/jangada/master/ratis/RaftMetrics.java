@@ -8,13 +8,16 @@ import org.apache.ratis.thirdparty.com.codahale.metrics.Metric;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the metrics that Ratis keeps for one master. Thread-safe.
- *
- * @param master the master's member id
- */
-public record RaftMetrics(String master) {
+/** Reads the metrics that Ratis keeps for one master. Thread-safe. */
+public final class RaftMetrics {
     private static final double NANOS_PER_SECOND = 1e9;
+
+    /** The master's member id. */
+    private final String master;
+
+    public RaftMetrics(String master) {
+        this.master = master;
+    }
 
     /** Returns the number of elections that the master has started. */
     public long elections() {

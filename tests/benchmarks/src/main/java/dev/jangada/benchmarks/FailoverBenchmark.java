@@ -21,8 +21,16 @@ import java.util.Optional;
  * Measures failover time by killing the leader repeatedly during a job. Each killed master rejoins before the next
  * kill.
  */
-record FailoverBenchmark(Path directory, PrintWriter out) {
+final class FailoverBenchmark {
     private static final Poller POLLER = new Poller(Duration.ofMillis(50), Duration.ofSeconds(60));
+
+    private final Path directory;
+    private final PrintWriter out;
+
+    FailoverBenchmark(Path directory, PrintWriter out) {
+        this.directory = directory;
+        this.out = out;
+    }
 
     void run(int kills) throws Exception {
         out.printf(

@@ -14,8 +14,16 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /** Measures the time from submission to result of tiny consecutive jobs on a warm cluster. */
-record LatencyBenchmark(Path directory, PrintWriter out) {
+final class LatencyBenchmark {
     private static final int WARM_UP = 100;
+
+    private final Path directory;
+    private final PrintWriter out;
+
+    LatencyBenchmark(Path directory, PrintWriter out) {
+        this.directory = directory;
+        this.out = out;
+    }
 
     void run(int jobs) throws Exception {
         Path input = directory.resolve("tiny.txt");

@@ -26,11 +26,28 @@ import java.util.TreeMap;
 /**
  * The inputs of a job. Ensures that all steps read the same data: one version of each named data set, and files that
  * have not changed. Within a step, each split records the version of its file.
- *
- * @param patterns the inputs, with the names that the job's definition uses for them
- * @param storage the storage to read them from
  */
-public record JobInputs(List<InputPattern> patterns, Storage storage) {
+public final class JobInputs {
+
+    /** The inputs, with the names that the job's definition uses for them. */
+    private final List<InputPattern> patterns;
+
+    /** The storage to read them from. */
+    private final Storage storage;
+
+    public JobInputs(List<InputPattern> patterns, Storage storage) {
+        this.patterns = patterns;
+        this.storage = storage;
+    }
+
+    public List<InputPattern> patterns() {
+        return patterns;
+    }
+
+    public Storage storage() {
+        return storage;
+    }
+
     /** Returns the inputs of a job. Once the job has started, {@code at} holds the versions of its data sets. */
     public static JobInputs of(JobRequest request, InputNames names, PlanCursor at, Storage storage) {
         List<InputPath> given = request.getInputsList();

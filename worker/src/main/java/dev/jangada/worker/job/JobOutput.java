@@ -31,7 +31,15 @@ import java.util.function.Supplier;
 /**
  * Prepares, publishes and aborts a job's output, which is a directory or a named data set. All state is in the storage.
  */
-public record JobOutput(JobRequest request, JobIdentity job) {
+public final class JobOutput {
+    private final JobRequest request;
+    private final JobIdentity job;
+
+    public JobOutput(JobRequest request, JobIdentity job) {
+        this.request = request;
+        this.job = job;
+    }
+
     private Optional<DataSetAddress> dataSet() {
         DataSetRef target = request.getOutput().getDataSet().getTarget();
         return request.getOutput().hasDataSet()

@@ -20,10 +20,8 @@ import java.util.stream.Collectors;
 /**
  * The logs of attempts and executors, with one subdirectory per job. Logs outlive their jobs, until newer logs
  * need the space. There is no limit on their age, because a wrong clock could then delete them.
- *
- * @param path the directory
  */
-public record LogDirectory(Path path) {
+public final class LogDirectory {
 
     /** The limit on the jobs with a failed attempt, and that on the other jobs. */
     static final int MAX_JOBS = 1_000;
@@ -37,6 +35,17 @@ public record LogDirectory(Path path) {
     private static final String INCARNATION = "incarnation-";
     private static final String SPARE = "spare";
     private static final Pattern STEP = Pattern.compile("^(job-[0-9]+)-[0-9]+$");
+
+    /** The directory. */
+    private final Path path;
+
+    public LogDirectory(Path path) {
+        this.path = path;
+    }
+
+    public Path path() {
+        return path;
+    }
 
     private record Log(String job, Path file, long bytes, Instant changed) {
         boolean isMarker() {

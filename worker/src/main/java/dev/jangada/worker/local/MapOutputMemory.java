@@ -11,17 +11,33 @@ import java.util.Optional;
 /**
  * A worker's directory for finished map outputs in a memory file system. All of the worker's JVMs share it, and the
  * file system does the accounting. Outputs that do not fit stay on disk.
- *
- * @param directory the absolute path; empty if all outputs stay on disk
- * @param isForAll whether all jobs use it, or only jobs that request it
  */
-public record MapOutputMemory(String directory, boolean isForAll) {
+public final class MapOutputMemory {
 
     /** Keeps all outputs on disk. */
     public static final MapOutputMemory NONE = new MapOutputMemory("", false);
 
     /** 1/N of the file system, and 1/N of the host's memory, are kept free. */
     private static final int RESERVED_SHARE = 4;
+
+    /** The absolute path; empty if all outputs stay on disk. */
+    private final String directory;
+
+    /** Whether all jobs use it, or only jobs that request it. */
+    private final boolean isForAll;
+
+    public MapOutputMemory(String directory, boolean isForAll) {
+        this.directory = directory;
+        this.isForAll = isForAll;
+    }
+
+    public String directory() {
+        return directory;
+    }
+
+    public boolean isForAll() {
+        return isForAll;
+    }
 
     /**
      * Moves a finished run file into memory if there is space.

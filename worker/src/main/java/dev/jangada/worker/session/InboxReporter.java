@@ -7,12 +7,19 @@ import dev.jangada.worker.attempt.AttemptListener;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/**
- * Passes executor events to the session's thread through its inbox. Thread-safe if the inbox is.
- *
- * @param observer receives the outcomes of attempts and uploads, on the session's thread
- */
-record InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer) implements AttemptListener {
+/** Passes executor events to the session's thread through its inbox. Thread-safe if the inbox is. */
+final class InboxReporter implements AttemptListener {
+    private final WorkerCore core;
+    private final Queue<Runnable> inbox;
+
+    /** Receives the outcomes of attempts and uploads, on the session's thread. */
+    private final Consumer<Outcome> observer;
+
+    InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer) {
+        this.core = core;
+        this.inbox = inbox;
+        this.observer = observer;
+    }
 
     @Override
     public void accept(ExecutorEvent event) {

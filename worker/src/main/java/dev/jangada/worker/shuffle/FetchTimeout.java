@@ -11,11 +11,8 @@ import java.util.function.BooleanSupplier;
  *
  * <p>The wait ends after {@link #MAX_MILLIS}, or as soon as the leader declares the output lost. A hung worker
  * therefore delays a job no more than a killed one does, plus the time that the leader needs to suspect it.
- *
- * @param isLost tests whether the output being read has been declared lost, or its worker has a new address
- * @param factor multiplies the time, for a worker that has been too slow before
  */
-record FetchTimeout(BooleanSupplier isLost, int factor) {
+final class FetchTimeout {
     /** The policy for connections that fetch no output. */
     static final FetchTimeout TIMEOUT_ONLY = new FetchTimeout(() -> false, 1);
 
@@ -23,6 +20,25 @@ record FetchTimeout(BooleanSupplier isLost, int factor) {
     static final int POLL_MILLIS = 500;
 
     static final int MAX_MILLIS = 10_000;
+
+    /** Tests whether the output being read has been declared lost, or its worker has a new address. */
+    private final BooleanSupplier isLost;
+
+    /** Multiplies the time, for a worker that has been too slow before. */
+    private final int factor;
+
+    FetchTimeout(BooleanSupplier isLost, int factor) {
+        this.isLost = isLost;
+        this.factor = factor;
+    }
+
+    BooleanSupplier isLost() {
+        return isLost;
+    }
+
+    int factor() {
+        return factor;
+    }
 
     /** A blocking operation that can be repeated after a read timeout. */
     @FunctionalInterface

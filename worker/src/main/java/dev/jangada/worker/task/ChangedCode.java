@@ -12,14 +12,26 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Finds the steps that new code affects, given that it builds the same graph as the old code.
- *
- * @param firstSteps the first step that runs each operator, or 0 if no step that has been planned does
- * @param step the number of the current step, as users see it
- * @param current the operators of the current step, if it is planned
- */
-record ChangedCode(JobGraph graph, List<Integer> firstSteps, int step, Optional<StepOperators> current) {
+/** Finds the steps that new code affects, given that it builds the same graph as the old code. */
+final class ChangedCode {
+    private final JobGraph graph;
+
+    /** The first step that runs each operator, or 0 if no step that has been planned does. */
+    private final List<Integer> firstSteps;
+
+    /** The number of the current step, as users see it. */
+    private final int step;
+
+    /** The operators of the current step, if it is planned. */
+    private final Optional<StepOperators> current;
+
+    ChangedCode(JobGraph graph, List<Integer> firstSteps, int step, Optional<StepOperators> current) {
+        this.graph = graph;
+        this.firstSteps = firstSteps;
+        this.step = step;
+        this.current = current;
+    }
+
     List<WorkChange> between(JobCode before, JobCode now) {
         List<WorkChange> changes = new ArrayList<>();
         if (!before.getSetup().equals(now.getSetup())) {

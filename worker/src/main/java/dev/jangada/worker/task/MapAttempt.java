@@ -19,7 +19,16 @@ import dev.jangada.worker.job.JobRuntime;
 import java.io.IOException;
 
 /** Runs a map task. It turns a split into a run file on this worker, or into a part of the job's output. */
-record MapAttempt(JobRuntime job, Assignment assignment, AttemptCommands commands) {
+final class MapAttempt {
+    private final JobRuntime job;
+    private final Assignment assignment;
+    private final AttemptCommands commands;
+
+    MapAttempt(JobRuntime job, Assignment assignment, AttemptCommands commands) {
+        this.job = job;
+        this.assignment = assignment;
+        this.commands = commands;
+    }
 
     AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment, UsageMeter usage)
             throws TaskException, IOException {

@@ -13,7 +13,14 @@ import org.jspecify.annotations.Nullable;
  * Sets up bad-record skipping for one attempt: the records that its assignment says to skip, and the file that tracks
  * its current record.
  */
-record RecordSkipping(Assignment assignment, @Nullable CurrentRecordFile mark) implements Closeable {
+final class RecordSkipping implements Closeable {
+    private final Assignment assignment;
+    private final @Nullable CurrentRecordFile mark;
+
+    RecordSkipping(Assignment assignment, @Nullable CurrentRecordFile mark) {
+        this.assignment = assignment;
+        this.mark = mark;
+    }
 
     static RecordSkipping of(JobRuntime job, Assignment assignment) throws IOException {
         boolean mayEverSkip = job.request().getOptions().getSkippableRecords() > 0;

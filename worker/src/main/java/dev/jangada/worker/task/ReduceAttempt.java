@@ -24,7 +24,16 @@ import java.io.IOException;
  * Runs a reduce task. It turns a range of partitions of every map output into a part of the job's output, or into a result for
  * later steps.
  */
-record ReduceAttempt(JobRuntime job, Assignment assignment, AttemptSegments sources) {
+final class ReduceAttempt {
+    private final JobRuntime job;
+    private final Assignment assignment;
+    private final AttemptSegments sources;
+
+    ReduceAttempt(JobRuntime job, Assignment assignment, AttemptSegments sources) {
+        this.job = job;
+        this.assignment = assignment;
+        this.sources = sources;
+    }
 
     AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment, UsageMeter usage)
             throws TaskException, IOException {

@@ -25,13 +25,27 @@ import org.jspecify.annotations.Nullable;
  * Checks that the success of a job still answers a submission that repeats its token. The output must still be the
  * job's, and the inputs must be as the job has read them. It is no change if all inputs are gone: programs delete and
  * archive what a job has consumed. Uploaded and shared inputs are judged separately.
- *
- * @param job a job that has succeeded
- * @param found what the masters know of that job's inputs
- * @param uploadsInputs whether a new job would upload the files that this host has now
  */
-record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, boolean uploadsInputs) {
+final class EarlierResult {
     private static final String REMOVED = "has been removed or moved since";
+
+    private final MasterClient masters;
+
+    /** A job that has succeeded. */
+    private final JobInfo job;
+
+    /** What the masters know of that job's inputs. */
+    private final FindJobResponse found;
+
+    /** Whether a new job would upload the files that this host has now. */
+    private final boolean uploadsInputs;
+
+    EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, boolean uploadsInputs) {
+        this.masters = masters;
+        this.job = job;
+        this.found = found;
+        this.uploadsInputs = uploadsInputs;
+    }
 
     /**
      * Returns the job.

@@ -25,14 +25,31 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * A request to resume a paused or held job.
- *
- * @param code the result of {@link JobSubmission#ofResume}, which replaces the job's code
- * @param isDryRun whether only to ask what the job would keep
- */
-public record JobResumption(ResumeOptions options, Optional<JobSubmission> code, boolean isDryRun) {
+/** A request to resume a paused or held job. */
+public final class JobResumption {
     public static final JobResumption UNCHANGED = new JobResumption(ResumeOptions.NONE, Optional.empty(), false);
+
+    private final ResumeOptions options;
+
+    /** The result of {@link JobSubmission#ofResume}, which replaces the job's code. */
+    private final Optional<JobSubmission> code;
+
+    /** Whether only to ask what the job would keep. */
+    private final boolean isDryRun;
+
+    public JobResumption(ResumeOptions options, Optional<JobSubmission> code, boolean isDryRun) {
+        this.options = options;
+        this.code = code;
+        this.isDryRun = isDryRun;
+    }
+
+    public Optional<JobSubmission> code() {
+        return code;
+    }
+
+    public boolean isDryRun() {
+        return isDryRun;
+    }
 
     /**
      * Sends the request and waits for its answer.

@@ -18,8 +18,18 @@ import java.util.function.LongFunction;
  * Describes the changes of leader during a job, and what they cost. Costs come from the job's history,
  * because the attempts of finished steps are dropped.
  */
-record FailoverFindings(Job job, ClusterState state, LongFunction<String> timeOfDay) {
+final class FailoverFindings {
     private static final String NO_COST = "no finished task ran again because of it";
+
+    private final Job job;
+    private final ClusterState state;
+    private final LongFunction<String> timeOfDay;
+
+    FailoverFindings(Job job, ClusterState state, LongFunction<String> timeOfDay) {
+        this.job = job;
+        this.state = state;
+        this.timeOfDay = timeOfDay;
+    }
 
     /** Describes the latest change of leader, and counts the earlier ones. */
     Optional<Finding> finding() {

@@ -21,7 +21,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Describes the speculative attempts of a job: why each one started and how it ended. */
-record SpeculationFindings(Job job, StepsView steps) {
+final class SpeculationFindings {
+    private final Job job;
+    private final StepsView steps;
+
+    SpeculationFindings(Job job, StepsView steps) {
+        this.job = job;
+        this.steps = steps;
+    }
 
     /** Speculative attempts of one kind of task, with one symptom and one outcome. */
     private record Group(TaskKind kind, Optional<AssignmentReason.Symptom> symptom, Optional<AttemptState> outcome) {}

@@ -43,7 +43,13 @@ public final class Combiners {
                 .orElseGet(() -> new Unchanged(cancellation));
     }
 
-    private record Unchanged(CancellationCheck cancellation) implements Combiner {
+    private static final class Unchanged implements Combiner {
+        private final CancellationCheck cancellation;
+
+        Unchanged(CancellationCheck cancellation) {
+            this.cancellation = cancellation;
+        }
+
         @Override
         public void copy(RecordCursor sorted, RunWriter out) throws IOException, TaskException {
             long records = 0;
@@ -56,12 +62,22 @@ public final class Combiners {
         }
     }
 
-    private record ByFunction(
-            ShuffleSpec spec,
-            CombineFunction<Object, Object> function,
-            CounterTally tally,
-            CancellationCheck cancellation)
-            implements Combiner {
+    private static final class ByFunction implements Combiner {
+        private final ShuffleSpec spec;
+        private final CombineFunction<Object, Object> function;
+        private final CounterTally tally;
+        private final CancellationCheck cancellation;
+
+        ByFunction(
+                ShuffleSpec spec,
+                CombineFunction<Object, Object> function,
+                CounterTally tally,
+                CancellationCheck cancellation) {
+            this.spec = spec;
+            this.function = function;
+            this.tally = tally;
+            this.cancellation = cancellation;
+        }
 
         @Override
         public void copy(RecordCursor sorted, RunWriter out) throws IOException, TaskException {

@@ -16,7 +16,14 @@ import java.util.function.Predicate;
 /**
  * Opens parts of earlier results, and fetches those that are on other workers. Owned by one thread.
  */
-public record ResultSegments(StepResultParts.Opened source, ShuffledSegments segments) implements Closeable {
+public final class ResultSegments implements Closeable {
+    private final StepResultParts.Opened source;
+    private final ShuffledSegments segments;
+
+    public ResultSegments(StepResultParts.Opened source, ShuffledSegments segments) {
+        this.source = source;
+        this.segments = segments;
+    }
 
     public static ResultSegments open(List<StepResultParts.Part> parts, TaskEnvironment environment)
             throws IOException, TaskException {

@@ -16,16 +16,25 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
-/**
- * The input of a branch that reads named data sets. Each partition becomes one split.
- *
- * @param source the index of the branch
- * @param dataSets one data set, or the two sides of a merge join
- * @param keys the keys to read, or empty to read all objects
- */
-record DataSetInput(int source, List<Found> dataSets, Optional<SortedSet<Utf8>> keys) implements SourceInput {
+/** The input of a branch that reads named data sets. Each partition becomes one split. */
+final class DataSetInput implements SourceInput {
     /** The size of the sample for few partitions. */
     private static final int MIN_SAMPLE_RECORDS = 2000;
+
+    /** The index of the branch. */
+    private final int source;
+
+    /** One data set, or the two sides of a merge join. */
+    private final List<Found> dataSets;
+
+    /** The keys to read, or empty to read all objects. */
+    private final Optional<SortedSet<Utf8>> keys;
+
+    DataSetInput(int source, List<Found> dataSets, Optional<SortedSet<Utf8>> keys) {
+        this.source = source;
+        this.dataSets = dataSets;
+        this.keys = keys;
+    }
 
     /** A data set and the version of it that the job reads. */
     record Found(DataSetAddress address, Snapshot snapshot) {

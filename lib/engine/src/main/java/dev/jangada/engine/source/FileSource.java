@@ -36,10 +36,15 @@ import java.util.function.Predicate;
 /**
  * Reads the job's inputs with a format. An input is usually a set of files. The line formats and the whole-file format also
  * accept a named data set.
- *
- * @param format reads the records of a file
  */
-record FileSource(ReadFormat<?> format) implements RecordSource {
+final class FileSource implements RecordSource {
+
+    /** Reads the records of a file. */
+    private final ReadFormat<?> format;
+
+    FileSource(ReadFormat<?> format) {
+        this.format = format;
+    }
 
     @Override
     public List<SourceInput> find(int number, MapBranch branch, SplitRequest request, TaskEnvironment environment)

@@ -20,7 +20,13 @@ import java.util.List;
  *   <li>A merge join of two co-partitioned results has one split for each partition.
  * </ul>
  */
-record NumberedSource(SourceKind kind) implements RecordSource {
+final class NumberedSource implements RecordSource {
+    private final SourceKind kind;
+
+    NumberedSource(SourceKind kind) {
+        this.kind = kind;
+    }
+
     @Override
     public List<SourceInput> find(int number, MapBranch branch, SplitRequest request, TaskEnvironment environment) {
         return List.of(

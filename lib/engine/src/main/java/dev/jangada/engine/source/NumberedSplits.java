@@ -8,15 +8,21 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
-/**
- * The input of a branch whose splits are just numbers: generated tasks, or the parts of an earlier result.
- *
- * @param source the index of the branch
- * @param count supplies the number of splits
- */
-record NumberedSplits(int source, IntSupplier count) implements SourceInput {
+/** The input of a branch whose splits are just numbers: generated tasks, or the parts of an earlier result. */
+final class NumberedSplits implements SourceInput {
     /** The budget of a sample, unless {@link Probe#MIN_PLACES} splits are larger. */
     private static final long SAMPLE_BYTES_PER_PARTITION = 8 << 20;
+
+    /** The index of the branch. */
+    private final int source;
+
+    /** Supplies the number of splits. */
+    private final IntSupplier count;
+
+    NumberedSplits(int source, IntSupplier count) {
+        this.source = source;
+        this.count = count;
+    }
 
     /** Returns an input with one split for each part of the step that has the most parts. */
     static NumberedSplits ofParts(int source, List<String> steps, TaskEnvironment environment) {

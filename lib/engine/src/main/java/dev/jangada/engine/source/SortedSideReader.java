@@ -14,12 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Measures and loads a side of a join from the shuffle output of earlier steps. Owned by one thread. */
-record SortedSideReader(TaskEnvironment environment) {
+final class SortedSideReader {
     /** The size of a result with more parts is extrapolated from this many, because each costs a request. */
     private static final int MAX_MEASURED_PARTS = 64;
 
     /** A stored pair rarely has fewer than 20 bytes, so a Bloom filter gets 10 bits or more for each key. */
     private static final int STORED_BYTES_PER_FILTER_BIT = 2;
+
+    private final TaskEnvironment environment;
+
+    SortedSideReader(TaskEnvironment environment) {
+        this.environment = environment;
+    }
 
     /** Receives the pairs of a side in their plain encoding. */
     private interface PairVisitor {

@@ -15,12 +15,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The source that reads the named data sets that a definition loads.
- *
- * @param kinds one data set, or the probe side and the build side of a merge join
- */
-record StoredSource(List<SourceKind.Stored> kinds) implements RecordSource {
+/** The source that reads the named data sets that a definition loads. */
+final class StoredSource implements RecordSource {
+
+    /** One data set, or the probe side and the build side of a merge join. */
+    private final List<SourceKind.Stored> kinds;
+
+    StoredSource(List<SourceKind.Stored> kinds) {
+        this.kinds = kinds;
+    }
+
     @Override
     public List<SourceInput> find(int number, MapBranch branch, SplitRequest request, TaskEnvironment environment)
             throws IOException {

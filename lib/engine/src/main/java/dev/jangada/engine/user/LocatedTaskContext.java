@@ -11,8 +11,16 @@ import dev.jangada.engine.task.RecordLocation;
  *
  * <p>It reports the reader's current location and adds to the tally.
  */
-public record LocatedTaskContext(RecordLocation location, CounterTally tally, FailureLatch latch)
-        implements TaskContext {
+public final class LocatedTaskContext implements TaskContext {
+    private final RecordLocation location;
+    private final CounterTally tally;
+    private final FailureLatch latch;
+
+    public LocatedTaskContext(RecordLocation location, CounterTally tally, FailureLatch latch) {
+        this.location = location;
+        this.tally = tally;
+        this.latch = latch;
+    }
 
     @Override
     public boolean hasLocation() {

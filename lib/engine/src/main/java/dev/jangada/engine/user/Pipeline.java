@@ -162,8 +162,22 @@ public final class Pipeline implements AutoCloseable {
         }
     }
 
-    private record GuardedCollector(Operator<Object, Object> next, TaskContext context, FailureLatch latch)
-            implements Collector<Object> {
+    private static final class GuardedCollector implements Collector<Object> {
+        private final Operator<Object, Object> next;
+        private final TaskContext context;
+        private final FailureLatch latch;
+
+        GuardedCollector(Operator<Object, Object> next, TaskContext context, FailureLatch latch) {
+            this.next = next;
+            this.context = context;
+            this.latch = latch;
+        }
+
+        @Override
+        public TaskContext context() {
+            return context;
+        }
+
         @Override
         public void emit(Object record) {
             latch.checkThread();

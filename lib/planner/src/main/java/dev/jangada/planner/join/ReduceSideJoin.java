@@ -151,8 +151,15 @@ public record ReduceSideJoin(
     }
 
     /** Passes the results of the reduce function to the operators before the join. */
-    private record ChainInput(Operator<Object, Object> chain, Emitter<Object, Object> task)
-            implements Collector<Object> {
+    private static final class ChainInput implements Collector<Object> {
+        private final Operator<Object, Object> chain;
+        private final Emitter<Object, Object> task;
+
+        ChainInput(Operator<Object, Object> chain, Emitter<Object, Object> task) {
+            this.chain = chain;
+            this.task = task;
+        }
+
         @Override
         public void emit(Object pair) {
             try {

@@ -23,8 +23,7 @@ import java.util.Optional;
  * <p>The choices depend only on the input and on the results of earlier steps. A job that rolls back makes them again in
  * the same way.
  */
-public record JoinPlanner(
-        NodeTable nodes, PhysicalPlan plan, StepResults results, JoinPlanner.InputSizes inputs, JoinLimits limits) {
+public final class JoinPlanner {
     /** The limit on the side from which a Bloom filter is built. Every executor reads that side once. */
     static final long MAX_FILTER_SOURCE_BYTES = 256L << 20;
 
@@ -42,6 +41,21 @@ public record JoinPlanner(
 
     /** Each group of this many slots reads the source of a Bloom filter, so the filtered side must be larger. */
     private static final int SLOTS_PER_FILTER = 16;
+
+    private final NodeTable nodes;
+    private final PhysicalPlan plan;
+    private final StepResults results;
+    private final JoinPlanner.InputSizes inputs;
+    private final JoinLimits limits;
+
+    public JoinPlanner(
+            NodeTable nodes, PhysicalPlan plan, StepResults results, JoinPlanner.InputSizes inputs, JoinLimits limits) {
+        this.nodes = nodes;
+        this.plan = plan;
+        this.results = results;
+        this.inputs = inputs;
+        this.limits = limits;
+    }
 
     /** Measures what map tasks would read. */
     @FunctionalInterface

@@ -11,7 +11,21 @@ import java.util.List;
 import java.util.Optional;
 
 /** Tells how far the adaptive joins of a job have come at a cursor. Immutable. */
-public record JoinState(NodeTable nodes, PhysicalPlan plan, PlanCursor cursor) {
+public final class JoinState {
+    private final NodeTable nodes;
+    private final PhysicalPlan plan;
+    private final PlanCursor cursor;
+
+    public JoinState(NodeTable nodes, PhysicalPlan plan, PlanCursor cursor) {
+        this.nodes = nodes;
+        this.plan = plan;
+        this.cursor = cursor;
+    }
+
+    public PlanCursor cursor() {
+        return cursor;
+    }
+
     /**
      * Returns the key under which a cursor stores the step that sorted a side of a join. It is negative, unlike node
      * numbers.

@@ -19,8 +19,18 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Determines which step results are still needed, so that workers can delete the others. */
-public record ResultLifetimes(
-        NodeTable nodes, PhysicalPlan plan, List<SinkNode> sinks, List<BroadcastValue<?>> values) {
+public final class ResultLifetimes {
+    private final NodeTable nodes;
+    private final PhysicalPlan plan;
+    private final List<SinkNode> sinks;
+    private final List<BroadcastValue<?>> values;
+
+    public ResultLifetimes(NodeTable nodes, PhysicalPlan plan, List<SinkNode> sinks, List<BroadcastValue<?>> values) {
+        this.nodes = nodes;
+        this.plan = plan;
+        this.sinks = sinks;
+        this.values = values;
+    }
 
     /** Returns the indexes of the sinks in the body of a loop. */
     public List<Integer> sinksOf(Node.Loop loop) {

@@ -16,15 +16,42 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The stage of a staged operator at which a cursor stands. Owned by one attempt.
- *
- * @param contract makes the calls to the operator
- * @param stage the planned stage, or a stand-in for all remaining ones
- * @param steps the id of the step that has written each result, by the operator's number for that result
- */
-public record StagedStep(
-        StagedOperator operator, StageContract contract, StagePlan stage, SortedMap<Integer, String> steps) {
+/** The stage of a staged operator at which a cursor stands. Owned by one attempt. */
+public final class StagedStep {
+    private final StagedOperator operator;
+
+    /** Makes the calls to the operator. */
+    private final StageContract contract;
+
+    /** The planned stage, or a stand-in for all remaining ones. */
+    private final StagePlan stage;
+
+    /** The id of the step that has written each result, by the operator's number for that result. */
+    private final SortedMap<Integer, String> steps;
+
+    public StagedStep(
+            StagedOperator operator, StageContract contract, StagePlan stage, SortedMap<Integer, String> steps) {
+        this.operator = operator;
+        this.contract = contract;
+        this.stage = stage;
+        this.steps = steps;
+    }
+
+    public StagedOperator operator() {
+        return operator;
+    }
+
+    public StageContract contract() {
+        return contract;
+    }
+
+    public StagePlan stage() {
+        return stage;
+    }
+
+    public SortedMap<Integer, String> steps() {
+        return steps;
+    }
 
     /** Returns the stage at a cursor, or empty if its entry is of another kind. */
     public static Optional<StagedStep> at(NodeTable nodes, PhysicalPlan plan, PlanCursor cursor) {

@@ -21,8 +21,14 @@ import java.util.Optional;
  * Implements {@link MetadataStore} on a file system. Each file is written under a temporary name, and then given its
  * final name without replacing an existing file.
  */
-record LocalMetadata(PathResolver paths) implements MetadataStore {
+final class LocalMetadata implements MetadataStore {
     private static final String REMEDY = "check that its file system is mounted, and this user's permissions";
+
+    private final PathResolver paths;
+
+    LocalMetadata(PathResolver paths) {
+        this.paths = paths;
+    }
 
     @Override
     public Optional<byte[]> read(String path) throws StorageException {

@@ -29,8 +29,16 @@ import java.util.Optional;
  * A job's output on a file system. The job writes to a staging directory next to the output and publishes by renaming.
  * All state is in the file system, so any number of processes may create an instance.
  */
-record LocalOutputArea(OutputLayout layout, PublishStep.Observer observer, boolean allowsOtherFiles)
-        implements OutputArea {
+final class LocalOutputArea implements OutputArea {
+    private final OutputLayout layout;
+    private final PublishStep.Observer observer;
+    private final boolean allowsOtherFiles;
+
+    LocalOutputArea(OutputLayout layout, PublishStep.Observer observer, boolean allowsOtherFiles) {
+        this.layout = layout;
+        this.observer = observer;
+        this.allowsOtherFiles = allowsOtherFiles;
+    }
 
     LocalOutputArea(OutputLayout layout, PublishStep.Observer observer) {
         this(layout, observer, false);

@@ -22,9 +22,15 @@ import java.util.List;
  * Storage on a local file system, or on one that all workers mount at the same path. With another resolver, it works on
  * any {@code java.nio} file system that has atomic renames.
  */
-public record LocalStorage(PathResolver paths) implements Storage {
+public final class LocalStorage implements Storage {
 
     public static final LocalStorage INSTANCE = new LocalStorage(LocalPaths.RESOLVER);
+
+    private final PathResolver paths;
+
+    public LocalStorage(PathResolver paths) {
+        this.paths = paths;
+    }
 
     @Override
     public List<InputFile> list(String pattern, String displayAs) throws StorageException {

@@ -20,7 +20,12 @@ import java.util.function.Predicate;
 /**
  * Keeps stored outputs in the staging directory. Each file is written under a temporary name, synced, and renamed.
  */
-record LocalStoredFiles(OutputLayout layout) implements StoredFiles {
+final class LocalStoredFiles implements StoredFiles {
+    private final OutputLayout layout;
+
+    LocalStoredFiles(OutputLayout layout) {
+        this.layout = layout;
+    }
 
     @Override
     public StoredFiles.Writer create(String name) throws StorageException {

@@ -19,9 +19,15 @@ import java.util.UUID;
  * <p>A writer puts its value into a temporary directory, and renames that directory to the name of the entry. A rename
  * never replaces a non-empty directory, so exactly one writer wins. This needs no locks or links, which HDFS lacks.
  */
-record LocalWriteOnceStore(OutputLayout layout) {
+final class LocalWriteOnceStore {
 
     private static final String CONTENT = "content";
+
+    private final OutputLayout layout;
+
+    LocalWriteOnceStore(OutputLayout layout) {
+        this.layout = layout;
+    }
 
     Optional<byte[]> read(String name) throws StorageException {
         Path file = directory().resolve(PartNames.check(name)).resolve(CONTENT);

@@ -22,10 +22,8 @@ import java.util.zip.ZipFile;
 /**
  * Finds Hadoop on this host through its standard environment variables, for HDFS and for Hadoop jobs. A blank variable
  * counts as unset. Immutable.
- *
- * @param environment the environment variables
  */
-public record HadoopInstallation(Map<String, String> environment) {
+public final class HadoopInstallation {
     /** The oldest release that Jangada works with. Hadoop 3.0 lacks {@code PathOutputCommitterFactory}. */
     public static final String OLDEST_VERSION = "3.1";
 
@@ -45,6 +43,13 @@ public record HadoopInstallation(Map<String, String> environment) {
 
     /** The directories of the jars below {@code share/hadoop}, for an installation without {@code bin/hadoop}. */
     private static final List<String> JAR_DIRECTORIES = List.of("client", "common", "common/lib", "mapreduce");
+
+    /** The environment variables. */
+    private final Map<String, String> environment;
+
+    public HadoopInstallation(Map<String, String> environment) {
+        this.environment = environment;
+    }
 
     /**
      * The jars that run Hadoop jobs.

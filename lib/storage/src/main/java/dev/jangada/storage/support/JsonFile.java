@@ -19,15 +19,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * A kind of JSON file that holds one record. The file has the field {@code format}, then the {@linkplain JsonMapper
  * components of the record}, and a final newline. The encoding is deterministic. Immutable.
- *
- * @param type the class of the record
- * @param style the layout of the text
- * @param remedy what a user should do about a file that cannot be read, as in "run the job again"
  */
-public record JsonFile<T extends Record>(Class<T> type, Style style, String remedy) {
+public final class JsonFile<T extends Record> {
 
     static final JsonFactory JSON = new JsonFactory();
     private static final int FORMAT = 1;
+
+    /** The class of the record. */
+    private final Class<T> type;
+
+    /** The layout of the text. */
+    private final Style style;
+
+    /** What a user should do about a file that cannot be read, as in "run the job again". */
+    private final String remedy;
+
+    public JsonFile(Class<T> type, Style style, String remedy) {
+        this.type = type;
+        this.style = style;
+        this.remedy = remedy;
+    }
 
     /** The layout of a file. Unless it is {@link #EDITABLE}, a reader accepts only the bytes that a writer produces. */
     public enum Style {

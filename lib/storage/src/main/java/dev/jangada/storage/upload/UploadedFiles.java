@@ -121,7 +121,22 @@ public final class UploadedFiles extends ForwardingStorage {
         return others;
     }
 
-    private record Slice(ReadableFile whole, long start, long length) implements ReadableFile {
+    private static final class Slice implements ReadableFile {
+        private final ReadableFile whole;
+        private final long start;
+        private final long length;
+
+        Slice(ReadableFile whole, long start, long length) {
+            this.whole = whole;
+            this.start = start;
+            this.length = length;
+        }
+
+        @Override
+        public long length() {
+            return length;
+        }
+
         @Override
         public boolean isVersion(long version) {
             return version == VERSION;

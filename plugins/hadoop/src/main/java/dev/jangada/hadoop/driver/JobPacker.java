@@ -43,7 +43,7 @@ import org.apache.hadoop.mapreduce.split.JobSplit;
 import org.apache.hadoop.mapreduce.split.SplitMetaInfoReader;
 
 /** Turns the directory that Hadoop's client has written for a job into a request to the gateway. */
-record JobPacker(JobConf job, JobID id, File directory, OutputPlan output) {
+final class JobPacker {
     /** A larger local file that the program adds to the cache is not shipped, so the workers must have it. */
     private static final long MAX_SHIPPED_BYTES = 32 << 20;
 
@@ -61,6 +61,18 @@ record JobPacker(JobConf job, JobID id, File directory, OutputPlan output) {
     private static final long MIN_TIMEOUT_MILLIS = 1_000;
     private static final long MAX_TIMEOUT_MILLIS = 365L * 24 * 3_600_000;
     private static final Pattern OPTION = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
+
+    private final JobConf job;
+    private final JobID id;
+    private final File directory;
+    private final OutputPlan output;
+
+    JobPacker(JobConf job, JobID id, File directory, OutputPlan output) {
+        this.job = job;
+        this.id = id;
+        this.directory = directory;
+        this.output = output;
+    }
 
     Message pack(long inputVersion) throws IOException {
         if (job.getNumReduceTasks() > 0) {

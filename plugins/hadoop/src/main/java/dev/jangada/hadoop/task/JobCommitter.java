@@ -13,7 +13,16 @@ import org.apache.hadoop.mapreduce.OutputCommitter;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the calls to a job's own committer that Hadoop's application master would make. */
-record JobCommitter(JobConf job, TaskAttemptID attempt, Umbilical umbilical) {
+final class JobCommitter {
+    private final JobConf job;
+    private final TaskAttemptID attempt;
+    private final Umbilical umbilical;
+
+    JobCommitter(JobConf job, TaskAttemptID attempt, Umbilical umbilical) {
+        this.job = job;
+        this.attempt = attempt;
+        this.umbilical = umbilical;
+    }
 
     /** Says that a job's commit may have begun, and cannot be tried again. */
     static final class UnrepeatableCommitException extends IOException {

@@ -10,7 +10,13 @@ import org.apache.hadoop.util.QuickSort;
  * Sorts with a job's own comparator. It runs Hadoop's sort on the records in Hadoop's order, newest first. Equal keys of a
  * single map task then end up in the same order as in Hadoop, which shows in the output of programs such as {@code grep}.
  */
-record JobComparator(RawComparator<?> keys) implements KeyComparator {
+final class JobComparator implements KeyComparator {
+    private final RawComparator<?> keys;
+
+    JobComparator(RawComparator<?> keys) {
+        this.keys = keys;
+    }
+
     @Override
     public int compare(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
         return keys.compare(a, aOffset, aLength, b, bOffset, bLength);

@@ -21,10 +21,8 @@ import org.duckdb.DuckDBDriver;
 /**
  * A confined instance of DuckDB, for one user at a time. Starting one takes 25 ms, which is more than most tasks of {@code
  * LocalRun} need, so the last one of each mode is kept. Users must create only temporary objects.
- *
- * @param directory the only directory that it can reach; it exists only during a use
  */
-record Database(Key key, Path directory, DuckDBConnection root) {
+final class Database {
     /** These optimizers add operators that change the order of rows, or that pass on aggregate states. */
     private static final String NEVER =
             "late_materialization,partial_aggregate_pushdown,grouping_sets,aggregate_reuse,window_self_join,in_clause";
@@ -38,6 +36,27 @@ record Database(Key key, Path directory, DuckDBConnection root) {
 
     private static final String SPILLS = "spills";
     private static final Map<Duck.Mode, Database> IDLE = new ConcurrentHashMap<>();
+
+    private final Key key;
+
+    /** The only directory that it can reach; it exists only during a use. */
+    private final Path directory;
+
+    private final DuckDBConnection root;
+
+    Database(Key key, Path directory, DuckDBConnection root) {
+        this.key = key;
+        this.directory = directory;
+        this.root = root;
+    }
+
+    Key key() {
+        return key;
+    }
+
+    Path directory() {
+        return directory;
+    }
 
     /** What cannot be changed after the start. */
     record Key(Path scratch, Duck.Settings settings, Duck.Mode mode) {}

@@ -24,8 +24,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs one task of a fragment: copies its input to local files, lets DuckDB run the query, and passes the result on. Owned by the task's thread. */
-record FragmentRunner(Fragment fragment, StageTask task, Duck duck) {
+final class FragmentRunner {
     private static final String BUCKET = "__bucket";
+
+    private final Fragment fragment;
+    private final StageTask task;
+    private final Duck duck;
+
+    FragmentRunner(Fragment fragment, StageTask task, Duck duck) {
+        this.fragment = fragment;
+        this.task = task;
+        this.duck = duck;
+    }
 
     /** Runs the task. Only the last fragment has a sink. */
     void run(Optional<ResultSink> sink) throws Exception {

@@ -14,7 +14,13 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /** Implements {@link MetadataStore} with conditional writes ({@code If-None-Match: *}). */
-record S3Metadata(S3Objects objects) implements MetadataStore {
+final class S3Metadata implements MetadataStore {
+    private final S3Objects objects;
+
+    S3Metadata(S3Objects objects) {
+        this.objects = objects;
+    }
+
     @Override
     public Optional<byte[]> read(String path) throws StorageException {
         return objects.get(S3Location.of(path));

@@ -23,10 +23,18 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Reads a published output in S3 and compares it with its manifest. */
-record S3Verification(S3Objects objects, S3Location directory) {
+final class S3Verification {
 
     private static final int BUFFER_BYTES = 256 << 10;
     private static final int AT_ONCE = 4;
+
+    private final S3Objects objects;
+    private final S3Location directory;
+
+    S3Verification(S3Objects objects, S3Location directory) {
+        this.objects = objects;
+        this.directory = directory;
+    }
 
     static OutputVerification of(S3Objects objects, String output) throws StorageException {
         S3Location location = S3Location.of(output);

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Guesses the dialect of a file for {@code jangada schema}. Jobs never guess. Owned by one thread. */
-public record CsvSniffer(InputRange head, Set<Choice> given, List<String> notes) {
+public final class CsvSniffer {
 
     private static final int HEAD_BYTES = 16 << 20;
     private static final int MAX_LINES = 5_000;
@@ -37,6 +37,16 @@ public record CsvSniffer(InputRange head, Set<Choice> given, List<String> notes)
 
     /** A number, a date or a time. Names of columns rarely look like this. */
     private static final Pattern VALUE = Pattern.compile(" *[-+$]?\\.?[0-9][-+0-9.,:/% TZeE]*");
+
+    private final InputRange head;
+    private final Set<Choice> given;
+    private final List<String> notes;
+
+    public CsvSniffer(InputRange head, Set<Choice> given, List<String> notes) {
+        this.head = head;
+        this.given = given;
+        this.notes = notes;
+    }
 
     /** The options that a user can decide. */
     public enum Choice {

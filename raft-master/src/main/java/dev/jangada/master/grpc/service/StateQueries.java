@@ -39,7 +39,14 @@ import java.util.stream.Stream;
  * Reads the state for the client service, and lists jobs, workers and masters. Reads on the leader are linearizable. If
  * the caller allows it, any master responds from its local state and marks the response as stale. Thread-safe.
  */
-public record StateQueries(RequestGuard guard, PeerCalls peers) {
+public final class StateQueries {
+    private final RequestGuard guard;
+    private final PeerCalls peers;
+
+    public StateQueries(RequestGuard guard, PeerCalls peers) {
+        this.guard = guard;
+        this.peers = peers;
+    }
 
     /** The state and response header for one read. It must not be retained after the read. */
     public record ReadContext(ClusterState state, SoftState soft, ResponseHeader header) {

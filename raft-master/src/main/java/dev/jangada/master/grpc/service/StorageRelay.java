@@ -12,11 +12,19 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Forwards a client's storage query to the active workers. The master itself never accesses storage. Thread-safe. */
-record StorageRelay(RequestGuard guard, WorkerQueries sessions) {
+final class StorageRelay {
     /** The responses of 100 workers for this many paths take about one megabyte. */
     private static final int MAX_PATHS = 200;
 
     private static final int MAX_QUERY_BYTES = 1 << 20;
+
+    private final RequestGuard guard;
+    private final WorkerQueries sessions;
+
+    StorageRelay(RequestGuard guard, WorkerQueries sessions) {
+        this.guard = guard;
+        this.sessions = sessions;
+    }
 
     CompletableFuture<QueryStorageResponse> ask(QueryStorageRequest request) throws MalformedMessageException {
         guard.leader(request.getHeader());

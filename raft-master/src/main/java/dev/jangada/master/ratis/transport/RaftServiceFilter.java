@@ -23,7 +23,16 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * log or change the group. Masters do not need these services, because they call their own replica in-process. Ratis
  * has no setting that disables them: it can only move them to other ports.
  */
-record RaftServiceFilter(RaftPeerId self, Security security, RefusalCounter refusals) implements ServerInterceptor {
+final class RaftServiceFilter implements ServerInterceptor {
+    private final RaftPeerId self;
+    private final Security security;
+    private final RefusalCounter refusals;
+
+    RaftServiceFilter(RaftPeerId self, Security security, RefusalCounter refusals) {
+        this.self = self;
+        this.security = security;
+        this.refusals = refusals;
+    }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

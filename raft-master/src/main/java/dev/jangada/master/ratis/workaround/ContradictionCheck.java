@@ -20,7 +20,14 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  *
  * <p>It runs under the lock of {@link SerialRequests}.
  */
-record ContradictionCheck(LocalReplica replica, FatalErrorHandler fatal) implements ServerInterceptor {
+final class ContradictionCheck implements ServerInterceptor {
+    private final LocalReplica replica;
+    private final FatalErrorHandler fatal;
+
+    ContradictionCheck(LocalReplica replica, FatalErrorHandler fatal) {
+        this.replica = replica;
+        this.fatal = fatal;
+    }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

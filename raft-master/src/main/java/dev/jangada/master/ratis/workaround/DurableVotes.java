@@ -18,7 +18,12 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  *   <li>m2 restarts and votes for m3 in term 5, which now has two leaders.
  * </ol>
  */
-record DurableVotes(Runnable syncVote) implements ServerInterceptor {
+final class DurableVotes implements ServerInterceptor {
+    private final Runnable syncVote;
+
+    DurableVotes(Runnable syncVote) {
+        this.syncVote = syncVote;
+    }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

@@ -24,7 +24,12 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  *
  * <p>It runs under the lock of {@link SerialRequests}.
  */
-record LateRequestFilter(LocalReplica replica) implements ServerInterceptor {
+final class LateRequestFilter implements ServerInterceptor {
+    private final LocalReplica replica;
+
+    LateRequestFilter(LocalReplica replica) {
+        this.replica = replica;
+    }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

@@ -31,7 +31,12 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * <p>In a group of any size, m3 also receives nothing while the connection lasts. This filter only closes the stream.
  * {@code ReconnectPolicy} then makes the leader look up the right address.
  */
-record MisroutedMessageFilter(RaftPeerId self) implements ServerInterceptor {
+final class MisroutedMessageFilter implements ServerInterceptor {
+    private final RaftPeerId self;
+
+    MisroutedMessageFilter(RaftPeerId self) {
+        this.self = self;
+    }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

@@ -21,16 +21,19 @@ import org.apache.ratis.util.SizeInBytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads and repairs the Ratis log and snapshots of a master that is not running.
- *
- * @param group the group's directory, which contains {@code current} and {@code sm}
- */
-public record OfflineLog(Path group) {
+/** Reads and repairs the Ratis log and snapshots of a master that is not running. */
+public final class OfflineLog {
     private static final Logger LOG = LoggerFactory.getLogger(OfflineLog.class);
 
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
     private static final SizeInBytes ENTRY_MAX = SizeInBytes.valueOf(64L << 20);
+
+    /** The group's directory, which contains {@code current} and {@code sm}. */
+    private final Path group;
+
+    public OfflineLog(Path group) {
+        this.group = group;
+    }
 
     /** Returns the position of the last entry in the log or a snapshot. Reads only the last segments. */
     public TermIndex last() throws IOException {

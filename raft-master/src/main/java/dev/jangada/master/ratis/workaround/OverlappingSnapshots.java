@@ -27,8 +27,14 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  *
  * <p>It runs under the lock of {@link SerialRequests}.
  */
-record OverlappingSnapshots(LocalReplica replica) implements ServerInterceptor {
+final class OverlappingSnapshots implements ServerInterceptor {
     private static final long POLL_NANOS = 2_000_000;
+
+    private final LocalReplica replica;
+
+    OverlappingSnapshots(LocalReplica replica) {
+        this.replica = replica;
+    }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

@@ -24,7 +24,12 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  *
  * <p>It runs under the lock of {@link SerialRequests}.
  */
-record SnapshotVoteFilter(LocalReplica replica) implements ServerInterceptor {
+final class SnapshotVoteFilter implements ServerInterceptor {
+    private final LocalReplica replica;
+
+    SnapshotVoteFilter(LocalReplica replica) {
+        this.replica = replica;
+    }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

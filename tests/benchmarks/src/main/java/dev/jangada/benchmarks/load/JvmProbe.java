@@ -7,8 +7,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Measures the heap usage of another JVM on this machine. */
-record JvmProbe(ProcessHandle process) {
+final class JvmProbe {
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
+
+    private final ProcessHandle process;
+
+    JvmProbe(ProcessHandle process) {
+        this.process = process;
+    }
 
     /** Returns the size of all live objects after a full collection. */
     long liveHeapBytes() throws IOException, InterruptedException {

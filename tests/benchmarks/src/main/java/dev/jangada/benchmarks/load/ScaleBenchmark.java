@@ -26,11 +26,8 @@ import java.util.function.Supplier;
 /**
  * Simulates a large sort. The masters, the certificates and the plan task are real, and the input consists of sparse files.
  * Map, reduce and publish tasks only report results. The heap of the masters is limited, so the job ends only if it suffices.
- *
- * @param directory the working directory, on a file system with sparse files
- * @param out receives the measurements
  */
-public record ScaleBenchmark(Path directory, PrintWriter out) {
+public final class ScaleBenchmark {
     private static final long FILE_BYTES = 1_000_000_000;
     private static final int PATH_LENGTH = 100;
     private static final int SLOTS = 16;
@@ -41,6 +38,17 @@ public record ScaleBenchmark(Path directory, PrintWriter out) {
 
     /** 398 MB. The JVM applies the same limit to network buffers. */
     private static final String HEAP = "-Xmx380m";
+
+    /** The working directory, on a file system with sparse files. */
+    private final Path directory;
+
+    /** Receives the measurements. */
+    private final PrintWriter out;
+
+    public ScaleBenchmark(Path directory, PrintWriter out) {
+        this.directory = directory;
+        this.out = out;
+    }
 
     /** Runs the sort once. */
     public void run(int terabytes, int workers, int masters, boolean hasCertificates)

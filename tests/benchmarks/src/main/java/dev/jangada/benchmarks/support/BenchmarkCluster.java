@@ -8,12 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A local cluster for benchmarks, controlled through the {@code jangada} command.
- *
- * @param masters the value for {@code --masters}
- */
-public record BenchmarkCluster(Path directory, String masters) implements AutoCloseable {
+/** A local cluster for benchmarks, controlled through the {@code jangada} command. */
+public final class BenchmarkCluster implements AutoCloseable {
+    private final Path directory;
+
+    /** The value for {@code --masters}. */
+    private final String masters;
+
+    public BenchmarkCluster(Path directory, String masters) {
+        this.directory = directory;
+        this.masters = masters;
+    }
+
+    public String masters() {
+        return masters;
+    }
 
     /**
      * Starts a cluster with the given {@code cluster start} options, and additional environment variables for its

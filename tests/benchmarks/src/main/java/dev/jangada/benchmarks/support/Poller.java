@@ -7,7 +7,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Waits for a state of a cluster, by calling a probe once in each {@code interval} until the {@code timeout}. */
-public record Poller(Duration interval, Duration timeout) {
+public final class Poller {
+    private final Duration interval;
+    private final Duration timeout;
+
+    public Poller(Duration interval, Duration timeout) {
+        this.interval = interval;
+        this.timeout = timeout;
+    }
+
     /** Returns the first value that {@code probe} finds. {@code what} names it in the message of a timeout. */
     public <T> T await(String what, Supplier<Optional<T>> probe) throws InterruptedException {
         Instant deadline = Instant.now().plus(timeout);

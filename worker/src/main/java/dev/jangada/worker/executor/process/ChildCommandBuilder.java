@@ -23,23 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the command lines of child JVMs and starts them. Children use the Java binary and class path of this process.
- *
- * @param java the java command
- * @param classPath the class path, with the worker's jars and no user code
- * @param heapBytes the child's maximum heap
- * @param sharedArchive a class-data archive that speeds up startup; null if there is none
- * @param options additional JVM options
- * @param environment the names of additional environment variables to pass to the child
- * @param sandbox the sandbox in which the child runs
  */
-public record ChildCommandBuilder(
-        Path java,
-        String classPath,
-        long heapBytes,
-        @Nullable String sharedArchive,
-        List<String> options,
-        Set<String> environment,
-        Sandbox sandbox) {
+public final class ChildCommandBuilder {
     /** The system property that overrides the class path of children. */
     public static final String CLASS_PATH_PROPERTY = "jangada.executor.classpath";
     /** The system property that overrides the class-data archive of children. */
@@ -67,10 +52,53 @@ public record ChildCommandBuilder(
     /** JVMs on other systems than Linux reject the option. */
     private static final boolean HAS_HUGE_PAGES = Files.exists(Path.of("/sys/kernel/mm/transparent_hugepage/enabled"));
 
+    /** The java command. */
+    private final Path java;
+
+    /** The class path, with the worker's jars and no user code. */
+    private final String classPath;
+
+    /** The child's maximum heap. */
+    private final long heapBytes;
+
+    /** A class-data archive that speeds up startup; null if there is none. */
+    private final @Nullable String sharedArchive;
+
+    /** Additional JVM options. */
+    private final List<String> options;
+
+    /** The names of additional environment variables to pass to the child. */
+    private final Set<String> environment;
+
+    /** The sandbox in which the child runs. */
+    private final Sandbox sandbox;
+
     /** Copies the collections. */
-    public ChildCommandBuilder {
+    public ChildCommandBuilder(
+            Path java,
+            String classPath,
+            long heapBytes,
+            @Nullable String sharedArchive,
+            List<String> options,
+            Set<String> environment,
+            Sandbox sandbox) {
         options = List.copyOf(options);
         environment = Set.copyOf(environment);
+        this.java = java;
+        this.classPath = classPath;
+        this.heapBytes = heapBytes;
+        this.sharedArchive = sharedArchive;
+        this.options = options;
+        this.environment = environment;
+        this.sandbox = sandbox;
+    }
+
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    public Sandbox sandbox() {
+        return sandbox;
     }
 
     /** Returns a builder that copies the settings of this process, unless system properties override them. */

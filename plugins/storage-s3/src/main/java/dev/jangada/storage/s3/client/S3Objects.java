@@ -16,10 +16,20 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Reads, lists, writes and deletes whole objects. Thread-safe. */
-public record S3Objects(S3Client client) {
+public final class S3Objects {
 
     /** The metadata key of the <em>mark</em>, which names the job and attempt that wrote an object. */
     static final String MARK = "jangada";
+
+    private final S3Client client;
+
+    public S3Objects(S3Client client) {
+        this.client = client;
+    }
+
+    public S3Client client() {
+        return client;
+    }
 
     /** Lists the objects with a key prefix, in the byte order of their keys. Pages are fetched during iteration. */
     public Iterable<S3Object> list(S3Location location, String prefix) {

@@ -17,12 +17,18 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
 /** Starts, completes and aborts multipart uploads. An upload becomes an object at most once. Thread-safe. */
-public record S3Uploads(S3Objects objects) {
+public final class S3Uploads {
 
     /** The number of tries for a completion that fails although no conflicting object exists. */
     private static final int TRIES = 5;
 
     private static final long FIRST_PAUSE_MILLIS = 50;
+
+    private final S3Objects objects;
+
+    public S3Uploads(S3Objects objects) {
+        this.objects = objects;
+    }
 
     /** Starts an upload whose object will have the given mark. */
     public OpenUpload begin(S3Location location, String mark) throws StorageException {

@@ -30,7 +30,7 @@ import software.amazon.awssdk.http.SdkHttpClient;
  * it takes no bytes from the body for the duration of the timeout. An upload that is slow but progressing never times
  * out.
  */
-record WriteTimeoutHttpClient(SdkHttpClient client, Duration timeout) implements SdkHttpClient {
+final class WriteTimeoutHttpClient implements SdkHttpClient {
 
     /** The thread limit. It includes abandoned threads, which end when the kernel drops their connections. */
     private static final int MAX_THREADS = 1_024;
@@ -42,6 +42,14 @@ record WriteTimeoutHttpClient(SdkHttpClient client, Duration timeout) implements
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
             DaemonThreads.shared("s3-send", WriteTimeoutHttpClient.class.getClassLoader()));
+
+    private final SdkHttpClient client;
+    private final Duration timeout;
+
+    WriteTimeoutHttpClient(SdkHttpClient client, Duration timeout) {
+        this.client = client;
+        this.timeout = timeout;
+    }
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {

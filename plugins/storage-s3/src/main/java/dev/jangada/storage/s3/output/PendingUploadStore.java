@@ -19,7 +19,14 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Writes, reads and discards the {@link PendingUploads upload records} of a job and its attempts. */
-record PendingUploadStore(S3OutputLayout layout, S3Objects objects) {
+final class PendingUploadStore {
+    private final S3OutputLayout layout;
+    private final S3Objects objects;
+
+    PendingUploadStore(S3OutputLayout layout, S3Objects objects) {
+        this.layout = layout;
+        this.objects = objects;
+    }
 
     Optional<PendingUploads> read(S3Location location) throws StorageException {
         Optional<byte[]> bytes = objects.get(location);

@@ -21,7 +21,14 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /**
  * Validates and deletes the output that a job replaces. Deletes only objects that the old manifest lists. Thread-safe.
  */
-record S3ReplacedOutput(S3OutputLayout layout, S3Objects objects) {
+final class S3ReplacedOutput {
+    private final S3OutputLayout layout;
+    private final S3Objects objects;
+
+    S3ReplacedOutput(S3OutputLayout layout, S3Objects objects) {
+        this.layout = layout;
+        this.objects = objects;
+    }
 
     /**
      * Records the identity of the existing output. The claim is read first, so any later change by another job makes

@@ -18,7 +18,14 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Keeps stored outputs under the job's private key prefix. */
-record S3StoredFiles(S3OutputLayout layout, S3Objects objects) implements StoredFiles {
+final class S3StoredFiles implements StoredFiles {
+    private final S3OutputLayout layout;
+    private final S3Objects objects;
+
+    S3StoredFiles(S3OutputLayout layout, S3Objects objects) {
+        this.layout = layout;
+        this.objects = objects;
+    }
 
     private S3Location location(String name) {
         return layout.storedPrefix().with(layout.storedPrefix().key() + name);
