@@ -8,8 +8,24 @@ import org.jspecify.annotations.Nullable;
  * Converts encoded records or pairs to the bytes of a {@link TextWriteFormat}. Immutable.
  * A null column is not written.
  */
-public record RecordRenderer(
-        @Nullable TextColumn keyColumn, @Nullable TextColumn valueColumn, boolean endsLine) {
+public final class RecordRenderer {
+    private final @Nullable TextColumn keyColumn;
+    private final @Nullable TextColumn valueColumn;
+    private final boolean endsLine;
+
+    RecordRenderer(@Nullable TextColumn keyColumn, @Nullable TextColumn valueColumn, boolean endsLine) {
+        this.keyColumn = keyColumn;
+        this.valueColumn = valueColumn;
+        this.endsLine = endsLine;
+    }
+
+    /** Returns a renderer that gives another remedy for a line break. The usual remedy suits only a job's output. */
+    public RecordRenderer withLineBreakRemedy(String remedy) {
+        return new RecordRenderer(
+                keyColumn == null ? null : keyColumn.withLineBreakRemedy(remedy),
+                valueColumn == null ? null : valueColumn.withLineBreakRemedy(remedy),
+                endsLine);
+    }
 
     /**
      * Appends a record.

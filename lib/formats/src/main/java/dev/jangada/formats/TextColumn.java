@@ -17,10 +17,15 @@ import dev.jangada.api.type.Type;
  * @param isChecked whether the text is part of a line and could contain an LF
  * @param columns the number of columns in the text, or {@link #ANY}; a record type counts its own
  * @param isLast whether the text ends the line
+ * @param lineBreakRemedy what a user can do about a line break in the text
  */
-record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isLast) {
+record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isLast, String lineBreakRemedy) {
 
     private static final int ANY = -1;
+
+    private TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isLast) {
+        this(type, isChecked, columns, isLast, "replace it, or end the job with write(FixedLength.output())");
+    }
 
     /** Returns a column that is written without checks. */
     static TextColumn raw(Type<Object> type) {
@@ -37,6 +42,10 @@ record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isL
         Object known = type;
         boolean isOneColumn = known == Type.TEXT || known == Type.STRING || known == Type.BYTES;
         return new TextColumn(type, mayContainText(type), isOneColumn ? 1 : ANY, false);
+    }
+
+    TextColumn withLineBreakRemedy(String remedy) {
+        return new TextColumn(type, isChecked, columns, isLast, remedy);
     }
 
     private static boolean mayContainText(Object type) {
@@ -58,8 +67,8 @@ record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isL
             type.render(encoded, offset, length, out);
         }
         if (isChecked && Newlines.find(out.bytes(), start, out.length()) >= 0) {
-            throw new FormatException("the job writes lines, but " + quote(start, out)
-                    + " has a line break: replace it, or end the job with write(FixedLength.output())");
+            throw new FormatException(
+                    "the job writes lines, but " + quote(start, out) + " has a line break: " + lineBreakRemedy);
         }
         if (expected == 0) {
             throw new FormatException("the job writes tab-separated columns, but a column of " + quote(start, out)

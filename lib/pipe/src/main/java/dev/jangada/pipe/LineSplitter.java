@@ -1,6 +1,5 @@
 package dev.jangada.pipe;
 
-import dev.jangada.api.Command;
 import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
@@ -13,7 +12,9 @@ final class LineSplitter {
     /** The output buffers of C, Go, Rust and Java have a multiple of this size, and are written when they are full. */
     private static final int BUFFER_BYTES = 4096;
 
-    private final Command command;
+    /** How messages refer to the command. */
+    private final String subject;
+
     private final Consumer<Utf8> lines;
 
     /** The start of a line that continues in the next block. */
@@ -21,8 +22,8 @@ final class LineSplitter {
 
     private long bytes;
 
-    LineSplitter(Command command, Consumer<Utf8> lines) {
-        this.command = command;
+    LineSplitter(String subject, Consumer<Utf8> lines) {
+        this.subject = subject;
         this.lines = lines;
     }
 
@@ -46,8 +47,8 @@ final class LineSplitter {
 
     private void append(byte[] block, int from, int to) {
         if (pending.length() + to - from > MAX_LINE_BYTES) {
-            throw CommandException.permanent("the command `" + command + "` wrote a line of more than "
-                    + (MAX_LINE_BYTES >> 20) + " MiB: make it write smaller records, each followed by a line feed");
+            throw CommandException.permanent(subject + " wrote a line of more than " + (MAX_LINE_BYTES >> 20)
+                    + " MiB: make it write smaller records, each followed by a line feed");
         }
         pending.write(block, from, to - from);
     }
@@ -61,7 +62,7 @@ final class LineSplitter {
     /** Passes on a last line that has no line feed. Call this only if the command has succeeded. */
     void finish() {
         if (pending.length() > 0 && bytes % BUFFER_BYTES == 0) {
-            throw CommandException.retryable("the output of the command `" + command + "` stops within a line after"
+            throw CommandException.retryable("the output of " + subject + " stops within a line after"
                     + " exactly " + bytes + " bytes, so its last buffer was probably lost: flush the output before"
                     + " exiting, and end the last line with a line feed");
         } else if (pending.length() > 0) {

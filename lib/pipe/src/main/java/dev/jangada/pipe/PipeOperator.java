@@ -56,8 +56,7 @@ public final class PipeOperator<T, R> implements Operator<T, R> {
         try {
             writer.write(record, running.input());
         } catch (FormatException e) {
-            throw CommandException.permanent("a record cannot be passed to the command as a line: "
-                    + String.valueOf(e.getMessage()).replace(", or end the job with write(FixedLength.output())", ""));
+            throw CommandException.permanent("a record cannot be passed to the command as a line: " + e.getMessage());
         }
         running.sendIfFull();
     }

@@ -33,6 +33,10 @@ public final class RunningCommand implements AutoCloseable {
     private static final long THREAD_TIMEOUT_MILLIS = 1_000;
 
     private final Command command;
+
+    /** How messages refer to the command. */
+    private final String subject;
+
     private final WorkingDirectory directory;
     private final ProcessTree processes;
     private final BlockExchange blocks = new BlockExchange();
@@ -49,8 +53,9 @@ public final class RunningCommand implements AutoCloseable {
     private ErrorStream errors;
 
     @SuppressWarnings("NullAway.Init") // The factory methods call attach.
-    private RunningCommand(Command command, WorkingDirectory directory, ProcessTree processes) {
+    private RunningCommand(Command command, String subject, WorkingDirectory directory, ProcessTree processes) {
         this.command = command;
+        this.subject = subject;
         this.directory = directory;
         this.processes = processes;
     }
@@ -64,8 +69,18 @@ public final class RunningCommand implements AutoCloseable {
      * @throws CommandSetupException if the machine has failed
      */
     public static RunningCommand start(Command command, List<CommandScope.Input> inputs, Consumer<Utf8> out) {
-        LineSplitter lines = new LineSplitter(command, out);
-        RunningCommand running = launch(command, DataChannels.STANDARD, Optional.empty());
+        return start(command, subjectOf(command), inputs, out);
+    }
+
+    /**
+     * Like {@link #start(Command, List, Consumer)}, for a command that the user has not written.
+     *
+     * @param subject how messages refer to the command, in place of its text
+     */
+    public static RunningCommand start(
+            Command command, String subject, List<CommandScope.Input> inputs, Consumer<Utf8> out) {
+        LineSplitter lines = new LineSplitter(subject, out);
+        RunningCommand running = launch(command, subject, DataChannels.STANDARD, Optional.empty());
         running.attach(inputs, lines::accept, false);
         running.endOfOutput = lines::finish;
         return running;
@@ -82,7 +97,7 @@ public final class RunningCommand implements AutoCloseable {
         Optional<IdleCommands> idle = scope.idleCommands();
         RunningCommand running = idle.flatMap(all -> all.take(keys(command, key, true)))
                 .filter(RunningCommand::closeUnlessQuiet)
-                .orElseGet(() -> launch(command, DataChannels.SEPARATE, idle));
+                .orElseGet(() -> launch(command, subjectOf(command), DataChannels.SEPARATE, idle));
         running.attach(scope.inputs(), out, true);
         return running;
     }
@@ -105,7 +120,8 @@ public final class RunningCommand implements AutoCloseable {
         return false;
     }
 
-    private static RunningCommand launch(Command command, DataChannels channels, Optional<IdleCommands> idle) {
+    private static RunningCommand launch(
+            Command command, String subject, DataChannels channels, Optional<IdleCommands> idle) {
         if (Platform.isWindows()) {
             throw CommandException.permanent(Platform.refusal("a task that runs a command, Python or Node"));
         }
@@ -120,7 +136,7 @@ public final class RunningCommand implements AutoCloseable {
                 WorkingDirectory.delete(directory.path());
                 throw e;
             }
-            RunningCommand running = new RunningCommand(command, directory, processes);
+            RunningCommand running = new RunningCommand(command, subject, directory, processes);
             Process supervisor = processes.supervisor();
             running.startThread("command-input", () -> running.blocks.writeTo(supervisor.getOutputStream()));
             running.startThread("command-output", () -> running.blocks.readFrom(supervisor.getInputStream()));
@@ -245,7 +261,7 @@ public final class RunningCommand implements AutoCloseable {
             }
             if (lingeredMillis >= MAX_LINGER_MILLIS) {
                 checkExitCode();
-                throw CommandException.retryable(subject() + " has exited, but a process that it started in the"
+                throw CommandException.retryable(subject + " has exited, but a process that it started in the"
                         + " background still holds its output open: wait for that process, or redirect its output");
             }
         }
@@ -256,35 +272,35 @@ public final class RunningCommand implements AutoCloseable {
         receiveUntil(() -> blocks.isDone() && errors.isComplete());
         checkExitCode();
         if (processes.supervisor().waitFor() != 0 || blocks.isOutputBroken()) {
-            throw CommandException.retryable(subject() + " lost output, because the process that relays it was killed");
+            throw CommandException.retryable(subject + " lost output, because the process that relays it was killed");
         }
         boolean isPartial = hasUnsentInput || errors.hasUnreadInput() || blocks.isInputBroken();
         if (isPartial && !command.allowsPartialInput()) {
-            throw CommandException.retryable(subject() + " exited before it had read all of its input" + inputName
+            throw CommandException.retryable(subject + " exited before it had read all of its input" + inputName
                     + ": make it read to the end or, if that is intended, use --partial-input (Command.partialInput)"
                     + exitReason());
         }
     }
 
     private void checkExitCode() {
-        processes.memory().check(subject(), errors.exitCode().orElse(ExitCodes.SIGKILL));
+        processes.memory().check(subject, errors.exitCode().orElse(ExitCodes.SIGKILL));
         int code = errors.exitCode()
                 .orElseThrow(() -> CommandException.retryable(
-                        subject() + " was killed together with the shell that supervises it" + exitReason()));
+                        subject + " was killed together with the shell that supervises it" + exitReason()));
         if (ExitCodes.isSuccess(command, code, errors.lastLine())) {
             return;
         }
         String explanation = command.okExitCodes().contains(code)
                 ? " (which is accepted only from a command that writes nothing to standard error)"
                 : ExitCodes.explain(code, errors.lastLine(), scope.host());
-        String message = subject() + " exited with code " + code + explanation
+        String message = subject + " exited with code " + code + explanation
                 + (ExitCodes.isMissingProgram(code) ? "" : inputName) + exitReason();
         throw ExitCodes.isMissingProgram(code)
                 ? CommandException.permanent(message)
                 : CommandException.retryable(message);
     }
 
-    private String subject() {
+    private static String subjectOf(Command command) {
         return "the command `" + command + "`";
     }
 

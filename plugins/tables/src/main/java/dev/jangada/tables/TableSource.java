@@ -168,7 +168,7 @@ record TableSource(
                         row -> new RejectedRow(
                                 range.fileName(),
                                 row.offset(),
-                                new String(row.problem().getBytes(UTF_8), UTF_8),
+                                new String(row.problem().message().getBytes(UTF_8), UTF_8),
                                 row.text()));
             }
         };

@@ -106,7 +106,8 @@ public final class PackedEnvironments {
         Path checked = scope.scratchDirectory().resolve("environment-checked");
         Command script = Command.of("/bin/sh", "-c", UNPACK, own.toString(), codec, checked.toString());
         try (ReadableFile in = job.paths().storage().open(path);
-                var tar = RunningCommand.start(script.partialInput(), List.of(), line -> {})) {
+                var tar = RunningCommand.start(
+                        script.partialInput(), "the command that unpacks it", List.of(), line -> {})) {
             byte[] block = new byte[1 << 20];
             in.expect(0, in.length());
             for (long at = 0, n; files(job).isEmpty() && (n = in.read(at, block, 0, block.length)) >= 0; at += n) {
@@ -119,8 +120,7 @@ public final class PackedEnvironments {
             Files.createFile(checked);
             tar.finish(CombinerCheck.NO_CONTEXT);
         } catch (CommandException e) {
-            String problem = String.valueOf(e.getMessage()).replaceFirst("(?s)`.*?`", "that unpacks it");
-            throw StorageException.temporary(scope.host() + " cannot unpack " + path + ": " + problem, e);
+            throw StorageException.temporary(scope.host() + " cannot unpack " + path + ": " + e.getMessage(), e);
         } catch (StorageException e) {
             String problem = scope.host() + " cannot use the environment " + path + ", which all workers must see. ";
             throw e.retryable() ? e : new UnsharedPathException(problem + e.getMessage(), e);

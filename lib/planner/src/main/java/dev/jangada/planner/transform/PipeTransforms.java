@@ -12,11 +12,13 @@ import java.util.function.Function;
 
 /** Creates the transforms of {@code pipe}. A command receives the lines that {@code writeText} would write. */
 public final class PipeTransforms {
+    private static final String LINE_BREAK_REMEDY = "replace it";
+
     private PipeTransforms() {}
 
     /** Returns the transform for records. {@code callSite} names the call in messages. */
     public static Transform ofRecords(Command command, Type<Object> type, String callSite) {
-        RecordRenderer renderer = TextWriteFormat.LINES.forRecords(type);
+        RecordRenderer renderer = TextWriteFormat.LINES.forRecords(type).withLineBreakRemedy(LINE_BREAK_REMEDY);
         return transform(command, callSite, encoded -> (record, line) -> {
             encoded.clear();
             type.encode(record, encoded);
@@ -26,7 +28,8 @@ public final class PipeTransforms {
 
     /** Returns the transform for pairs. {@code callSite} names the call in messages. */
     public static Transform ofPairs(Command command, Type<Object> keyType, Type<Object> valueType, String callSite) {
-        RecordRenderer renderer = TextWriteFormat.LINES.forPairs(keyType, valueType);
+        RecordRenderer renderer =
+                TextWriteFormat.LINES.forPairs(keyType, valueType).withLineBreakRemedy(LINE_BREAK_REMEDY);
         return transform(command, callSite, encoded -> (pair, line) -> {
             encoded.clear();
             keyType.encode(((Pair) pair).key(), encoded);

@@ -2,7 +2,6 @@ package dev.jangada.scripts.table;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.internal.SchemaType;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
@@ -76,8 +75,9 @@ public final class SchemaJson {
             JsonStrings.append(json, buffer);
             buffer.write((byte) '}');
             return ((Object[]) parser.parse(JsonStrings.view(buffer)))[0];
-        } catch (BadRecordException e) {
-            throw mismatch(json, String.valueOf(e.getMessage()).replace(" (make the component an Optional)", ""));
+        } catch (JsonRowParser.MismatchException e) {
+            // The remedy of the problem is for Java records.
+            throw mismatch(json, e.problem().description());
         }
     }
 

@@ -43,9 +43,6 @@ public record CsvDialect(
             "Shift_JIS",
             "EUC-KR");
 
-    /** The start of the problem of a row that repeats the header. */
-    public static final String REPEATED_HEADER = "the row repeats the header";
-
     public static final CsvDialect DEFAULT = new CsvDialect(
             ',',
             Quoting.DOUBLED,

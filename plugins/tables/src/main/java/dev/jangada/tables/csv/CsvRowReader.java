@@ -7,6 +7,7 @@ import dev.jangada.api.format.InputRange;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.ColumnNames;
+import dev.jangada.tables.model.RowProblem;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
@@ -143,8 +144,11 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                         + " columns at byte offset " + offset() + ": read the original files instead of their"
                         + " concatenation, or call keepRepeatedHeaders() if this is a row");
             } else if (!skipsRepeats) {
-                reject(CsvDialect.REPEATED_HEADER + " (if files were concatenated, call skipRepeatedHeaders(); if it is"
-                        + " a row, call keepRepeatedHeaders())");
+                reject(new RowProblem(
+                        RowProblem.Kind.REPEATED_HEADER,
+                        "the row repeats the header",
+                        "if files were concatenated, call skipRepeatedHeaders();"
+                                + " if it is a row, call keepRepeatedHeaders()"));
                 return true;
             }
         }
@@ -221,11 +225,11 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
             }
         } else if (count != targets.length) {
             isWellFormed = false;
-            replaceProblem("the row has " + count + (count == 1 ? " field" : " fields") + " instead of "
+            String description = "the row has " + count + (count == 1 ? " field" : " fields") + " instead of "
                     + targets.length
                     + (targets.length == 1 ? " (is the separator right, or are there lines before the header?)" : "")
-                    + ": "
-                    + TextValues.quote(scanner.record()));
+                    + ": " + TextValues.quote(scanner.record());
+            replaceProblem(new RowProblem(RowProblem.Kind.FIELD_COUNT, description, ""));
         }
         return true;
     }

@@ -17,6 +17,7 @@ import dev.jangada.tables.model.PartitionPath;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TableReader;
+import dev.jangada.tables.model.UnwritableValueException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Reader;
@@ -174,7 +175,8 @@ public record JsonView(DetectedFormat formats, Optional<FileFormat> given, boole
                 }
                 out.writeEndObject();
             } catch (IOException e) {
-                throw new BadRecordException(String.valueOf(e.getMessage()).replace("cannot write the output: ", ""));
+                Throwable problem = e.getCause() instanceof UnwritableValueException value ? value : e;
+                throw new BadRecordException(String.valueOf(problem.getMessage()));
             }
             return Utf8.wrap(line.toByteArray());
         }

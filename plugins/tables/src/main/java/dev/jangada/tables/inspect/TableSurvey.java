@@ -16,6 +16,7 @@ import dev.jangada.tables.csv.CsvSniffer;
 import dev.jangada.tables.json.JsonFormat;
 import dev.jangada.tables.model.FileFormat;
 import dev.jangada.tables.model.PartitionPath;
+import dev.jangada.tables.model.RowProblem;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TableReader;
@@ -56,6 +57,7 @@ public final class TableSurvey {
     private long rows;
     private long badRows;
     private String firstProblem = "";
+    private RowProblem.Kind firstProblemKind = RowProblem.Kind.OTHER;
     private boolean isSample;
     private boolean lacksColumns;
 
@@ -120,7 +122,7 @@ public final class TableSurvey {
                     // The first pass keeps the start of a malformed row out of the survey.
                     Optional<String> problem = JsonFormat.parse(row, JsonParser::skipChildren);
                     if (problem.isPresent()) {
-                        reject(file, reader, problem.get());
+                        reject(file, reader, RowProblem.of(problem.get()));
                     } else if (JsonFormat.parse(row, objects::add).isEmpty()) {
                         rows++;
                     }
@@ -140,7 +142,7 @@ public final class TableSurvey {
         Shape.Struct shape = Shape.Struct.ofArrays(
                 names.stream().map(name -> Shape.Field.of(name, TEXT)).toList());
         Scan scan = new Scan(file, shape, Map.of(), Scan.Options.DEFAULT);
-        try (ReadFormat.Reader<Object> reader =
+        try (TableReader<Object> reader =
                 new TableReader<>(scan, dialect.open(scan), TableReader.Mode.ALL, TableReader::goodRecord)) {
             while (reader.next() && hasRoom()) {
                 try {
@@ -153,7 +155,7 @@ public final class TableSurvey {
                     }
                     rows++;
                 } catch (BadRecordException e) {
-                    reject(file, reader, String.valueOf(e.getMessage()));
+                    reject(file, reader, reader.problem());
                 }
             }
         }
@@ -164,8 +166,8 @@ public final class TableSurvey {
         return !isSample;
     }
 
-    private void reject(InputRange file, ReadFormat.Reader<?> reader, String problem) {
-        if (problem.startsWith(CsvDialect.REPEATED_HEADER) && format instanceof CsvDialect dialect) {
+    private void reject(InputRange file, ReadFormat.Reader<?> reader, RowProblem problem) {
+        if (problem.kind() == RowProblem.Kind.REPEATED_HEADER && format instanceof CsvDialect dialect) {
             // A row of numbers, or of one word, can equal the header by chance.
             boolean isRow = texts.size() == 1 || texts.keySet().stream().allMatch(name -> name.matches("[0-9]+"));
             if (dialect.layout().repeats() == CsvDialect.Repeats.FAIL) {
@@ -178,7 +180,8 @@ public final class TableSurvey {
                 rows++;
             }
         } else if (badRows++ == 0) {
-            firstProblem = "file " + file.fileName() + ", " + reader.position() + ": " + problem;
+            firstProblem = "file " + file.fileName() + ", " + reader.position() + ": " + problem.message();
+            firstProblemKind = problem.kind();
         }
     }
 
@@ -240,7 +243,7 @@ public final class TableSurvey {
         if (badRows > 0) {
             notes.add(badRows + " rows are bad, and fail the job unless it calls rejects(NAME). The first is in "
                     + firstProblem
-                    + (firstProblem.contains(" instead of ")
+                    + (firstProblemKind == RowProblem.Kind.FIELD_COUNT
                             ? ". If rows may be short, pass --allow-ragged-rows."
                             : ""));
         } else if (format instanceof JsonFormat && rows == 1 && files == 1) {

@@ -1,9 +1,9 @@
 package dev.jangada.tables.json;
 
-import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.formats.ByteArrayRange;
+import dev.jangada.tables.model.RowProblem;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import java.io.IOException;
@@ -21,17 +21,31 @@ public final class JsonRowParser {
                 new Scan(new ByteArrayRange("JSON", new byte[0], 0, 0, false), shape, Map.of(), Scan.Options.DEFAULT));
     }
 
-    /** Returns the record of an object, or throws {@link BadRecordException} if the object does not fit the shape. */
-    public Object parse(Utf8 object) throws IOException {
+    /** Reports that an object does not fit the shape. It has no stack trace, because the fault is in the data. */
+    public static final class MismatchException extends Exception {
+        private final transient RowProblem problem;
+
+        private MismatchException(RowProblem problem) {
+            super(problem.message(), null, true, false);
+            this.problem = problem;
+        }
+
+        public RowProblem problem() {
+            return problem;
+        }
+    }
+
+    /** Returns the record of an object. */
+    public Object parse(Utf8 object) throws IOException, MismatchException {
         if (JsonFormat.isBlank(object)) {
-            throw new BadRecordException("the row is empty");
+            throw new MismatchException(RowProblem.of("the row is empty"));
         }
         Object[] values = new Object[shape.fields().size()];
         rows.read(object, values);
         Object record = rows.construct(shape, values);
-        String problem = rows.takeProblem();
+        RowProblem problem = rows.takeProblem();
         if (problem != null) {
-            throw new BadRecordException(problem);
+            throw new MismatchException(problem);
         }
         return record;
     }

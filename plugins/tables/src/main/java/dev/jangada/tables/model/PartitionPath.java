@@ -88,7 +88,9 @@ public final class PartitionPath {
                             i,
                             field.shape().isOptional()
                                     ? value
-                                    : value.orElseThrow(() -> new IllegalArgumentException(RowReader.NULL_PROBLEM)));
+                                    : value.orElseThrow(
+                                            () -> new FormatException("file " + fileName + " is in a directory whose "
+                                                    + RowProblem.missing(key).message())));
                 } catch (IllegalArgumentException e) {
                     throw new FormatException(
                             "file " + fileName + " is in a directory whose column " + PrintableText.quoted(key) + " "

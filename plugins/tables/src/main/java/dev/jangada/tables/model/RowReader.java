@@ -16,12 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class RowReader implements Closeable {
 
-    static final String NULL_PROBLEM = "is null or missing (make the component an Optional)";
-
     /** Stands for a value in a row that has a problem. It never reaches a constructor. */
     public static final Object INVALID = new Object();
 
-    private @Nullable String problem;
+    private @Nullable RowProblem problem;
 
     /** The record of the current row, if the reader has created it instead of setting the values. It satisfies the filters. */
     protected @Nullable Object record;
@@ -65,14 +63,19 @@ public abstract class RowReader implements Closeable {
     public void close() throws IOException {}
 
     /** Returns and clears the first problem of the current row. */
-    public final @Nullable String takeProblem() {
-        String first = problem;
+    public final @Nullable RowProblem takeProblem() {
+        RowProblem first = problem;
         problem = null;
         return first;
     }
 
     /** Records a problem of the current row, and returns {@link #INVALID}. */
-    public final Object reject(String reason) {
+    public final Object reject(String description) {
+        return reject(RowProblem.of(description));
+    }
+
+    /** Records a problem of the current row, and returns {@link #INVALID}. */
+    public final Object reject(RowProblem reason) {
         if (problem == null) {
             problem = reason;
         }
@@ -80,7 +83,7 @@ public abstract class RowReader implements Closeable {
     }
 
     /** Records a problem of the row as a whole. It replaces problems of single values, which it may have caused. */
-    public final void replaceProblem(String reason) {
+    public final void replaceProblem(RowProblem reason) {
         problem = reason;
     }
 
@@ -95,7 +98,7 @@ public abstract class RowReader implements Closeable {
         if (shape.isOptional()) {
             return Optional.ofNullable(value);
         }
-        return value != null ? value : reject("column " + PrintableText.quoted(column) + " " + NULL_PROBLEM);
+        return value != null ? value : reject(RowProblem.missing(column));
     }
 
     /** Creates a record, unless the row has a problem. An exception from the constructor is a problem too. */

@@ -9,13 +9,16 @@ import org.jspecify.annotations.Nullable;
 /** Writes the rows of one file. Owned by one thread. */
 public interface RowWriter extends WriteFormat.Writer<Object> {
 
-    /** Returns the exception for a value that cannot be stored. The message of {@code cause} has no subject. */
+    /**
+     * Returns the exception for a value that cannot be stored. Its cause is an {@link UnwritableValueException}.
+     *
+     * @param cause has a message without a subject
+     */
     static FormatException unwritable(String column, Object value, IllegalArgumentException cause) {
-        return new FormatException(
-                "cannot write the output: column " + PrintableText.quoted(column) + " " + cause.getMessage() + ": "
-                        + TextValues.quote(
-                                value instanceof Optional<?> optional && optional.isPresent() ? optional.get() : value),
-                cause);
+        Object shown = value instanceof Optional<?> optional && optional.isPresent() ? optional.get() : value;
+        String problem =
+                "column " + PrintableText.quoted(column) + " " + cause.getMessage() + ": " + TextValues.quote(shown);
+        return new FormatException("cannot write the output: " + problem, new UnwritableValueException(problem, cause));
     }
 
     /** Returns the content of a value of a shape, or null if it is an empty {@code Optional}. */

@@ -27,7 +27,7 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
     private final Function<TableReader<T>, T> result;
     private final Object[] values;
     private Object record = RowReader.INVALID;
-    private @Nullable String problem;
+    private @Nullable RowProblem problem;
     private long filtered;
 
     /** Which rows a reader returns. */
@@ -129,13 +129,13 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
     /** Does the same as {@link #goodRecord()}, and appends {@code advice} to the message. */
     public Object goodRecord(String advice) {
         if (problem != null) {
-            throw new BadRecordException(problem + advice);
+            throw new BadRecordException(problem.message() + advice);
         }
         return record;
     }
 
     /** Returns why the current row is bad. */
-    public String problem() {
+    public RowProblem problem() {
         return Objects.requireNonNull(problem);
     }
 

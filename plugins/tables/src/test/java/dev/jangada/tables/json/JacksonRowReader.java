@@ -10,6 +10,7 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.ColumnNames;
+import dev.jangada.tables.model.RowProblem;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
@@ -66,7 +67,7 @@ final class JacksonRowReader extends RowReader {
             line = lines.record();
         } while (JsonFormat.isBlank(line));
         Optional<String> error = JsonFormat.parse(line, parser -> root.read(parser, values));
-        error.ifPresent(this::replaceProblem);
+        error.map(RowProblem::of).ifPresent(this::replaceProblem);
         isWellFormed = error.isEmpty();
         return true;
     }

@@ -194,11 +194,15 @@ class JsonRowReaderTest {
     }
 
     @Test
-    void parserConvertsSingleObjects() throws IOException {
+    void parserConvertsSingleObjects() throws Exception {
         JsonRowParser parser = new JsonRowParser((Shape.Struct) Shape.of(Schema.of(Type.record(Point.class))));
 
         assertThatThrownBy(() -> parser.parse(Utf8.of(" "))).hasMessage("the row is empty");
-        assertThatThrownBy(() -> parser.parse(Utf8.of("{\"y\":true}"))).hasMessageContaining("'x' is null or missing");
+        assertThatThrownBy(() -> parser.parse(Utf8.of("{\"y\":true}")))
+                .isInstanceOfSatisfying(JsonRowParser.MismatchException.class, e -> {
+                    assertThat(e.problem().description()).isEqualTo("column 'x' is null or missing");
+                    assertThat(e.problem().remedy()).isEqualTo("make the component an Optional");
+                });
         assertThat((Object[]) parser.parse(Utf8.of("{\"x\":1}"))).containsExactly(1, Optional.empty());
     }
 
