@@ -8,39 +8,32 @@ import dev.jangada.api.format.FormatException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * A column, with the rules for storing, measuring and sorting values of its type.
  *
- * @param type the type as DuckDB prints it
  * @param collation the collation of a text, or an empty string
  */
-public record Column(String name, String type, String collation) {
+public record Column(String name, SqlType type, String collation) {
     /** Parquet rounds these types, so they are stored as text. */
-    private static final Pattern ROUNDED = typeNames("U?HUGEINT|INTERVAL|TIME WITH TIME ZONE");
+    private static final Set<TypeKind> ROUNDED =
+            Set.of(TypeKind.HUGEINT, TypeKind.UHUGEINT, TypeKind.INTERVAL, TypeKind.TIME_WITH_TIME_ZONE);
 
-    /** Neither Parquet nor text keeps these types. A struct without parentheses has no fields. */
-    private static final Pattern NOT_STORABLE = typeNames("VARIANT|GEOMETRY|AGGREGATE_STATE|TYPE|STRUCT|TUPLE");
+    /** Of the rounded types, these have no other type in Parquet that sorts and compares like them. */
+    private static final Set<TypeKind> NOT_EXPORTABLE = Set.of(TypeKind.INTERVAL, TypeKind.TIME_WITH_TIME_ZONE);
+
+    /** Neither Parquet nor text keeps these types. */
+    private static final Set<TypeKind> NOT_STORABLE =
+            Set.of(TypeKind.VARIANT, TypeKind.GEOMETRY, TypeKind.AGGREGATE_STATE, TypeKind.TYPE, TypeKind.EMPTY_STRUCT);
 
     /** These types have different values that are equal, such as 0 and -0, or one month and 30 days. */
-    private static final Pattern EQUAL_FORMS = typeNames("FLOAT|DOUBLE|INTERVAL|VARIANT");
+    private static final Set<TypeKind> EQUAL_FORMS =
+            Set.of(TypeKind.FLOAT, TypeKind.DOUBLE, TypeKind.INTERVAL, TypeKind.VARIANT);
 
-    private static final Pattern FIXED_WIDTH =
-            Pattern.compile("(BOOLEAN|[A-Z]*INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL|DATE|TIME|INTERVAL|UUID)[^\\[]*");
-
-    public Column(String name, String type) {
+    public Column(String name, SqlType type) {
         this(name, type, "");
-    }
-
-    /** Matches a whole type as group 1, or else quoted text, which is skipped. */
-    private static Pattern typeNames(String names) {
-        return Pattern.compile("(?<!\\w)(" + names + ")(?=[,)\\[]|$)|" + SqlType.QUOTED);
-    }
-
-    private boolean contains(Pattern types) {
-        return types.matcher(type).results().anyMatch(match -> match.group(1) != null);
     }
 
     /** Returns the quoted name. */
@@ -72,23 +65,23 @@ public record Column(String name, String type, String collation) {
 
     /** Returns whether values can pass between tasks. */
     public boolean canBeStored() {
-        return !contains(NOT_STORABLE);
+        return !type.contains(NOT_STORABLE::contains);
     }
 
     /** Returns the value in a form that Parquet keeps, and that {@link #cast} restores. */
     public String stored() {
-        return replacingRounded("VARCHAR");
+        return replacingRounded(SqlType.VARCHAR);
     }
 
     /** Returns the value for a Parquet file that other programs read. DuckDB would round a HUGEINT, such as a sum of integers, to a double. */
-    public String exported(String hugeInteger) {
+    public String exported(SqlType hugeInteger) {
         return replacingRounded(hugeInteger);
     }
 
     /** Refuses the columns that {@link #exported} cannot keep. As text, they would sort and compare differently. */
     public static void checkExport(List<Column> columns) throws FormatException {
         for (Column column : columns) {
-            if (column.contains(typeNames("INTERVAL|TIME WITH TIME ZONE"))) {
+            if (column.type.contains(NOT_EXPORTABLE::contains)) {
                 throw new FormatException(
                         "the result column " + column.sql() + " has the type " + column.type
                                 + ", which Parquet and data sets cannot hold exactly: convert it to seconds with epoch(...), or cast it to VARCHAR");
@@ -96,24 +89,20 @@ public record Column(String name, String type, String collation) {
         }
     }
 
-    private String replacingRounded(String replacement) {
-        Column other = replacing(ROUNDED, replacement);
-        return other.equals(this) ? sql() : "CAST(" + sql() + " AS " + other.type + ")";
+    private String replacingRounded(SqlType replacement) {
+        return type.contains(ROUNDED::contains)
+                ? "CAST(" + sql() + " AS " + type.replacing(ROUNDED, replacement) + ")"
+                : sql();
     }
 
-    private Column replacing(Pattern types, String replacement) {
-        return new Column(
-                name, types.matcher(type).replaceAll(match -> match.group(1) == null ? "$0" : replacement), collation);
-    }
-
-    /** Returns this column with text in place of each type that matches a pattern, at any depth. */
-    public Column withTextFor(String types) {
-        return replacing(typeNames(types), "VARCHAR");
+    /** Returns this column with text in place of each type of some kinds, at any depth. */
+    public Column withTextFor(Set<TypeKind> kinds) {
+        return new Column(name, type.replacing(kinds, SqlType.VARCHAR), collation);
     }
 
     /** Returns whether two equal values can differ, so that the order of rows decides which one an operator keeps. */
     public boolean hasEqualForms() {
-        return !collation.isEmpty() || contains(EQUAL_FORMS);
+        return !collation.isEmpty() || type.contains(EQUAL_FORMS::contains);
     }
 
     /** Returns sort keys under which only identical values are equal. */
@@ -122,17 +111,17 @@ public record Column(String name, String type, String collation) {
             return sql();
         }
         return sql()
-                + (type.matches("FLOAT|DOUBLE")
+                + (type.kind().isFloatingPoint()
                         ? ", signbit(" + sql() + ")"
                         : ", encode(CAST(" + sql() + " AS VARCHAR))");
     }
 
     /** Returns an aggregate for the lengths of all values, if they vary. Unlike the size of a file, it does not depend on their order. */
     public Optional<String> totalBytes() {
-        if (FIXED_WIDTH.matcher(type).matches()) {
+        if (type.kind().hasFixedWidth()) {
             return Optional.empty();
         }
-        String length = type.equals("VARCHAR")
+        String length = type.is(TypeKind.VARCHAR)
                 ? "strlen(" + sql() + ")"
                 : "octet_length(" + sortKey(sql() + ", 'ASC NULLS LAST'") + ")";
         return Optional.of("coalesce(sum(" + length + "), 0)");
@@ -142,7 +131,7 @@ public record Column(String name, String type, String collation) {
     public static int width(Collection<Column> columns) {
         return 1
                 + columns.stream()
-                        .mapToInt(column -> FIXED_WIDTH.matcher(column.type).matches() ? 8 : 32)
+                        .mapToInt(column -> column.type.kind().hasFixedWidth() ? 8 : 32)
                         .sum();
     }
 

@@ -193,7 +193,7 @@ public final class Duck implements AutoCloseable {
     /** Returns the columns of a query without running it. They have no collations. */
     public List<Column> describe(String query) throws IOException {
         return rows("DESCRIBE " + query).stream()
-                .map(row -> new Column(row.get(0), row.get(1)))
+                .map(row -> new Column(row.get(0), new SqlType(row.get(1))))
                 .toList();
     }
 

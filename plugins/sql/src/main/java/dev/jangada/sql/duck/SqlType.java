@@ -3,61 +3,110 @@ package dev.jangada.sql.duck;
 import static dev.jangada.sql.duck.SqlText.identifier;
 import static dev.jangada.sql.duck.SqlText.list;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A type, with access to the parts of its lists, maps and structs. Immutable.
+ * A type, with access to its kind and to the parts of its lists, maps and structs. Other classes do not look into the
+ * text of a type. Immutable.
  *
  * @param sql the type as DuckDB prints it
  */
-public record SqlType(String sql) {
-    static final String QUOTED = "\"[^\"]*\"|'[^']*'";
-    private static final Pattern PUNCTUATION = Pattern.compile(QUOTED + "|[(),]");
-    private static final Pattern FIELD = Pattern.compile("(?s)((?:\"[^\"]*\")+|\\S+) (.*)");
+public record SqlType(@JsonValue String sql) {
+    public static final SqlType BOOLEAN = new SqlType("BOOLEAN");
+    public static final SqlType INTEGER = new SqlType("INTEGER");
+    public static final SqlType BIGINT = new SqlType("BIGINT");
+    public static final SqlType DOUBLE = new SqlType("DOUBLE");
+    public static final SqlType VARCHAR = new SqlType("VARCHAR");
+    public static final SqlType BLOB = new SqlType("BLOB");
 
-    /** A cast between these types can round or cut a value without an error. */
-    private static final Pattern SCALAR = Pattern.compile(
-            "BOOLEAN|[A-Z]*INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL\\(\\d+,\\d+\\)|DATE|TIMESTAMP\\w*( WITH TIME ZONE)?|VARCHAR");
+    /** Finds the punctuation of a type. It also matches quoted text, so that its punctuation is skipped. */
+    private static final Pattern PUNCTUATION = Pattern.compile("\"[^\"]*\"|'[^']*'|[(),]");
 
-    public static SqlType of(Column column) {
-        return new SqlType(column.type());
+    private static final Pattern NAME_AND_TYPE = Pattern.compile("(?s)((?:\"[^\"]*\")+|\\S+) (.*)");
+
+    /**
+     * An item in the parentheses of a map, struct, tuple or union.
+     *
+     * @param name the name as DuckDB prints it, or an empty string
+     */
+    private record Member(String name, SqlType type) {
+        String sql() {
+            return name.isEmpty() ? type.sql : name + " " + type.sql;
+        }
     }
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public SqlType {}
 
     /** Returns a struct with a field for each column. */
     public static SqlType ofRow(List<Column> columns) {
         return new SqlType("STRUCT(" + list(columns, column -> column.sql() + " " + column.type()) + ")");
     }
 
-    private boolean isList() {
-        return sql.endsWith("]");
+    public TypeKind kind() {
+        return TypeKind.of(sql);
     }
 
-    private boolean is(String kind) {
-        return !isList() && sql.startsWith(kind + "(");
+    public boolean is(TypeKind kind) {
+        return kind() == kind;
+    }
+
+    /** Returns whether this type, or a part of it at any depth, is of a wanted kind. */
+    public boolean contains(Predicate<TypeKind> wanted) {
+        return wanted.test(kind())
+                || (is(TypeKind.LIST)
+                        ? element().orElseThrow().contains(wanted)
+                        : members().stream().anyMatch(member -> member.type.contains(wanted)));
+    }
+
+    /** Returns this type with a replacement for each part of some kinds, at any depth. */
+    public SqlType replacing(Set<TypeKind> kinds, SqlType replacement) {
+        if (kinds.contains(kind())) {
+            return replacement;
+        } else if (is(TypeKind.LIST)) {
+            return withElement(element().orElseThrow().replacing(kinds, replacement));
+        }
+        List<Member> members = members();
+        return members.isEmpty()
+                ? this
+                : new SqlType(kind() + "("
+                        + list(
+                                members,
+                                member -> new Member(member.name, member.type.replacing(kinds, replacement)).sql())
+                        + ")");
     }
 
     /** Returns the type of the elements of a list, or of the values of a map. */
     public Optional<SqlType> element() {
-        if (isList()) {
+        if (is(TypeKind.LIST)) {
             return Optional.of(new SqlType(sql.substring(0, sql.lastIndexOf('['))));
         }
-        return is("MAP") ? Optional.of(new SqlType(members().get(1))) : Optional.empty();
+        return is(TypeKind.MAP) ? Optional.of(members().get(1).type) : Optional.empty();
+    }
+
+    /** Returns this list with other elements. An array keeps its length. */
+    private SqlType withElement(SqlType element) {
+        return new SqlType(element.sql + sql.substring(sql.lastIndexOf('[')));
     }
 
     /** Returns the fields of a struct in their order, by their names without quotes. Other types have none. */
     public Map<String, SqlType> fields() {
         Map<String, SqlType> fields = new LinkedHashMap<>();
-        if (is("STRUCT")) {
+        if (is(TypeKind.STRUCT)) {
             members().stream()
-                    .flatMap(member -> FIELD.matcher(member).results())
-                    .forEach(field -> fields.put(unquoted(field.group(1)), new SqlType(field.group(2))));
+                    .filter(member -> !member.name.isEmpty())
+                    .forEach(member -> fields.put(unquoted(member.name), member.type));
         }
         return fields;
     }
@@ -87,64 +136,85 @@ public record SqlType(String sql) {
 
     /** Returns this type with the numbers, times and texts that another type has in the same places. */
     public SqlType withScalarsOf(SqlType other) {
-        if (equals(other)
-                || (SCALAR.matcher(sql).matches() && SCALAR.matcher(other.sql).matches())) {
+        if (equals(other) || (castMayRound() && other.castMayRound())) {
             return other;
-        } else if (isList() && other.isList()) {
-            SqlType element =
-                    element().orElseThrow().withScalarsOf(other.element().orElseThrow());
-            return new SqlType(element.sql + sql.substring(sql.lastIndexOf('[')));
-        } else if (is("MAP") && other.is("MAP")) {
-            SqlType key = new SqlType(members().get(0))
-                    .withScalarsOf(new SqlType(other.members().get(0)));
+        } else if (is(TypeKind.LIST) && other.is(TypeKind.LIST)) {
+            return withElement(
+                    element().orElseThrow().withScalarsOf(other.element().orElseThrow()));
+        } else if (is(TypeKind.MAP) && other.is(TypeKind.MAP)) {
+            SqlType key = members().get(0).type.withScalarsOf(other.members().get(0).type);
             SqlType value =
                     element().orElseThrow().withScalarsOf(other.element().orElseThrow());
-            return new SqlType("MAP(" + key.sql + ", " + value.sql + ")");
-        } else if (is("STRUCT")) {
+            return new SqlType("MAP(" + key + ", " + value + ")");
+        } else if (is(TypeKind.STRUCT)) {
             List<Column> fields = new ArrayList<>();
             fields().forEach((name, type) -> fields.add(
-                    new Column(name, type.withScalarsOf(other.field(name).orElse(type)).sql)));
+                    new Column(name, type.withScalarsOf(other.field(name).orElse(type)))));
             return ofRow(fields);
         }
         return this;
     }
 
+    /** A cast between two such types can round or cut a value without an error. */
+    private boolean castMayRound() {
+        TypeKind kind = kind();
+        return kind.isNumber()
+                || kind.isTimestamp()
+                || kind == TypeKind.BOOLEAN
+                || kind == TypeKind.DATE
+                || kind == TypeKind.VARCHAR;
+    }
+
     /**
-     * Returns a condition that holds if any scalar in a value with the lists, structs and maps of this type passes its test.
+     * Returns a condition that holds if any scalar in a value with the lists, structs and maps of this type passes its
+     * test.
      *
-     * @param tests conditions on {@code %1$s}, by a pattern for the type of the scalar
+     * @param tests conditions on {@code %1$s}, by the kind of the scalar
      * @return empty if no scalar has a test
      */
-    public Optional<String> anyScalar(String value, Map<String, String> tests) {
+    public Optional<String> anyScalar(String value, Map<TypeKind, String> tests) {
         if (element().isPresent()) {
-            String items = isList() ? value : "map_values(" + value + ")";
+            String items = is(TypeKind.LIST) ? value : "map_values(" + value + ")";
             return element()
                     .flatMap(element -> element.anyScalar("__item", tests))
                     .map(test -> "len(list_filter(" + items + ", lambda __item: " + test + ")) > 0");
-        } else if (is("STRUCT")) {
+        } else if (is(TypeKind.STRUCT)) {
             return fields().entrySet().stream()
                     .flatMap(field ->
                             field.getValue().anyScalar("(" + value + ")." + identifier(field.getKey()), tests).stream())
                     .reduce((some, next) -> some + " OR " + next);
         }
-        return tests.entrySet().stream()
-                .filter(test -> sql.matches(test.getKey()))
-                .map(test -> "(" + test.getValue().formatted(value) + ")")
-                .findFirst();
+        return Optional.ofNullable(tests.get(kind())).map(test -> "(" + test.formatted(value) + ")");
     }
 
-    /** Returns the items in the outer parentheses. */
-    private List<String> members() {
-        List<String> members = new ArrayList<>();
+    /** Returns the members of a map, struct, tuple or union. Other types have none. */
+    private List<Member> members() {
+        TypeKind kind = kind();
+        boolean hasNames = kind == TypeKind.STRUCT || kind == TypeKind.UNION;
+        if (!hasNames && kind != TypeKind.MAP && kind != TypeKind.TUPLE) {
+            return List.of();
+        }
+        List<Member> members = new ArrayList<>();
         int start = sql.indexOf('(') + 1;
         int depth = 0;
         for (Matcher mark = PUNCTUATION.matcher(sql); mark.find(); ) {
             depth += mark.group().equals("(") ? 1 : mark.group().equals(")") ? -1 : 0;
             if (depth == 0 || (depth == 1 && mark.group().equals(","))) {
-                members.add(sql.substring(start, mark.start()).strip());
+                String text = sql.substring(start, mark.start()).strip();
+                Matcher named = NAME_AND_TYPE.matcher(text);
+                members.add(
+                        hasNames && named.matches()
+                                ? new Member(named.group(1), new SqlType(named.group(2)))
+                                : new Member("", new SqlType(text)));
                 start = mark.end();
             }
         }
         return members;
+    }
+
+    /** Returns the type as SQL. */
+    @Override
+    public String toString() {
+        return sql;
     }
 }

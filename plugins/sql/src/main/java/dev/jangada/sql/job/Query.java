@@ -3,12 +3,13 @@ package dev.jangada.sql.job;
 import static java.util.Objects.requireNonNull;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.FormatException;
 import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.physical.Sizing;
-import dev.jangada.sql.table.SchemaDetector;
+import dev.jangada.sql.table.TableOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,11 +48,10 @@ public record Query(
             String[] parts = option.split("\\.", 2);
             if (parts.length == 1
                     ? !option.matches("memory|broadcast-limit|time-zone")
-                    : !inputs.containsKey(parts[0])
-                            || !SchemaDetector.optionNames().contains(parts[1])) {
+                    : !inputs.containsKey(parts[0]) || !TableOptions.names().contains(parts[1])) {
                 throw new JobDefinitionException(
                         "unknown option '" + option + "': write TABLE.OPTION with one of the tables " + inputs.keySet()
-                                + " and one of " + SchemaDetector.optionNames());
+                                + " and one of " + TableOptions.names());
             }
         }
         bytes(options, "broadcast-limit", 0);
@@ -97,10 +97,10 @@ public record Query(
         return requireNonNull(inputs.get(table));
     }
 
-    Map<String, String> optionsOf(String table) {
+    TableOptions optionsOf(String table) throws FormatException {
         Map<String, String> own = new TreeMap<>();
         options.subMap(table + ".", table + "/")
                 .forEach((name, value) -> own.put(name.substring(table.length() + 1), value));
-        return own;
+        return TableOptions.parse(table, own);
     }
 }

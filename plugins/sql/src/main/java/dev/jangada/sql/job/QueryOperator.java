@@ -27,6 +27,7 @@ import dev.jangada.sql.physical.Distributor;
 import dev.jangada.sql.physical.Fragment;
 import dev.jangada.sql.physical.Sizing;
 import dev.jangada.sql.table.PathColumns;
+import dev.jangada.sql.table.ReaderOptions;
 import dev.jangada.sql.table.SchemaDetector;
 import dev.jangada.sql.table.Table;
 import dev.jangada.sql.table.TableAccess;
@@ -50,7 +51,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 /** Plans the stages of a query. The first planning attempt surveys the tables and binds the query. Immutable. */
 public record QueryOperator(Query query, ResultSink sink) implements StagedOperator {
     /** Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could alter them. */
-    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 8";
+    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 9";
 
     /** A guess for the size of Parquet data after decoding. */
     private static final int COMPRESSION_RATIO = 4;
@@ -159,7 +159,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                             List.of(),
                             size,
                             parts,
-                            new TreeMap<>(),
+                            ReaderOptions.NONE,
                             "",
                             true,
                             false),

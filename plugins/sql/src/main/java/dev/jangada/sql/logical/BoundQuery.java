@@ -7,6 +7,7 @@ import static dev.jangada.sql.duck.SqlText.literal;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.DuckErrors;
 import dev.jangada.sql.table.Table;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -75,14 +76,15 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
         try {
             duck.check(text);
         } catch (FormatException e) {
-            String error = String.valueOf(e.getMessage());
+
             for (Table table : tables) {
                 for (String column : table.undetected()) {
-                    if (error.lines().findFirst().orElse("").contains("VARCHAR")
+                    if (DuckErrors.namesTextType(e)
                             && text.toLowerCase(Locale.ROOT).contains(column.toLowerCase(Locale.ROOT))) {
                         throw new FormatException(
                                 "the column %s is VARCHAR only because its type could not be detected: %s (--read on the command line). %s"
-                                        .formatted(identifier(column), table.remedyForUndetected(column), error),
+                                        .formatted(
+                                                identifier(column), table.remedyForUndetected(column), e.getMessage()),
                                 e);
                     }
                 }

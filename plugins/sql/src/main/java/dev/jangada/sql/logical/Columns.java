@@ -2,11 +2,11 @@ package dev.jangada.sql.logical;
 
 import static dev.jangada.sql.duck.SqlText.list;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.SqlType;
+import dev.jangada.sql.duck.TypeKind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ final class Columns {
         byName.put(Plan.ROW_NUMBER.name(), Plan.ROW_NUMBER);
     }
 
-    Column create(String type, String collation) {
+    Column create(SqlType type, String collation) {
         Column column = new Column("__c" + byName.size(), type, collation);
         byName.put(column.name(), column);
         return column;
@@ -40,27 +40,26 @@ final class Columns {
     }
 
     /** Prints a tree whose references have been resolved. */
-    Expression print(JsonNode tree) throws IOException {
+    Expression print(SyntaxNode tree) throws IOException {
         List<Column> read = readBy(tree);
-        return tree.path("column_names").size() == 1 && read.size() == 1
+        return tree.isPlainColumn() && read.size() == 1
                 ? Expression.of(read.get(0))
-                : new Expression(
-                        syntax.expression(((ObjectNode) tree).deepCopy().put("alias", "")), read);
+                : new Expression(syntax.expression(tree.withoutAlias()), read);
     }
 
-    List<Column> readBy(JsonNode tree) {
-        return tree.findValues("column_names").stream()
-                .map(names -> byName.get(names.path(0).asText()))
+    List<Column> readBy(SyntaxNode tree) {
+        return tree.firstNames().stream()
+                .map(name -> byName.get(name))
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
     }
 
     /** Turns each tree into a reference to a column, and returns the new columns with their expressions. */
-    Map<Column, Expression> define(List<? extends JsonNode> trees) throws IOException {
-        List<JsonNode> computed = new ArrayList<>();
+    Map<Column, Expression> define(List<SyntaxNode> trees) throws IOException {
+        List<SyntaxNode> computed = new ArrayList<>();
         List<Expression> values = new ArrayList<>();
-        for (JsonNode tree : trees) {
+        for (SyntaxNode tree : trees) {
             Expression value = print(tree);
             if (value.asColumn().isEmpty()) {
                 computed.add(tree);
@@ -79,27 +78,28 @@ final class Columns {
         for (int i = 0; i < values.size(); i++) {
             Column column = create(types.get(i).type(), collation(computed.get(i), types.get(i)));
             defined.put(column, values.get(i));
-            Syntax.replace(computed.get(i), column);
+            computed.get(i).replaceWith(column);
         }
         return defined;
     }
 
     /** DuckDB does not report the collation of a result. It is known only if the plan states it, if an aggregate picks a value, or if nothing below has one. */
-    private String collation(JsonNode tree, Column result) throws NotDistributable {
-        if (Syntax.is(tree, "COLLATE")) {
-            return tree.path("collation").asText();
-        } else if (Syntax.function(tree).matches("first|arg_m..|m(in|ax)")
-                && result.type().equals("VARCHAR")
-                && tree.at("/arguments/0/expression/column_names").size() == 1) {
-            return readBy(tree.at("/arguments/0")).get(0).collation();
+    private String collation(SyntaxNode tree, Column result) throws NotDistributable {
+        if (tree.is(NodeType.COLLATE)) {
+            return tree.collation();
+        } else if (tree.calls(Functions.PICKING)
+                && result.type().is(TypeKind.VARCHAR)
+                && tree.argument(0).isPlainColumn()) {
+            return readBy(tree.argument(0)).get(0).collation();
         }
         NotDistributable.unless(
-                !result.type().contains("VARCHAR") || !hasCollation(tree, readBy(tree)), "this use of a collation");
+                !result.type().contains(TypeKind.VARCHAR::equals) || !hasCollation(tree, readBy(tree)),
+                "this use of a collation");
         return "";
     }
 
-    static boolean hasCollation(JsonNode tree, List<Column> read) {
-        return tree.toString().contains("\"collation\"")
+    static boolean hasCollation(SyntaxNode tree, List<Column> read) {
+        return tree.mentionsCollation()
                 || read.stream().anyMatch(column -> !column.collation().isEmpty());
     }
 

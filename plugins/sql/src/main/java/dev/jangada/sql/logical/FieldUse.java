@@ -1,8 +1,6 @@
 package dev.jangada.sql.logical;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.sql.duck.Column;
-import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.table.Table;
 import dev.jangada.sql.table.TableAccess;
 import java.util.ArrayList;
@@ -23,23 +21,16 @@ public final class FieldUse {
     private final Set<String> excluded = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final boolean expands;
 
-    FieldUse(Set<List<String>> whole, Set<String> extracted, JsonNode written) {
+    FieldUse(Set<List<String>> whole, Set<String> extracted, SyntaxNode written) {
         this.whole = Set.copyOf(whole);
         this.extracted.addAll(extracted);
-        for (String list : List.of("column_names", "using_columns")) {
-            written.findValues(list).forEach(names -> names.forEach(name -> named.add(name.asText())));
-        }
-        named.addAll(written.findValuesAsText("text")); // In list[1].field, the name is a constant.
-        written.findValues("exclude_list").forEach(names -> names.forEach(name -> excluded.add(name.asText())));
-        written.findValues("qualified_exclude_list")
-                .forEach(names -> excluded.addAll(names.findValuesAsText("column")));
-        expands = written.findValuesAsText("class").contains("STAR")
-                || !Syntax.find(written, FieldUse::selectsUnnest).isEmpty();
+        named.addAll(written.allNames());
+        excluded.addAll(written.allExcludedNames());
+        expands = written.contains(node -> node.isStar() || selectsUnnest(node));
     }
 
-    private static boolean selectsUnnest(JsonNode node) {
-        return Syntax.elements(node.path("select_list")).stream()
-                .anyMatch(item -> Syntax.function(item).matches("unnest|unlist"));
+    private static boolean selectsUnnest(SyntaxNode node) {
+        return node.get(Part.SELECT_LIST).children().stream().anyMatch(item -> item.calls(Functions.UNNESTING));
     }
 
     /** Returns the {@link TableAccess#wholeStructs} for a scan of some columns of a table. */
@@ -48,7 +39,7 @@ public final class FieldUse {
         List<List<String>> structs = new ArrayList<>(isExpanded(row, read) ? List.of(row) : List.of());
         table.stored().stream()
                 .filter(column -> read.contains(column.name()))
-                .flatMap(column -> SqlType.of(column).structs().stream())
+                .flatMap(column -> column.type().structs().stream())
                 .filter(fields -> whole.contains(fields) || isExpanded(fields, extracted))
                 .forEach(structs::add);
         return structs;

@@ -38,6 +38,37 @@ final class Functions {
     static final Set<String> POSITIONAL =
             words("any_value arbitrary array_agg first group_concat last list listagg string_agg");
 
+    /** These return any one of their values, so they promise no order. */
+    static final Set<String> ARBITRARY = words("any_value arbitrary");
+
+    /** The results of these macros and window functions also show the order of their rows. */
+    static final Set<String> OTHER_POSITIONAL = words("""
+            first_value json_group_array json_group_object lag last_value lead nth_value ntile row_number
+            variant_group_array variant_group_object""");
+
+    /** The window functions that give peers the same result. */
+    static final Set<String> RANKS = words("cume_dist dense_rank percent_rank rank rank_dense");
+
+    /** These aggregates return a value of their first argument, with its collation. */
+    static final Set<String> PICKING = words("arg_max arg_min first max min");
+
+    static final Set<String> AVERAGES = words("avg mean");
+
+    /** In a select list, these turn a list into rows or a struct into columns. */
+    static final Set<String> UNNESTING = words("unlist unnest");
+
+    /** These return an element of a list or of a map. */
+    static final Set<String> ELEMENT = words("array_extract list_extract map_extract_value unnest");
+
+    /** These do not look into their argument. */
+    static final Set<String> SIZE = words("array_length cardinality count len length");
+
+    /** These return the results of a lambda for each element of a list. */
+    static final Set<String> TRANSFORMING = words("array_apply array_transform list_apply list_transform");
+
+    /** These return the elements of a list that a lambda accepts. */
+    static final Set<String> FILTERING = words("array_filter list_filter");
+
     private Functions() {}
 
     private static Set<String> words(String text) {

@@ -1,8 +1,7 @@
 package dev.jangada.sql.logical;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.SqlType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,24 +17,22 @@ final class GroupingSets {
     /** The number of a row's set, from 1. */
     private final Column set;
 
-    GroupingSets(Columns columns, JsonNode sets) {
+    GroupingSets(Columns columns, SyntaxNode sets) {
         this.columns = columns;
-        this.sets = Syntax.elements(sets).stream()
-                .map(keys -> Syntax.elements(keys).stream().map(JsonNode::asInt).toList())
-                .toList();
-        this.set = columns.create("INTEGER", "");
+        this.sets = sets.children().stream().map(SyntaxNode::keyIndexes).toList();
+        this.set = columns.create(SqlType.INTEGER, "");
     }
 
     /** Returns the input of the plain grouping, and changes the keys and the calls into its own. */
-    Plan expand(Plan input, List<Column> keys, List<ObjectNode> calls) {
-        Column isReal = columns.create("BOOLEAN", "");
+    Plan expand(Plan input, List<Column> keys, List<SyntaxNode> calls) {
+        Column isReal = columns.create(SqlType.BOOLEAN, "");
         Plan rows = new Plan.Compute(input, Map.of(set, Expression.of("unnest(" + numbers(each -> true) + ")")), true);
         if (sets.contains(List.of())) {
             // The empty set has a result even without input. It gets an extra row of nulls, which the filter of each
             // call rejects.
             calls.stream()
-                    .filter(call -> call.path("filter").isNull())
-                    .forEach(call -> Syntax.replace(call.putObject("filter"), isReal));
+                    .filter(call -> call.get(Part.FILTER).isNull())
+                    .forEach(call -> call.set(Part.FILTER, SyntaxNode.reference(isReal)));
             Map<Column, Expression> nulls = new LinkedHashMap<>();
             Stream.concat(keys.stream(), calls.stream().flatMap(call -> columns.readBy(call).stream()))
                     .forEach(column -> nulls.put(column, Expression.of(column.cast("NULL"))));

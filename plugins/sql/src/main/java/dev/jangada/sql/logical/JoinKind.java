@@ -42,12 +42,21 @@ public enum JoinKind {
 
     /** Returns whether the result has the columns of this side. */
     public boolean returns(boolean left) {
-        return !name().matches(left ? "RIGHT_(SEMI|ANTI)" : "SEMI|ANTI|MARK");
+        return switch (this) {
+            case SEMI, ANTI, MARK -> left;
+            case RIGHT_SEMI, RIGHT_ANTI -> !left;
+            case INNER, LEFT, RIGHT, FULL, SINGLE, ASOF_INNER, ASOF_LEFT, ASOF_RIGHT, ASOF_FULL -> true;
+        };
     }
 
     /** Returns whether the result can have nulls in place of a row of this side. */
     public boolean padsWithNulls(boolean left) {
-        return name().matches(left ? ".*(RIGHT|FULL)" : ".*(LEFT|FULL|SINGLE)");
+        return switch (this) {
+            case FULL, ASOF_FULL -> true;
+            case RIGHT, ASOF_RIGHT -> left;
+            case LEFT, SINGLE, ASOF_LEFT -> !left;
+            case INNER, SEMI, ANTI, RIGHT_SEMI, RIGHT_ANTI, MARK, ASOF_INNER -> false;
+        };
     }
 
     /** Returns whether the work without keys can grow with the product of both sizes. The other kinds hash or sort. */
@@ -57,6 +66,6 @@ public enum JoinKind {
 
     /** Returns whether the order of the right side decides among equally good matches. */
     public boolean dependsOnOrder() {
-        return name().startsWith("ASOF");
+        return this == ASOF_INNER || this == ASOF_LEFT || this == ASOF_RIGHT || this == ASOF_FULL;
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.sql.logical;
 
 import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.table.Table;
 import dev.jangada.sql.table.TableAccess;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Set;
  */
 public sealed interface Plan {
     /** A column that a {@link Call} can read, although its input lacks it. It increases from each row of a group or partition to the next. */
-    Column ROW_NUMBER = new Column("__number", "BIGINT");
+    Column ROW_NUMBER = new Column("__number", SqlType.BIGINT);
 
     /** Some columns of an operator, in order. A column may occur twice. */
     record Output(Plan plan, List<Column> columns) {}

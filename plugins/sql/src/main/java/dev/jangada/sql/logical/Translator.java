@@ -4,10 +4,9 @@ import static dev.jangada.sql.duck.SqlText.identifier;
 import static dev.jangada.sql.duck.SqlText.list;
 import static dev.jangada.sql.duck.SqlText.literal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.table.Table;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,10 +19,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Translates the queries, tables and joins of an exported plan. Used once, by one thread. */
 public final class Translator {
+    private static final Set<String> BINARY_SET_OPERATORS =
+            Set.of("INTERSECT", "INTERSECT ALL", "EXCEPT", "EXCEPT ALL");
+
     private final List<Table> tables;
     private final Syntax syntax;
     private final Columns columns;
@@ -31,10 +32,10 @@ public final class Translator {
     private final FieldUseFinder fields;
 
     /** The syntax tree of the user's text. */
-    private final JsonNode written;
+    private final SyntaxNode written;
 
     /** The queries that have failed. Trying them again for each enclosing query would take exponential time. */
-    private final IdentityHashMap<JsonNode, NotDistributable> failed = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, NotDistributable> failed = new IdentityHashMap<>();
 
     /** The common table expressions in scope. */
     private Map<String, Plan.Output> named = Map.of();
@@ -52,7 +53,7 @@ public final class Translator {
         this.tables = query.tables();
         this.syntax = new Syntax(duck);
         this.columns = new Columns(duck, syntax);
-        this.written = syntax.serialize(query.text());
+        this.written = syntax.statements(query.text());
         this.readerCasts = ReaderCasts.of(columns, written);
         this.fields = new FieldUseFinder(columns);
     }
@@ -91,7 +92,7 @@ public final class Translator {
         }
     }
 
-    private static List<String> types(List<Column> columns) {
+    private static List<SqlType> types(List<Column> columns) {
         return columns.stream().map(Column::type).toList();
     }
 
@@ -100,23 +101,23 @@ public final class Translator {
         return new Plan.Output(new Plan.Read(table, all, List.of()), all);
     }
 
-    private Plan.Output query(JsonNode node) throws IOException {
-        if (failed.containsKey(node)) {
-            throw failed.get(node);
+    private Plan.Output query(SyntaxNode node) throws IOException {
+        if (failed.containsKey(node.identity())) {
+            throw failed.get(node.identity());
         }
         Map<String, Plan.Output> outer = named;
         try {
             named = new HashMap<>(outer);
-            for (JsonNode each : node.at("/cte_map/map")) {
-                named.put(each.path("key").asText(), commonTable(each));
+            for (SyntaxNode each : node.commonTables()) {
+                named.put(each.commonTableName(), commonTable(each));
             }
-            return Syntax.is(node, "SELECT_NODE") ? select(node) : setOperation(node);
+            return node.is(NodeType.SELECT_NODE) ? select(node) : setOperation(node);
         } catch (NotDistributable e) {
             named = outer;
             try {
                 return opaque(node, String.valueOf(e.getMessage()));
             } catch (NotDistributable alsoFails) {
-                failed.put(node, e);
+                failed.put(node.identity(), e);
                 throw e;
             }
         } finally {
@@ -124,18 +125,17 @@ public final class Translator {
         }
     }
 
-    private Plan.Output commonTable(JsonNode definition) throws IOException {
-        JsonNode body = definition.at("/value/query_node");
+    private Plan.Output commonTable(SyntaxNode definition) throws IOException {
+        SyntaxNode body = definition.commonTableQuery();
         Plan.Output output;
-        if (Syntax.is(body, "RECURSIVE_CTE_NODE")) {
-            ObjectNode whole =
-                    syntax.parse("FROM " + identifier(definition.path("key").asText()));
-            whole.putObject("cte_map").putArray("map").add(definition);
+        if (body.is(NodeType.RECURSIVE_CTE_NODE)) {
+            SyntaxNode whole = syntax.parse("FROM " + identifier(definition.commonTableName()));
+            whole.setCommonTable(definition);
             output = opaque(whole, "a recursive query");
         } else {
             output = query(body);
         }
-        return isParquetScan(output.plan()) && !Syntax.isVolatile(body)
+        return isParquetScan(output.plan()) && !body.isVolatile()
                 ? output
                 : new Plan.Output(new Plan.Shared(output), output.columns());
     }
@@ -149,48 +149,55 @@ public final class Translator {
                         : plan instanceof Plan.Compute compute && isParquetScan(compute.input());
     }
 
-    private Plan.Output select(JsonNode node) throws IOException {
-        Syntax.requireOnly(
-                node,
-                "modifiers|cte_map|select_list|from_table|where_clause|group_expressions|group_sets|aggregate_handling|having|qualify");
-        NotDistributable.unless(
-                node.path("aggregate_handling").asText().equals("STANDARD_HANDLING"), "an implicit grouping");
-        if (node.at("/from_table/type").asText().matches("EMPTY|EXPRESSION_LIST")) {
+    private Plan.Output select(SyntaxNode node) throws IOException {
+        node.requireOnly(
+                Part.MODIFIERS,
+                Part.CTE_MAP,
+                Part.SELECT_LIST,
+                Part.FROM_TABLE,
+                Part.WHERE_CLAUSE,
+                Part.GROUP_EXPRESSIONS,
+                Part.GROUP_SETS,
+                Part.AGGREGATE_HANDLING,
+                Part.HAVING,
+                Part.QUALIFY);
+        NotDistributable.unless(!node.groupsImplicitly(), "an implicit grouping");
+        SyntaxNode table = node.get(Part.FROM_TABLE);
+        if (table.is(NodeType.EMPTY) || table.is(NodeType.EXPRESSION_LIST)) {
             return opaque(node, "");
         }
-        Block block = readerCasts.note(from(node.path("from_table")), node);
-        if (node.hasNonNull("where_clause")) {
-            block.filter(fields.use(block.resolve(node.path("where_clause"))));
+        Block block = readerCasts.note(from(table), node);
+        if (node.has(Part.WHERE_CLAUSE)) {
+            block.filter(fields.use(block.resolve(node.get(Part.WHERE_CLAUSE))));
         }
-        ObjectNode later = ((ObjectNode) node).objectNode();
-        later.set("select_list", fields.select(block.resolve(node.path("select_list"))));
-        for (String clause : List.of("having", "qualify", "modifiers")) {
-            later.set(clause, fields.use(block.resolve(node.path(clause))));
+        SyntaxNode later = SyntaxNode.create();
+        later.set(Part.SELECT_LIST, fields.select(block.resolve(node.get(Part.SELECT_LIST))));
+        for (Part clause : List.of(Part.HAVING, Part.QUALIFY, Part.MODIFIERS)) {
+            later.set(clause, fields.use(block.resolve(node.get(clause))));
         }
-        block.aggregate(fields.use(block.resolve(node.path("group_expressions"))), node.path("group_sets"), later);
-        if (later.hasNonNull("having")) {
-            block.filter(later.path("having"));
+        block.aggregate(fields.use(block.resolve(node.get(Part.GROUP_EXPRESSIONS))), node.get(Part.GROUP_SETS), later);
+        if (later.has(Part.HAVING)) {
+            block.filter(later.get(Part.HAVING));
         }
         block.windows(later);
-        if (later.hasNonNull("qualify")) {
-            block.filter(later.path("qualify"));
+        if (later.has(Part.QUALIFY)) {
+            block.filter(later.get(Part.QUALIFY));
         }
-        return block.finish(later.path("select_list"), later.path("modifiers"));
+        return block.finish(later.get(Part.SELECT_LIST), later.get(Part.MODIFIERS));
     }
 
-    private Plan.Output setOperation(JsonNode node) throws IOException {
-        Syntax.requireOnly(node, "cte_map|setop_type|setop_all|children");
-        String operator =
-                node.path("setop_type").asText() + (node.path("setop_all").asBoolean() ? " ALL" : "");
+    private Plan.Output setOperation(SyntaxNode node) throws IOException {
+        node.requireOnly(Part.CTE_MAP, Part.SETOP_TYPE, Part.SETOP_ALL, Part.CHILDREN);
+        String operator = node.setOperator();
         boolean isUnion = operator.equals("UNION ALL");
         NotDistributable.unless(
                 isUnion
-                        || (operator.matches("(INTERSECT|EXCEPT).*")
-                                && node.path("children").size() == 2),
+                        || (BINARY_SET_OPERATORS.contains(operator)
+                                && node.get(Part.CHILDREN).size() == 2),
                 "a " + operator);
         List<Column> result = new ArrayList<>();
         List<Plan> inputs = new ArrayList<>();
-        for (JsonNode child : node.path("children")) {
+        for (SyntaxNode child : node.get(Part.CHILDREN)) {
             Plan.Output input = query(child);
             result.addAll(inputs.isEmpty() ? columns.like(input.columns()) : List.of());
             NotDistributable.unless(types(input.columns()).equals(types(result)), "a set operation on different types");
@@ -219,79 +226,75 @@ public final class Translator {
         return new Plan.Output(new Plan.Compute(input.plan(), values, false), names);
     }
 
-    private Block from(JsonNode table) throws IOException {
-        if (Syntax.is(table, "JOIN")) {
+    private Block from(SyntaxNode table) throws IOException {
+        if (table.is(NodeType.JOIN)) {
             return join(table);
         }
-        NotDistributable.unless(!table.hasNonNull("sample"), "a sample");
+        NotDistributable.unless(!table.has(Part.SAMPLE), "a sample");
         Plan.Output output = table(table);
         return new Block(columns, output.plan(), scope(table, output.columns()));
     }
 
     /** Returns the columns of a table reference by their qualified names. */
-    private static Map<String, Column> scope(JsonNode table, List<Column> all) {
+    private static Map<String, Column> scope(SyntaxNode table, List<Column> all) {
         Map<String, Column> scope = new HashMap<>();
+        List<String> names = table.columnAliases();
         for (int i = 0; i < all.size(); i++) {
-            scope.put(
-                    table.path("alias").asText() + "."
-                            + table.path("column_name_alias").path(i).asText(),
-                    all.get(i));
+            scope.put(table.alias() + "." + names.get(i), all.get(i));
         }
         return scope;
     }
 
     /** Translates a table reference other than a join, without its sample. */
-    private Plan.Output table(JsonNode table) throws IOException {
-        Plan.Output common = named.get(table.path("table_name").asText());
+    private Plan.Output table(SyntaxNode table) throws IOException {
+        Plan.Output common = named.get(table.tableName());
         Plan.Output output;
-        if (Syntax.is(table, "SUBQUERY")) {
-            output = query(table.at("/subquery/node"));
-        } else if (Syntax.is(table, "BASE_TABLE") && common != null) {
+        if (table.is(NodeType.SUBQUERY)) {
+            output = query(table.subquery());
+        } else if (table.is(NodeType.BASE_TABLE) && common != null) {
             output = renamed(common, columns.like(common.columns()));
         } else if (isStub(table)) {
-            String file = table.at("/function/arguments/0").findPath("text").asText();
+            String file = table.get(Part.FUNCTION).argument(0).firstConstant();
             output = read(tables.get(Integer.parseInt(file.substring(file.lastIndexOf('.') + 1))));
         } else {
             NotDistributable.unless(
-                    Functions.GENERATORS.contains(Syntax.function(table.path("function"))),
-                    "a table of the kind " + table.path("type").asText());
-            String sql = syntax.query(
-                    syntax.selectAll(((ObjectNode) table).deepCopy().putNull("sample")));
+                    table.get(Part.FUNCTION).calls(Functions.GENERATORS), "a table of the kind " + table.typeName());
+            String sql = syntax.query(syntax.selectAll(table.without(Part.SAMPLE)));
             List<Column> result = columns.like(columns.describe(sql));
             NotDistributable.unless(!Columns.hasCollation(table, List.of()), "this use of a collation");
             output = new Plan.Output(new Plan.Opaque(sql, Map.of(), result, ""), result);
         }
         NotDistributable.unless(
-                table.path("column_name_alias").size() == output.columns().size(),
-                "a table without names for its columns");
+                table.columnAliases().size() == output.columns().size(), "a table without names for its columns");
         return output;
     }
 
-    private static boolean isStub(JsonNode table) {
-        return Syntax.function(table.path("function")).equals("read_parquet");
+    private static boolean isStub(SyntaxNode table) {
+        return table.get(Part.FUNCTION).function().equals("read_parquet");
     }
 
-    private Block join(JsonNode node) throws IOException {
-        Syntax.requireOnly(
-                node, "left|right|condition|join_type|ref_type|is_implicit|nearest_count|nearest_order_type");
-        String name = (node.path("ref_type").asText() + "_"
-                        + node.path("join_type").asText())
-                .replaceFirst("REGULAR_|CROSS_", "");
-        JoinKind kind = Stream.of(JoinKind.values())
-                .filter(each -> each.name().equals(name))
-                .findAny()
-                .orElseThrow(() -> new NotDistributable("a join of the kind " + name));
-        Block left = from(node.path("left"));
-        if (node.path("ref_type").asText().equals("CROSS") && isLateralFunction(node.path("right"))) {
-            return lateral(left, node.path("right"));
+    private Block join(SyntaxNode node) throws IOException {
+        node.requireOnly(
+                Part.LEFT,
+                Part.RIGHT,
+                Part.CONDITION,
+                Part.JOIN_TYPE,
+                Part.REF_TYPE,
+                Part.IS_IMPLICIT,
+                Part.NEAREST_COUNT,
+                Part.NEAREST_ORDER_TYPE);
+        JoinKind kind = node.joinKind();
+        Block left = from(node.get(Part.LEFT));
+        if (node.isCrossJoin() && isLateralFunction(node.get(Part.RIGHT))) {
+            return lateral(left, node.get(Part.RIGHT));
         }
-        Block right = from(node.path("right"));
+        Block right = from(node.get(Part.RIGHT));
         Map<String, Column> scope = new HashMap<>(left.scope());
         scope.putAll(right.scope());
-        JsonNode condition = fields.use(new Block(columns, left.plan(), scope).resolve(node.path("condition")));
+        SyntaxNode condition = fields.use(new Block(columns, left.plan(), scope).resolve(node.get(Part.CONDITION)));
         Set<Column> leftColumns = new HashSet<>(left.scope().values());
         List<Plan.Key> keys = keys(kind, condition, left, right, leftColumns);
-        Column mark = columns.create("BOOLEAN", "");
+        Column mark = columns.create(SqlType.BOOLEAN, "");
         if (kind == JoinKind.MARK) {
             scope.put(JoinKind.MARKER, mark);
         }
@@ -299,43 +302,41 @@ public final class Translator {
         return new Block(columns, new Plan.Join(kind, left.plan(), right.plan(), leftColumns, on, keys, mark), scope);
     }
 
-    private static boolean isLateralFunction(JsonNode table) {
-        return Functions.GENERATORS.contains(Syntax.function(table.path("function")))
-                && !table.hasNonNull("sample")
-                && table.at("/function/arguments/0/expression").has("column_names");
+    private static boolean isLateralFunction(SyntaxNode table) {
+        return table.get(Part.FUNCTION).calls(Functions.GENERATORS)
+                && !table.has(Part.SAMPLE)
+                && table.get(Part.FUNCTION).argument(0).is(NodeType.COLUMN_REF);
     }
 
-    private Block lateral(Block left, JsonNode table) throws IOException {
-        List<Column> results = left.lateral(
-                fields.use(left.resolve(table.path("function"))),
-                table.path("with_ordinality").asText().equals("WITH_ORDINALITY"));
-        NotDistributable.unless(table.path("column_name_alias").size() == results.size(), "a lateral join");
+    private Block lateral(Block left, SyntaxNode table) throws IOException {
+        List<Column> results = left.lateral(fields.use(left.resolve(table.get(Part.FUNCTION))), table.hasOrdinality());
+        NotDistributable.unless(table.columnAliases().size() == results.size(), "a lateral join");
         Map<String, Column> scope = scope(table, results);
         scope.putAll(left.scope());
         return new Block(columns, left.plan(), scope);
     }
 
     /** Computes both sides of each equality before the join, with their casts: equal numbers of different types have different hashes. */
-    private List<Plan.Key> keys(JoinKind kind, JsonNode condition, Block left, Block right, Set<Column> leftColumns)
+    private List<Plan.Key> keys(JoinKind kind, SyntaxNode condition, Block left, Block right, Set<Column> leftColumns)
             throws IOException {
-        List<JsonNode> conjuncts = Syntax.conjuncts(condition);
+        List<SyntaxNode> conjuncts = condition.conjuncts();
         List<Plan.Key> keys = new ArrayList<>();
         // For IN, one null anywhere on the right side turns every "false" into "null".
         if (kind == JoinKind.MARK
-                && !conjuncts.stream().allMatch(each -> Syntax.is(each, "COMPARE_NOT_DISTINCT_FROM"))) {
+                && !conjuncts.stream().allMatch(each -> each.is(NodeType.COMPARE_NOT_DISTINCT_FROM))) {
             return keys;
         }
-        for (JsonNode each : conjuncts) {
-            boolean isEqual = Syntax.is(each, "COMPARE_EQUAL");
-            List<Column> first = columns.readBy(each.path("left"));
-            List<Column> second = columns.readBy(each.path("right"));
-            if ((isEqual || Syntax.is(each, "COMPARE_NOT_DISTINCT_FROM"))
+        for (SyntaxNode each : conjuncts) {
+            boolean isEqual = each.is(NodeType.COMPARE_EQUAL);
+            List<Column> first = columns.readBy(each.get(Part.LEFT));
+            List<Column> second = columns.readBy(each.get(Part.RIGHT));
+            if ((isEqual || each.is(NodeType.COMPARE_NOT_DISTINCT_FROM))
                     && !first.isEmpty()
                     && !second.isEmpty()
                     && leftColumns.containsAll(first)
                     && Collections.disjoint(leftColumns, second)) {
-                Column leftKey = left.compute(List.of(each.path("left"))).get(0);
-                Column rightKey = right.compute(List.of(each.path("right"))).get(0);
+                Column leftKey = left.compute(List.of(each.get(Part.LEFT))).get(0);
+                Column rightKey = right.compute(List.of(each.get(Part.RIGHT))).get(0);
                 leftColumns.add(leftKey);
                 if (leftKey.type().equals(rightKey.type())) {
                     keys.add(new Plan.Key(leftKey, isEqual ? "=" : "IS NOT DISTINCT FROM", rightKey));
@@ -346,12 +347,12 @@ public final class Translator {
     }
 
     /** Leaves a query to one task. The tables and subqueries in it are still distributed where that is possible. */
-    private Plan.Output opaque(JsonNode node, String reason) throws IOException {
-        JsonNode copy = node.deepCopy();
+    private Plan.Output opaque(SyntaxNode node, String reason) throws IOException {
+        SyntaxNode copy = node.copy();
         Map<String, Plan.Output> inputs = new LinkedHashMap<>();
         Map<String, Plan.Output> outer = named;
         named = new HashMap<>(outer);
-        node.findValues("key").forEach(inner -> named.remove(inner.asText()));
+        node.allCommonTableNames().forEach(named::remove);
         cutInputs(node, copy, inputs);
         named = outer;
         String sql = syntax.query(copy);
@@ -376,23 +377,20 @@ public final class Translator {
     }
 
     /** Replaces each largest table that can be translated by a name, in the copy of a tree. */
-    private void cutInputs(JsonNode node, JsonNode copy, Map<String, Plan.Output> inputs) throws IOException {
-        if (node.has("column_name_alias")) {
+    private void cutInputs(SyntaxNode node, SyntaxNode copy, Map<String, Plan.Output> inputs) throws IOException {
+        if (node.isTable()) {
             try {
                 Plan.Output input = table(node);
                 String name = "__input" + opaqueInputs++;
                 inputs.put(name, input);
-                ObjectNode reference = (ObjectNode) syntax.parse("FROM " + name).path("from_table");
-                ((ObjectNode) copy)
-                        .retain("alias", "column_name_alias", "sample")
-                        .setAll(reference.remove(List.of("alias", "column_name_alias", "sample")));
+                copy.replaceTable(syntax.parse("FROM " + name).get(Part.FROM_TABLE));
                 return;
             } catch (NotDistributable e) {
                 NotDistributable.unless(!isStub(node), String.valueOf(e.getMessage()));
             }
         }
-        Iterator<JsonNode> copies = copy.iterator();
-        for (JsonNode child : node) {
+        Iterator<SyntaxNode> copies = copy.iterator();
+        for (SyntaxNode child : node) {
             cutInputs(child, copies.next(), inputs);
         }
     }

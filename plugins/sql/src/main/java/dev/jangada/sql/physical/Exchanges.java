@@ -5,6 +5,7 @@ import static dev.jangada.sql.duck.SqlText.literal;
 
 import dev.jangada.api.staged.Size;
 import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.logical.Plan;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +15,12 @@ import java.util.Set;
 /** Moves rows between tasks. Each move ends a fragment. Used for one query, by one thread. */
 final class Exchanges {
     /** The columns that {@link #numbered} adds. A join can need one for each side. */
-    static final Column POSITION = new Column("__position", "BIGINT");
+    static final Column POSITION = new Column("__position", SqlType.BIGINT);
 
-    static final Column OTHER_POSITION = new Column("__other_position", "BIGINT");
+    static final Column OTHER_POSITION = new Column("__other_position", SqlType.BIGINT);
 
     private static final int SAMPLES_PER_BUCKET = 200;
-    private static final Column SORT_KEY = new Column("__key", "BLOB");
+    private static final Column SORT_KEY = new Column("__key", SqlType.BLOB);
 
     private final Sizing sizing;
     private final List<Distributor.Measurement> measured;

@@ -8,6 +8,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.job.ResultSink;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,8 +29,8 @@ public enum FileResult implements ResultSink, WriteFormat<Utf8> {
     private long copy(Duck duck, String query, List<Column> columns, Path file) throws IOException {
         return this == PARQUET
                 ? duck.copyToParquet(
-                        "SELECT " + Column.select(columns, column -> column.exported("DECIMAL(38, 0)")) + " FROM ("
-                                + query + ")",
+                        "SELECT " + Column.select(columns, column -> column.exported(new SqlType("DECIMAL(38, 0)")))
+                                + " FROM (" + query + ")",
                         file,
                         "COMPRESSION zstd")
                 : duck.copy(query, file, "FORMAT " + id());

@@ -49,7 +49,7 @@ public record PrintedResult(int maxRows) implements ResultSink {
             for (int i = 0; i < widths.length; i++) {
                 String padding = " ".repeat(widths[i] - length(line.get(i)));
                 boolean isLast = i == widths.length - 1;
-                boolean isNumber = columns.get(i).type().matches("[A-Z]*INT(EGER)?|FLOAT|DOUBLE|DECIMAL\\(.*\\)");
+                boolean isNumber = columns.get(i).type().kind().isNumber();
                 text.append(isNumber ? padding : "")
                         .append(line.get(i))
                         .append(isNumber || isLast ? "" : padding)

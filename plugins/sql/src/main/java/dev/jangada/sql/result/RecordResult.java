@@ -7,6 +7,7 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.staged.StageTask;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.job.ResultSink;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,12 +47,25 @@ public record RecordResult(ReadFormat<?> format) implements ResultSink {
     /** A program expects a sum of integers to be an integer. DuckDB refuses one that does not fit. */
     private static long copy(Duck duck, String query, List<Column> columns, Path file) throws IOException {
         return duck.copyToParquet(
-                "SELECT " + Column.select(columns, column -> column.exported("BIGINT")) + " FROM (" + query + ")",
+                "SELECT " + Column.select(columns, column -> column.exported(SqlType.BIGINT)) + " FROM (" + query + ")",
                 file,
                 "COMPRESSION uncompressed");
     }
 
-    private record LocalFile(FileChannel channel, long fileLength) implements InputRange {
+    private static final class LocalFile implements InputRange {
+        private final FileChannel channel;
+        private final long fileLength;
+
+        LocalFile(FileChannel channel, long fileLength) {
+            this.channel = channel;
+            this.fileLength = fileLength;
+        }
+
+        @Override
+        public long fileLength() {
+            return fileLength;
+        }
+
         @Override
         public String fileName() {
             return "with the query's result";

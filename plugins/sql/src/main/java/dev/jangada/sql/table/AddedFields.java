@@ -18,16 +18,24 @@ import java.util.TreeMap;
 /**
  * Refuses a file that has a field that its table lacks, if the query uses the whole row or struct. DuckDB's readers would drop the
  * field. Immutable.
- *
- * @param file the name of the original file
  */
-record AddedFields(TableAccess scan, String file) {
+final class AddedFields {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final TableAccess scan;
+
+    /** The name of the original file. */
+    private final String file;
+
+    AddedFields(TableAccess scan, String file) {
+        this.scan = scan;
+        this.file = file;
+    }
 
     /** Checks the columns of a Parquet or CSV file. */
     void checkColumns(List<Column> own) throws FormatException {
         Table table = scan.table();
-        if (!scan.wholeStructs().isEmpty() && !table.isSet("union_by_name") && !own.equals(table.stored())) {
+        if (!scan.wholeStructs().isEmpty() && !table.isOn(ReaderOption.UNION_BY_NAME) && !own.equals(table.stored())) {
             check(SqlType.ofRow(table.stored()), structure(SqlType.ofRow(own)), "");
         }
     }
@@ -35,13 +43,13 @@ record AddedFields(TableAccess scan, String file) {
     /** Checks the keys in a local copy of a JSON file. That takes another pass over the file. */
     void checkKeys(Duck duck, Path copy) throws IOException {
         Table table = scan.table();
-        if (table.options().containsKey("auto_detect")
-                || table.isSet("ignore_errors")
+        if (table.options().has(ReaderOption.AUTO_DETECT)
+                || table.isOn(ReaderOption.IGNORE_ERRORS)
                 || (scan.wholeStructs().isEmpty() && !readsAllKeys())) {
             return;
         }
-        SqlType row = "'false'".equals(table.options().get("records"))
-                ? SqlType.of(table.stored().get(0))
+        SqlType row = table.options().hasText(ReaderOption.RECORDS, "false")
+                ? table.stored().get(0).type()
                 : SqlType.ofRow(table.stored());
         if (!row.structs().isEmpty()) {
             // The merged structure is a row with every key.

@@ -8,6 +8,7 @@ import dev.jangada.api.format.ListedFile;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.duck.SqlText;
+import dev.jangada.sql.duck.SqlType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Lets DuckDB derive columns from {@code key=value} directories, by showing it local directories with the same names. Owned by one thread. */
 public final class PathColumns {
-    static final Column FILE_NAME = new Column("filename", "VARCHAR");
+    static final Column FILE_NAME = new Column("filename", SqlType.VARCHAR);
 
     private final Duck duck;
     private final List<String> files;

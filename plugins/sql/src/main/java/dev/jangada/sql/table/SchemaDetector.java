@@ -11,6 +11,7 @@ import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.duck.SqlText;
+import dev.jangada.sql.duck.TypeKind;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.detect.DetectedFormat;
 import dev.jangada.tables.json.JsonFormat;
@@ -27,14 +28,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,45 +40,22 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaDetector {
     static final int MAX_LINE_BYTES = 16 << 20;
 
-    /** The options that only affect the schema. */
-    private static final Set<String> DETECTION =
-            Set.of("types", "names", "columns", "all_varchar", "normalize_names", "sample_size", "maximum_depth");
+    /** The options that DuckDB detects for a CSV file, in the order of the columns that {@link #sniff} selects. */
+    private static final List<ReaderOption> DIALECT = List.of(
+            ReaderOption.DELIM,
+            ReaderOption.QUOTE,
+            ReaderOption.ESCAPE,
+            ReaderOption.COMMENT,
+            ReaderOption.SKIP,
+            ReaderOption.HEADER,
+            ReaderOption.DATEFORMAT,
+            ReaderOption.TIMESTAMPFORMAT);
 
-    /** The options that tasks need too. Each means the same for a split as for a whole file. */
-    private static final Set<String> READING = Set.of(
-            "delim",
-            "quote",
-            "escape",
-            "header",
-            "skip",
-            "comment",
-            "nullstr",
-            "dateformat",
-            "timestampformat",
-            "decimal_separator",
-            "thousands",
-            "encoding",
-            "ignore_errors",
-            "null_padding",
-            "union_by_name",
-            "binary_as_string");
+    /** What DuckDB reports for a character of the dialect that a file does not use. */
+    private static final String NO_CHARACTER = "(empty)";
 
-    private static final Set<String> OWN = Set.of("format", "filename", "hive_partitioning", "hive_types");
-
-    /** The options that are true or false, and that our own code looks at. */
-    private static final Set<String> SWITCHES =
-            Set.of("all_varchar", "filename", "hive_partitioning", "ignore_errors", "union_by_name");
-
-    private static final List<String> DIALECT =
-            List.of("delim", "quote", "escape", "comment", "skip", "header", "dateformat", "timestampformat");
-
-    /** Matches what DuckDB reports for an option of the dialect that a file does not use. */
-    private static final String NONE = "|\\(empty\\)";
-
-    /** DuckDB samples at most this many files, and this many rows of each. */
+    /** DuckDB samples at most this many files. */
     private static final int SAMPLED_FILES = 32;
-
-    private static final int SAMPLED_ROWS = 20_480;
 
     /** Only the first Parquet file decides the schema. The others are for estimates, and are spread evenly up to the last. */
     private static final int SAMPLED_FOOTERS = 8;
@@ -93,9 +66,9 @@ public final class SchemaDetector {
     private final StagePlanning planning;
     private final String name;
     private final String input;
-    private final Map<String, String> given;
-    private final SortedMap<String, String> options = new TreeMap<>();
+    private final TableOptions given;
     private final List<Path> samples = new ArrayList<>();
+    private ReaderOptions options;
     private Table.Kind kind = Table.Kind.PARQUET;
     private Size sampled = Size.ZERO;
     private boolean hasQuotes;
@@ -107,37 +80,30 @@ public final class SchemaDetector {
     /** The sample that has the JSON lines of all files after the first ones. */
     private @Nullable Path merged;
 
+    /**
+     * What DuckDB has detected in a CSV file.
+     *
+     * @param values a value for each option of {@link #DIALECT}, which is empty if DuckDB reports none
+     * @param columns the names of the columns, separated by commas
+     */
+    private record Sniffed(List<String> values, String columns) {
+        String value(ReaderOption option) {
+            return values.get(DIALECT.indexOf(option));
+        }
+
+        boolean uses(ReaderOption option) {
+            return !value(option).isEmpty() && !value(option).equals(NO_CHARACTER);
+        }
+    }
+
     /** Prepares the survey of an input, with the user's options for it. */
-    public SchemaDetector(Duck duck, StagePlanning planning, String name, String input, Map<String, String> given)
-            throws FormatException {
+    public SchemaDetector(Duck duck, StagePlanning planning, String name, String input, TableOptions given) {
         this.input = input;
         this.duck = duck;
         this.planning = planning;
         this.name = name;
-        this.given = new TreeMap<>(given);
-        for (var option : this.given.entrySet()) {
-            if (SWITCHES.contains(option.getKey())) {
-                option.setValue(trueOrFalse(option.getKey(), option.getValue()));
-            }
-        }
-        this.given.forEach((option, value) -> options.put(
-                option,
-                value.matches("(?s)\\{.*}|\\[.*]|'.*'|true|false") || option.matches("skip|sample_size")
-                        ? value
-                        : literal(value)));
-        options.keySet().removeAll(OWN);
-    }
-
-    private String trueOrFalse(String option, String value) throws FormatException {
-        if (!value.matches("(?i)true|false|1|0")) {
-            throw new FormatException("the option " + name + "." + option + " must be true or false, not " + value);
-        }
-        return String.valueOf(value.matches("(?i)true|1"));
-    }
-
-    /** Returns the names of the options that a table can have. */
-    public static SortedSet<String> optionNames() {
-        return Stream.of(DETECTION, READING, OWN).flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
+        this.given = given;
+        this.options = given.reader();
     }
 
     /** Reads the samples and returns the table. */
@@ -159,25 +125,25 @@ public final class SchemaDetector {
                                 + " is empty, so it is truncated or is still being written: restore it, or remove it from the input");
             }
         }
-        boolean readsAll = isSet("union_by_name") || "-1".equals(given.get("sample_size")) || hidesOtherDialects();
+        boolean readsAll = given.isOn(ReaderOption.UNION_BY_NAME) || given.samplesAllRows() || hidesOtherDialects();
         boolean isParquet = kind == Table.Kind.PARQUET;
         int count = Math.min(filled.length, readsAll ? filled.length : isParquet ? SAMPLED_FOOTERS : SAMPLED_FILES);
         for (int i = 0; i < count; i++) {
             int index = isParquet ? (int) ((filled.length - 1L) * i / Math.max(1, count - 1)) : i;
             planning.open(input, filled[index], FORMAT, this::sample);
         }
-        Map<String, String> sampling = new TreeMap<>(options);
+        ReaderOptions sampling = options;
         if (kind == Table.Kind.JSON && readsAll) {
-            sampling.put("maximum_sample_files", "-1");
-        } else if (kind == Table.Kind.CSV && "-1".equals(given.get("sample_size"))) {
-            sampling.put("files_to_sniff", "-1");
+            sampling = options.with(ReaderOption.MAXIMUM_SAMPLE_FILES, "-1");
+        } else if (kind == Table.Kind.CSV && given.samplesAllRows()) {
+            sampling = options.with(ReaderOption.FILES_TO_SNIFF, "-1");
         }
         String detected = Table.reader(kind, samples, sampling);
         List<Column> stored = duck.describe("FROM " + detected);
         String header = kind == Table.Kind.CSV ? fixDialect(stored) : "";
         List<String> declared = declared(stored);
         List<String> undetected = kind == Table.Kind.CSV ? undetected(stored, declared) : List.of();
-        options.keySet().removeAll(DETECTION);
+        options = options.withoutAll(option -> option.use() == ReaderOption.Use.DETECTION);
         if (kind == Table.Kind.JSON) {
             fixJsonLayout(detected, stored);
         }
@@ -194,27 +160,24 @@ public final class SchemaDetector {
                 files.size(),
                 options,
                 header,
-                !hasPaddedQuotes && !isSet("ignore_errors"),
+                !hasPaddedQuotes && !given.isOn(ReaderOption.IGNORE_ERRORS),
                 quotesAreAssumed);
     }
 
     private List<Column> fromPaths(List<ListedFile> files) throws IOException {
-        List<Column> fromPaths = new ArrayList<>(isSet("filename") ? List.of(PathColumns.FILE_NAME) : List.of());
-        fromPaths.addAll(
-                "false".equals(given.get("hive_partitioning"))
-                        ? List.of()
-                        : new PathColumns(
-                                        duck,
-                                        files.stream().map(ListedFile::name).toList())
-                                .detect(Optional.ofNullable(given.get("hive_types"))));
+        List<Column> fromPaths = new ArrayList<>(given.addsFileName() ? List.of(PathColumns.FILE_NAME) : List.of());
+        if (given.usesDirectories()) {
+            List<String> names = files.stream().map(ListedFile::name).toList();
+            fromPaths.addAll(new PathColumns(duck, names).detect(given.directoryTypes()));
+        }
         return fromPaths;
     }
 
     /** Returns the names of the columns whose types are given. The option {@code types} is a struct, or a list for the first columns. */
     private List<String> declared(List<Column> stored) throws IOException {
         Stream<String> names = stored.stream().map(Column::name);
-        String types = given.get("types");
-        if (given.containsKey("columns")) {
+        String types = given.reader().value(ReaderOption.TYPES).orElse(null);
+        if (given.has(ReaderOption.COLUMNS)) {
             return names.toList();
         } else if (types == null) {
             return List.of();
@@ -235,25 +198,16 @@ public final class SchemaDetector {
      * rows of a long file have no value. It also merges the types of files by position, even if their headers have another order.
      */
     private List<String> undetected(List<Column> stored, List<String> declared) throws IOException {
-        if (isSet("all_varchar")) {
+        if (given.isOn(ReaderOption.ALL_VARCHAR)) {
             return List.of();
         }
         List<String> left = stored.stream()
-                .filter(column -> column.type().equals("VARCHAR") && !declared.contains(column.name()))
+                .filter(column -> column.type().is(TypeKind.VARCHAR) && !declared.contains(column.name()))
                 .map(Column::name)
                 .collect(Collectors.toCollection(ArrayList::new));
-        Map<String, String> lenient = new TreeMap<>(options);
-        lenient.put("ignore_errors", "true"); // A task reports a bad row, with its file and line.
-        // In DuckDB, nullstr turns empty fields into text. They are no evidence either.
-        lenient.computeIfPresent(
-                "nullstr",
-                (option, value) -> "flatten([[''], " + (value.startsWith("[") ? value : "[" + value + "]") + "])");
-        // The date format of one column could turn the text of another into dates.
-        lenient.keySet()
-                .removeIf(
-                        option -> option.equals("types") || (option.endsWith("format") && !given.containsKey(option)));
-        long rows = Math.max(1, sampledRows() - 1); // DuckDB's sample includes the header.
-        String limit = sampledRows() == Long.MAX_VALUE ? "" : " LIMIT " + rows;
+        ReaderOptions lenient = lenientOptions();
+        long rows = Math.max(1, given.sampledRows() - 1); // DuckDB's sample includes the header.
+        String limit = given.samplesAllRows() ? "" : " LIMIT " + rows;
         for (int i = 0; i < samples.size() && !left.isEmpty(); i++) {
             duck.rows(
                             "SELECT name FROM (SELECT bool_or(typeof(COLUMNS(*)) = 'VARCHAR' AND COLUMNS(*) IS NOT NULL) FROM (FROM "
@@ -264,28 +218,43 @@ public final class SchemaDetector {
         return List.copyOf(left);
     }
 
-    private boolean isSet(String option) {
-        return "true".equals(given.get(option));
+    /** Returns the options with which a CSV file has text in a column only if its own values need that. */
+    private ReaderOptions lenientOptions() {
+        // A task reports a bad row, with its file and line.
+        ReaderOptions lenient = options.with(ReaderOption.IGNORE_ERRORS, true)
+                .without(ReaderOption.TYPES)
+                // The date format of one column could turn the text of another into dates.
+                .withoutAll(option -> option.isTimeFormat() && !given.has(option));
+        // In DuckDB, nullstr turns empty fields into text. They are no evidence either.
+        return lenient.value(ReaderOption.NULLSTR)
+                .map(value -> value.startsWith("[") ? value : "[" + value + "]")
+                .map(list -> lenient.with(ReaderOption.NULLSTR, "flatten([[''], " + list + "])"))
+                .orElse(lenient);
     }
 
     /** Returns whether a CSV file in another dialect would lose rows or columns without an error. */
     private boolean hidesOtherDialects() {
-        return kind == Table.Kind.CSV && (isSet("union_by_name") || isSet("ignore_errors"));
+        return kind == Table.Kind.CSV
+                && (given.isOn(ReaderOption.UNION_BY_NAME) || given.isOn(ReaderOption.IGNORE_ERRORS));
     }
 
     private Table.Kind kindOf(InputRange file) throws IOException {
-        String format = given.containsKey("format")
-                ? given.get("format")
+        String format = given.format().isPresent()
+                ? given.format().get()
                 : new DetectedFormat(CsvDialect.DEFAULT)
                         .detect(file)
                         .map(FileFormat::id)
                         .orElse("");
-        if (!format.matches("parquet|csv|json")) {
-            throw new FormatException("file " + file.fileName()
-                    + " is not known to be Parquet, CSV or JSON: remove it from the table, or give the option " + name
-                    + ".format=parquet, csv or json (--read on the command line)");
-        }
-        return Table.Kind.valueOf(format.toUpperCase(Locale.ROOT));
+        return switch (format) {
+            case "parquet" -> Table.Kind.PARQUET;
+            case "csv" -> Table.Kind.CSV;
+            case "json" -> Table.Kind.JSON;
+            default ->
+                throw new FormatException("file " + file.fileName()
+                        + " is not known to be Parquet, CSV or JSON: remove it from the table, or give the option "
+                        + name
+                        + ".format=parquet, csv or json (--read on the command line)");
+        };
     }
 
     private void sample(InputRange file) throws IOException {
@@ -300,11 +269,11 @@ public final class SchemaDetector {
             sampled = sampled.plus(new Size(excerpt.rows(), file.fileLength()));
             return;
         }
-        String asked = given.getOrDefault("sample_size", "");
         // DuckDB reads ahead of its sample. A JSON document cannot be cut at all.
-        long rows = SAMPLED_ROWS / 2 + (asked.equals("-1") ? SAMPLED_ROWS : sampledRows());
-        boolean isWhole = asked.equals("-1")
-                || given.containsKey("encoding")
+        long rows = TableOptions.DEFAULT_SAMPLED_ROWS / 2
+                + (given.samplesAllRows() ? TableOptions.DEFAULT_SAMPLED_ROWS : given.sampledRows());
+        boolean isWhole = given.samplesAllRows()
+                || given.has(ReaderOption.ENCODING)
                 || (kind == Table.Kind.JSON && !JsonFormat.hasLines(file));
         try (OutputStream out = Files.newOutputStream(copy, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             long before = Files.size(copy);
@@ -324,7 +293,7 @@ public final class SchemaDetector {
         } else if (merged == null) {
             merged = duck.newFile(file.fileName() + " or a later one");
             samples.add(merged);
-            options.put("sample_size", "-1");
+            options = options.with(ReaderOption.SAMPLE_SIZE, "-1");
         }
         return merged;
     }
@@ -365,94 +334,95 @@ public final class SchemaDetector {
             requireOneDialect();
         }
 
-        List<String> found = sniff(first);
-        if (!options.containsKey("comment")
-                && !found.get(DIALECT.indexOf("comment")).matches(NONE)) {
+        Sniffed found = sniff(first);
+        if (!options.has(ReaderOption.COMMENT) && found.uses(ReaderOption.COMMENT)) {
             requireOneDialect();
         }
-        for (int i = 0; i < DIALECT.size(); i++) {
-            if (!found.get(i).isEmpty()) {
-                options.put(
-                        DIALECT.get(i),
-                        DIALECT.get(i).matches("skip|header")
-                                ? found.get(i)
-                                : literal(found.get(i).replace("(empty)", "")));
+        for (ReaderOption option : DIALECT) {
+            String value = found.value(option);
+            if (!value.isEmpty()) {
+                options = describesFirstLines(option)
+                        ? options.with(option, value)
+                        : options.withText(option, value.replace(NO_CHARACTER, ""));
             }
         }
         // Most writers quote only where they must, which may first happen after the sample or in another file.
-        if ("''".equals(options.get("quote"))
-                && !given.containsKey("quote")
-                && !(hasQuotes && contains(first, '"', sampledRows()))) {
-            options.put("quote", "'\"'");
+        if (options.hasText(ReaderOption.QUOTE, "")
+                && !given.has(ReaderOption.QUOTE)
+                && !(hasQuotes && contains(first, '"', given.sampledRows()))) {
+            options = options.withText(ReaderOption.QUOTE, "\"");
             quotesAreAssumed = true;
         }
-        if ("''".equals(options.get("escape"))) {
-            options.put("escape", options.get("quote"));
+        if (options.hasText(ReaderOption.ESCAPE, "")) {
+            options = options.with(
+                    ReaderOption.ESCAPE, options.value(ReaderOption.QUOTE).orElse(literal("")));
         }
-        boolean isRenamed = given.containsKey("names") || given.containsKey("columns");
-        return found.get(DIALECT.size()).equals(list(stored, Column::name))
-                        && (isRenamed || "0".equals(options.get("skip")))
+        boolean isRenamed = given.has(ReaderOption.NAMES) || given.has(ReaderOption.COLUMNS);
+        return found.columns().equals(list(stored, Column::name)) && (isRenamed || options.skipsNoLines())
                 ? SplitCopy.firstLine(first)
                 : "";
     }
 
-    /** Returns the options of {@link #DIALECT} for a file, followed by the names of its columns. */
-    private List<String> sniff(Path file) throws IOException {
-        Map<String, String> known = new TreeMap<>(options);
-        if (known.remove("union_by_name") != null) {
-            known.remove("types");
-        }
-        return duck.rows("SELECT Delimiter, Quote, Escape, Comment, SkipRows, HasHeader, DateFormat, TimestampFormat,"
-                        + " array_to_string(list_transform(Columns, lambda c: c.name), ', ') FROM sniff_csv("
-                        + literal(file) + Table.arguments(known) + ")")
+    /** The other options of the dialect are texts. */
+    private static boolean describesFirstLines(ReaderOption option) {
+        return option == ReaderOption.SKIP || option == ReaderOption.HEADER;
+    }
+
+    private Sniffed sniff(Path file) throws IOException {
+        ReaderOptions known = options.has(ReaderOption.UNION_BY_NAME)
+                ? options.without(ReaderOption.UNION_BY_NAME).without(ReaderOption.TYPES)
+                : options;
+        List<String> row = duck.rows(
+                        "SELECT Delimiter, Quote, Escape, Comment, SkipRows, HasHeader, DateFormat, TimestampFormat,"
+                                + " array_to_string(list_transform(Columns, lambda c: c.name), ', ') FROM sniff_csv("
+                                + literal(file) + known.arguments() + ")")
                 .get(0);
+        return new Sniffed(row.subList(0, DIALECT.size()), row.get(DIALECT.size()));
     }
 
     /** DuckDB reads each file in its own dialect, but all tasks have the same. */
     private void requireOneDialect() throws IOException {
-        Map<Path, List<String>> dialects = new LinkedHashMap<>();
+        Map<Path, Sniffed> dialects = new LinkedHashMap<>();
         for (Path file : samples) {
             dialects.put(file, sniff(file));
         }
-        for (String option : DIALECT) {
-            int index = DIALECT.indexOf(option);
+        for (ReaderOption option : DIALECT) {
             Optional<String> used = dialects.values().stream()
-                    .map(dialect -> dialect.get(index))
-                    .filter(value -> !value.matches(NONE))
+                    .filter(dialect -> dialect.uses(option))
+                    .map(dialect -> dialect.value(option))
                     .findFirst();
             if (used.isEmpty()) {
                 continue;
             }
             for (var file : dialects.entrySet()) {
-                String own = file.getValue().get(index);
-                if (own.matches(NONE) ? wouldChange(file.getKey(), option, used.get()) : !own.equals(used.get())) {
+                Sniffed own = file.getValue();
+                if (own.uses(option)
+                        ? !own.value(option).equals(used.get())
+                        : wouldChange(file.getKey(), option, used.get())) {
                     throw new FormatException(
-                            "the files of the table %1$s differ in '%2$s' (%3$s and %4$s): give them as two tables and use UNION ALL BY NAME, or give the option %1$s.%2$s if it suits all of them (--read on the command line)"
-                                    .formatted(name, option, used.get(), own.matches(NONE) ? "none" : own));
+                            ("the files of the table %1$s differ in '%2$s' (%3$s and %4$s): give them as two tables"
+                                            + " and use UNION ALL BY NAME, or give the option %1$s.%2$s if it suits"
+                                            + " all of them (--read on the command line)")
+                                    .formatted(
+                                            name,
+                                            option.sql(),
+                                            used.get(),
+                                            own.uses(option) ? own.value(option) : "none"));
                 }
             }
-            if (!option.matches("skip|header")) {
-                options.put(option, literal(used.get()));
+            if (!describesFirstLines(option)) {
+                options = options.withText(option, used.get());
             }
         }
     }
 
     /** Returns whether an option of another file could change the rows of a file that does not use it. */
-    private boolean wouldChange(Path sample, String option, String value) throws IOException {
-        if (given.containsKey(option) || option.endsWith("format") || (option.equals("escape") && value.equals("\""))) {
+    private boolean wouldChange(Path sample, ReaderOption option, String value) throws IOException {
+        if (given.has(option) || option.isTimeFormat() || (option == ReaderOption.ESCAPE && value.equals("\""))) {
             return false;
         }
         // Writers quote and escape only where they must. A comment character may be data anywhere after the sample.
-        return option.equals("comment") || contains(sample, value.charAt(0), Long.MAX_VALUE);
-    }
-
-    /** Returns how many rows of a file DuckDB looks at. The copy has more. */
-    private long sampledRows() {
-        String asked = given.getOrDefault("sample_size", "");
-        if (asked.equals("-1")) {
-            return Long.MAX_VALUE;
-        }
-        return asked.matches("\\d{1,15}") ? Long.parseLong(asked) : SAMPLED_ROWS;
+        return option == ReaderOption.COMMENT || contains(sample, value.charAt(0), Long.MAX_VALUE);
     }
 
     private static boolean contains(Path file, char ascii, long maxLines) throws IOException {
@@ -463,17 +433,17 @@ public final class SchemaDetector {
 
     /** Adds the options with which each split of a JSON table is read as DuckDB has read the samples. */
     private void fixJsonLayout(String detected, List<Column> stored) throws IOException {
-        if (given.containsKey("columns")) {
-            options.put("auto_detect", "false"); // The user wants no other keys.
+        if (given.has(ReaderOption.COLUMNS)) {
+            options = options.with(ReaderOption.AUTO_DETECT, false); // The user wants no other keys.
         }
-        options.put("records", "'true'");
+        options = options.withText(ReaderOption.RECORDS, "true");
         // DuckDB tells neither which formats of dates it has detected, nor whether a single column is a key or the
         // whole row.
         if (stored.size() == 1
-                || stored.stream().anyMatch(column -> column.type().matches("(?s).*(DATE|TIME).*"))) {
+                || stored.stream().anyMatch(column -> column.type().contains(TypeKind::isDateOrTime))) {
             String rows = digest(detected);
             if (stored.size() == 1 && !rows.equals(digest(jsonReader(stored)))) {
-                options.put("records", "'false'");
+                options = options.withText(ReaderOption.RECORDS, "false");
             }
             if (!rows.equals(digest(jsonReader(stored)))) {
                 throw new FormatException(
@@ -481,22 +451,22 @@ public final class SchemaDetector {
                                 + ".dateformat, timestampformat or columns (--read on the command line)");
             }
         }
-        if (!given.containsKey("columns")) {
+        if (!given.has(ReaderOption.COLUMNS)) {
             refuseRenamedKeys(stored);
         }
     }
 
     private String jsonReader(List<Column> stored) {
-        Map<String, String> fixed = new TreeMap<>(options);
-        fixed.putAll(Map.of("columns", Column.schema(stored), "ignore_errors", "true"));
-        fixed.remove("union_by_name");
+        ReaderOptions fixed = options.with(ReaderOption.COLUMNS, Column.schema(stored))
+                .with(ReaderOption.IGNORE_ERRORS, true)
+                .without(ReaderOption.UNION_BY_NAME);
         return Table.reader(kind, samples, fixed);
     }
 
     /** Hashes the text of the sampled rows, because an empty list or map has the hash of null. DuckDB reads 2,048 rows at once. */
     private String digest(String reader) throws IOException {
         return duck.value("SELECT sum(hash(CAST(row(*COLUMNS(*)) AS VARCHAR))) FROM (FROM " + reader + " LIMIT "
-                + (SAMPLED_ROWS - 2_048) + ")");
+                + (TableOptions.DEFAULT_SAMPLED_ROWS - 2_048) + ")");
     }
 
     /** Beside a key id, DuckDB calls the key ID by the name ID_1. The tasks would find no such key, and would return nulls. */
@@ -530,7 +500,7 @@ public final class SchemaDetector {
         }
         distinct.keySet()
                 .retainAll(table.stored().stream()
-                        .filter(column -> column.type().matches("[A-Z]*INT(EGER)?"))
+                        .filter(column -> column.type().kind().isInteger())
                         .map(Column::name)
                         .toList());
         return distinct;

@@ -9,8 +9,10 @@ import dev.jangada.api.format.InputRange;
 import dev.jangada.api.staged.Size;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.DuckErrors;
 import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.duck.SqlType;
+import dev.jangada.sql.duck.TypeKind;
 import dev.jangada.tables.parquet.ParquetExcerpt;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -26,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -69,7 +70,7 @@ public final class SplitCopy {
         long end = recordStart(range, range.end());
         String remark = start == 0 ? "" : " (lines count from byte offset " + start + ")";
         Path file = duck.newFile(range.fileName());
-        boolean hasHeader = table.isSet("header");
+        boolean hasHeader = table.isOn(ReaderOption.HEADER);
         long lines = 0;
         hasQuotes = false;
         try (OutputStream out = Files.newOutputStream(file)) {
@@ -92,8 +93,10 @@ public final class SplitCopy {
 
     /** DuckDB takes quotes for text if its sample had none. They enclose fields here only if that reading fails or gives the same rows. */
     private void refuseAmbiguousQuotes(Copy copy) throws IOException {
-        Optional<List<String>> asText = digest(copy, Map.of("quote", "''", "escape", "''"));
-        if (asText.isPresent() && !asText.equals(digest(copy, Map.of()))) {
+        ReaderOptions unquoted =
+                table.options().withText(ReaderOption.QUOTE, "").withText(ReaderOption.ESCAPE, "");
+        Optional<List<String>> asText = digest(copy, unquoted);
+        if (asText.isPresent() && !asText.equals(digest(copy, table.options()))) {
             throw new FormatException(
                     "file %1$s has double quotes, but the first rows of its table have none: give the option %2$s.quote='\"' if they enclose fields, or %2$s.quote='' if they are text (--read on the command line)"
                             .formatted(copy.original(), table.name()));
@@ -101,7 +104,7 @@ public final class SplitCopy {
     }
 
     /** Hashes the values that the query reads from a CSV file. Returns empty if the file is invalid in the given dialect. */
-    private Optional<List<String>> digest(Copy copy, Map<String, String> dialect) throws IOException {
+    private Optional<List<String>> digest(Copy copy, ReaderOptions dialect) throws IOException {
         return unlessInvalid("SELECT sum(hash(1, *COLUMNS(*))) FROM (" + query(List.of(copy), false, dialect) + ")");
     }
 
@@ -110,7 +113,7 @@ public final class SplitCopy {
         try {
             return Optional.of(duck.rows(query).get(0));
         } catch (FormatException e) {
-            if (String.valueOf(e.getMessage()).matches("(?s)(Invalid Input|Conversion) Error.*")) {
+            if (DuckErrors.isInvalidText(e)) {
                 return Optional.empty();
             }
             throw e;
@@ -173,14 +176,14 @@ public final class SplitCopy {
                     .map(own -> table.stored().stream()
                             .filter(known -> known.name().equalsIgnoreCase(own.name()))
                             .findFirst()
-                            .orElse(new Column(own.name(), "VARCHAR")))
+                            .orElse(new Column(own.name(), SqlType.VARCHAR)))
                     .toList();
             if (!columns.containsAll(table.stored()) && !isUnion()) {
                 throw new FormatException(
                         "file " + original + " has the columns " + list(columns, Column::name) + ", but its table has "
                                 + list(table.stored(), Column::name) + ": remove the file, or give the option "
                                 + table.name() + ".union_by_name=true (--read on the command line)");
-            } else if ("0".equals(table.options().get("skip"))) {
+            } else if (table.options().skipsNoLines()) {
                 columnsByHeader.put(header, columns);
             }
         }
@@ -188,7 +191,7 @@ public final class SplitCopy {
     }
 
     private boolean isUnion() {
-        return table.isSet("union_by_name");
+        return table.isOn(ReaderOption.UNION_BY_NAME);
     }
 
     private void addParquet(InputRange range) throws IOException {
@@ -223,8 +226,8 @@ public final class SplitCopy {
                     .filter(each -> each.name().equalsIgnoreCase(column.name()))
                     .findFirst();
             if (found.isPresent()) {
-                SqlType type = SqlType.of(column).withScalarsOf(SqlType.of(found.get()));
-                columns.add(new Column(column.name(), type.sql()));
+                SqlType type = column.type().withScalarsOf(found.get().type());
+                columns.add(new Column(column.name(), type));
             } else if (!isUnion()) {
                 columns.add(column);
             }
@@ -276,7 +279,7 @@ public final class SplitCopy {
     private String checkedQuery(List<Copy> alike) throws IOException {
         refuseAmbiguousCasts(alike);
         String checked = query(alike, table.kind() != Table.Kind.PARQUET);
-        if (!table.isSet("ignore_errors")) {
+        if (!table.isOn(ReaderOption.IGNORE_ERRORS)) {
             return checked;
         }
         readAll(checked);
@@ -301,9 +304,9 @@ public final class SplitCopy {
                         Arrays.stream(changed).mapToObj(retyped::get).toList(),
                         cast -> "sum(hash(TRY_" + cast.cast(cast.sql()) + "))")
                 + " FROM ";
-        Optional<List<String>> ofText = unlessInvalid(digests + reader(alike, retyped, Map.of()));
+        Optional<List<String>> ofText = unlessInvalid(digests + reader(alike, retyped, table.options()));
         Optional<List<String>> ofValues =
-                ofText.isEmpty() ? ofText : unlessInvalid(digests + reader(alike, detected, Map.of()));
+                ofText.isEmpty() ? ofText : unlessInvalid(digests + reader(alike, detected, table.options()));
         for (int i = 0; ofValues.isPresent() && i < changed.length; i++) {
             if (!ofValues.get().get(i).equals(ofText.orElseThrow().get(i))) {
                 Column column = detected.get(changed[i]);
@@ -321,12 +324,13 @@ public final class SplitCopy {
 
     /** Returns a column as DuckDB's reader would deliver it to a cast. Text, declared types and integers as numbers need no check. */
     private Column withTypeOfCast(Column column) {
-        boolean isCertain = column.type().equals("VARCHAR")
+        boolean isCertain = column.type().is(TypeKind.VARCHAR)
                 || table.declared().contains(column.name())
                 || table.comesFromPath(column.name());
         return scan.casts().stream()
                 .filter(cast -> !isCertain && cast.name().equals(column.name()))
-                .filter(cast -> !column.type().equals("BIGINT") || cast.type().equals("VARCHAR"))
+                .filter(cast ->
+                        !column.type().is(TypeKind.BIGINT) || cast.type().is(TypeKind.VARCHAR))
                 .findFirst()
                 .orElse(column);
     }
@@ -336,10 +340,10 @@ public final class SplitCopy {
     }
 
     private String query(List<Copy> alike, boolean asText) throws IOException {
-        return query(alike, asText, Map.of());
+        return query(alike, asText, table.options());
     }
 
-    private String query(List<Copy> alike, boolean asText, Map<String, String> dialect) throws IOException {
+    private String query(List<Copy> alike, boolean asText, ReaderOptions dialect) throws IOException {
         List<Column> present = alike.get(0).columns().stream()
                 .map(column -> asText ? new Conversion(table, column.name()).asText(column) : column)
                 .toList();
@@ -359,13 +363,13 @@ public final class SplitCopy {
                 + reader(alike, present, dialect);
     }
 
-    private String reader(List<Copy> alike, List<Column> columns, Map<String, String> dialect) {
-        Map<String, String> options = new TreeMap<>(table.options());
-        options.putAll(dialect);
-        options.remove("union_by_name");
-        options.put(table.kind() == Table.Kind.PARQUET ? "bound_schema" : "columns", Column.schema(columns));
+    private String reader(List<Copy> alike, List<Column> columns, ReaderOptions dialect) {
+        ReaderOptions options = dialect.without(ReaderOption.UNION_BY_NAME)
+                .with(
+                        table.kind() == Table.Kind.PARQUET ? ReaderOption.BOUND_SCHEMA : ReaderOption.COLUMNS,
+                        Column.schema(columns));
         if (table.kind() == Table.Kind.CSV) {
-            options.put("auto_detect", "false");
+            options = options.with(ReaderOption.AUTO_DETECT, false);
         }
         return Table.reader(table.kind(), alike.stream().map(Copy::file).toList(), options);
     }
@@ -381,22 +385,22 @@ public final class SplitCopy {
                 }
             } catch (FormatException e) {
                 throw new FormatException(
-                        "file " + copy.original() + copy.remark() + " cannot be read"
-                                + advice(String.valueOf(e.getMessage())) + ": " + e.getMessage(),
+                        "file " + copy.original() + copy.remark() + " cannot be read" + advice(e) + ": "
+                                + e.getMessage(),
                         e);
             }
         }
     }
 
     /** DuckDB's own advice is incomplete, because it does not know that the types come from other files or rows. */
-    private String advice(String error) {
-        boolean isMismatch = error.matches("(?s)Conversion Error.*|.*JSON transform error.*");
+    private String advice(FormatException error) {
+        boolean isMismatch = DuckErrors.isTypeMismatch(error);
         String advice = " (DuckDB's options are given as --read %s.OPTION=VALUE)";
         if (table.kind() == Table.Kind.PARQUET) {
-            advice = !isUnion() && (isMismatch || error.contains("union_by_name"))
+            advice = !isUnion() && (isMismatch || DuckErrors.suggestsUnionByName(error))
                     ? " with the schema of the first file (try --read %s.union_by_name=true)"
                     : "";
-        } else if (isMismatch && error.matches("(?s).*'(DATE|TIMESTAMP)'.*")) {
+        } else if (isMismatch && DuckErrors.namesDateType(error)) {
             advice = " (give the format of its dates with --read %1$s.dateformat or %1$s.timestampformat)";
         } else if (isMismatch && table.declared().isEmpty()) {
             advice = " with the detected types (try --read %s.sample_size=-1)";

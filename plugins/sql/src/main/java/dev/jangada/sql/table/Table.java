@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +23,7 @@ import java.util.stream.Stream;
  * @param fromPaths the columns whose values come from the paths of the files
  * @param size the estimated rows, and the stored bytes
  * @param pieces the number of files, or of parts of a data set
- * @param options the arguments of DuckDB's reader, as SQL by name
+ * @param options the arguments of DuckDB's reader
  * @param header the first line of a CSV file whose columns are {@code stored}, or an empty string
  * @param quotesAreRegular whether the quotes of a CSV file show where its records start, or else the job fails
  * @param quotesAreAssumed whether {@code options} has a quote character that was neither given nor detected
@@ -39,7 +37,7 @@ public record Table(
         List<Column> fromPaths,
         Size size,
         int pieces,
-        SortedMap<String, String> options,
+        ReaderOptions options,
         String header,
         boolean quotesAreRegular,
         boolean quotesAreAssumed) {
@@ -73,46 +71,49 @@ public record Table(
     public String remedyForUndetected(String column) {
         return "give its type, as in %1$s.types={%2$s: 'DOUBLE'} or 'VARCHAR'. For detection, give %1$s.sample_size=-1 if its first rows are empty, or %1$s.union_by_name=true if the files order their columns differently"
                         .formatted(name, literal(column))
-                + (options.containsKey("nullstr")
+                + (options.has(ReaderOption.NULLSTR)
                         ? ". If empty fields are null too, list them, as in " + name + ".nullstr=['NA', '']"
                         : "");
     }
 
-    boolean isSet(String option) {
-        return "true".equals(options.get(option));
+    boolean isOn(ReaderOption option) {
+        return options.isOn(option);
     }
 
     /** Returns the dialect with which records can be found in the middle of a CSV file, if there is one. */
     Optional<CsvDialect> dialect() {
-        String separator = options.getOrDefault("delim", "");
-        boolean isPlain = quotesAreRegular
-                && separator.matches("'[,;|\t]'")
-                && "0".equals(options.get("skip"))
-                && "''".equals(options.get("comment"))
-                && !options.containsKey("encoding");
-        return Optional.ofNullable(
-                        switch (options.get("quote") + options.get("escape")) {
-                            case "'\"''\"'" -> CsvDialect.Quoting.DOUBLED;
-                            case "'\"''\\'" -> CsvDialect.Quoting.BACKSLASH;
-                            case "''''" -> CsvDialect.Quoting.NONE;
-                            default -> null;
-                        })
-                .filter(quoting -> isPlain)
-                .map(quoting -> CsvDialect.DEFAULT
-                        .withSeparator(separator.charAt(1))
-                        .with(quoting)
-                        .withMaxRecordBytes(SchemaDetector.MAX_LINE_BYTES));
+        if (!quotesAreRegular
+                || !options.skipsNoLines()
+                || !options.hasText(ReaderOption.COMMENT, "")
+                || options.has(ReaderOption.ENCODING)) {
+            return Optional.empty();
+        }
+        return Stream.of(",", ";", "|", "\t")
+                .filter(separator -> options.hasText(ReaderOption.DELIM, separator))
+                .findFirst()
+                .flatMap(separator -> quoting()
+                        .map(quoting -> CsvDialect.DEFAULT
+                                .withSeparator(separator.charAt(0))
+                                .with(quoting)
+                                .withMaxRecordBytes(SchemaDetector.MAX_LINE_BYTES)));
+    }
+
+    private Optional<CsvDialect.Quoting> quoting() {
+        if (hasQuoteAndEscape("\"", "\"")) {
+            return Optional.of(CsvDialect.Quoting.DOUBLED);
+        } else if (hasQuoteAndEscape("\"", "\\")) {
+            return Optional.of(CsvDialect.Quoting.BACKSLASH);
+        }
+        return hasQuoteAndEscape("", "") ? Optional.of(CsvDialect.Quoting.NONE) : Optional.empty();
+    }
+
+    private boolean hasQuoteAndEscape(String quote, String escape) {
+        return options.hasText(ReaderOption.QUOTE, quote) && options.hasText(ReaderOption.ESCAPE, escape);
     }
 
     /** Returns a call of DuckDB's reader for local files. */
-    static String reader(Kind kind, List<Path> files, Map<String, String> options) {
+    static String reader(Kind kind, List<Path> files, ReaderOptions options) {
         return "read_" + kind.name().toLowerCase(Locale.ROOT) + "([" + list(files, file -> literal(file))
-                + "], hive_partitioning = false" + arguments(options) + ")";
-    }
-
-    static String arguments(Map<String, String> options) {
-        return options.entrySet().stream()
-                .map(option -> ", " + option.getKey() + " = " + option.getValue())
-                .collect(Collectors.joining());
+                + "], hive_partitioning = false" + options.arguments() + ")";
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.sql.logical;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.sql.duck.TypeKind;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,6 +35,16 @@ class CatalogTest {
         assertThat(names("SELECT function_name FROM duckdb_functions() WHERE stability = 'VOLATILE'"))
                 .hasSameElementsAs(Stream.concat(Functions.VOLATILE.stream(), Functions.OF_PROCESS.stream())
                         .toList());
+    }
+
+    @Test
+    void allTypesHaveAKind() throws SQLException {
+        // An array has the kind LIST. The other two are spelled with underscores.
+        List<String> known = Stream.concat(
+                        Stream.of("ARRAY", "TIME WITH TIME ZONE", "TIMESTAMP WITH TIME ZONE"),
+                        Stream.of(TypeKind.values()).map(TypeKind::name))
+                .toList();
+        assertThat(names("SELECT logical_type FROM duckdb_types()")).isSubsetOf(known);
     }
 
     @Test
