@@ -6,7 +6,7 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.local.LogDirectory;
-import dev.jangada.worker.task.AttemptLog;
+import dev.jangada.worker.task.report.AttemptLog;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -18,7 +18,7 @@ import dev.jangada.worker.session.Telemetry;
 import dev.jangada.worker.session.WorkerCore;
 import dev.jangada.worker.session.WorkerRefusedException;
 import dev.jangada.worker.shuffle.ShuffleServer;
-import dev.jangada.worker.task.OutputCapture;
+import dev.jangada.worker.task.report.OutputCapture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

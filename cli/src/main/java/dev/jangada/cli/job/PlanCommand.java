@@ -16,7 +16,7 @@ import dev.jangada.console.view.GraphView;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.v1.JobGraphResponse;
-import dev.jangada.worker.task.PlanPreview;
+import dev.jangada.worker.task.plan.PlanPreview;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
-import dev.jangada.worker.task.OutputCapture;
+import dev.jangada.worker.task.report.OutputCapture;
 import java.util.regex.Pattern;
 import org.slf4j.Marker;
 

@@ -16,6 +16,10 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.MapOutcome;
 import dev.jangada.worker.job.AttemptCommands;
 import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.task.input.RepairedFiles;
+import dev.jangada.worker.task.input.SplitStore;
+import dev.jangada.worker.task.report.ResultMessages;
+import dev.jangada.worker.task.report.UsageMeter;
 import java.io.IOException;
 
 /** Runs a map task. It turns a split into a run file on this worker, or into a part of the job's output. */

@@ -18,6 +18,10 @@ import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.ReduceOutcome;
 import dev.jangada.protocol.v1.ReduceSlice;
 import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.task.input.AttemptSegments;
+import dev.jangada.worker.task.input.CompositeSegments;
+import dev.jangada.worker.task.report.ResultMessages;
+import dev.jangada.worker.task.report.UsageMeter;
 import java.io.IOException;
 
 /**

@@ -8,6 +8,9 @@
  * <li>Everything that an attempt prints goes to its own log.
  * </ul>
  *
+ * <p>The subpackages do not depend on this package. {@code plan} and {@code resume} run two kinds of tasks.
+ * {@code input} and {@code report} serve all kinds.
+ *
  * <p>Thread pools, child processes and the session do not belong here.
  */
 @NullMarked

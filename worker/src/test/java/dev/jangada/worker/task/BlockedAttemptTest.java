@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.attempt.AttemptControl;
+import dev.jangada.worker.task.report.AttemptLog;
 import java.nio.channels.spi.AbstractInterruptibleChannel;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;

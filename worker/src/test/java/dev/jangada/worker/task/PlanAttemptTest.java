@@ -32,6 +32,7 @@ import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.job.ArtifactPaths;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.task.plan.PlanAttempt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -21,7 +21,7 @@ import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.SubmitterDefaults;
 import dev.jangada.worker.local.MapOutputMemory;
-import dev.jangada.worker.task.OutputCapture;
+import dev.jangada.worker.task.report.OutputCapture;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;

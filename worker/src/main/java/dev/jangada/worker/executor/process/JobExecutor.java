@@ -26,7 +26,7 @@ import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.StepPlan;
 import dev.jangada.worker.shuffle.MapOutputTable;
-import dev.jangada.worker.task.AttemptLog;
+import dev.jangada.worker.task.report.AttemptLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.plan;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.engine.input.Split;
@@ -40,16 +40,18 @@ import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PathFingerprints;
 import dev.jangada.worker.job.PlannerStates;
 import dev.jangada.worker.job.StepPlan;
+import dev.jangada.worker.task.input.SplitStore;
+import dev.jangada.worker.task.report.ResultMessages;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** Runs a plan task: validates the job, prepares its output, and divides its input into splits. */
-final class PlanAttempt {
+public final class PlanAttempt {
 
     /** The size limit of a chunk of splits. A single larger split gets its own chunk. */
-    static final int CHUNK_BYTES = 256 << 10;
+    public static final int CHUNK_BYTES = 256 << 10;
 
     /** The write-once key of the job's initial state. It cannot collide with user keys, which are stored as digests. */
     private static final String START_NOTE = "start";
@@ -65,7 +67,7 @@ final class PlanAttempt {
     /** The fingerprints that the planner of the job's first step recorded; empty for a job without paths. */
     private Optional<PathFingerprints> view;
 
-    PlanAttempt(JobRuntime job, Assignment assignment, AttemptListener listener) {
+    public PlanAttempt(JobRuntime job, Assignment assignment, AttemptListener listener) {
         this.job = job;
         this.attempt = assignment.getAttempt();
         this.slots = Math.max(job.context().slots(), assignment.getClusterSlots());
@@ -74,7 +76,7 @@ final class PlanAttempt {
         this.view = PathFingerprints.in(job.description());
     }
 
-    AttemptOutcome run(JobGraph graph, TaskEnvironment environment, BroadcastReader shared)
+    public AttemptOutcome run(JobGraph graph, TaskEnvironment environment, BroadcastReader shared)
             throws TaskException, IOException {
 
         StepDescription step = job.description().getStep();
@@ -238,7 +240,7 @@ final class PlanAttempt {
      * Stores the initial state once and returns the stored one. A job that restarts after data loss must read the same
      * inputs as before.
      */
-    static PlanCursor agreed(JobRuntime job, PlanCursor start, JobGraph graph, TaskEnvironment environment)
+    public static PlanCursor agreed(JobRuntime job, PlanCursor start, JobGraph graph, TaskEnvironment environment)
             throws IOException {
         return graph.isOneStep() || !graph.writes()
                 ? start
@@ -272,7 +274,7 @@ final class PlanAttempt {
         return affinity.build();
     }
 
-    static void sendSplits(
+    public static void sendSplits(
             AttemptRef attempt, List<byte[]> splits, IntFunction<SplitAffinity> affinities, AttemptListener listener) {
         PlanChunk.Builder chunk = PlanChunk.newBuilder().setAttempt(attempt);
         int bytes = 0;

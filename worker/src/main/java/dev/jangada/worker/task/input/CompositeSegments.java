@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.input;
 
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * Combines the segments of several suppliers: a step's map outputs and the results of earlier steps. Renumbers them
  * consecutively for the engine. Used by the attempt's thread.
  */
-final class CompositeSegments implements StepResultParts.Opened {
+public final class CompositeSegments implements StepResultParts.Opened {
     private final List<Part> parts = new ArrayList<>();
     private final int firstIndex;
     private int count;
@@ -49,14 +49,14 @@ final class CompositeSegments implements StepResultParts.Opened {
     }
 
     /** Adds the segments of consecutive tasks, starting at index {@code from}. */
-    CompositeSegments add(SegmentFetcher fetcher, int from, int segments) {
+    public CompositeSegments add(SegmentFetcher fetcher, int from, int segments) {
         parts.add(new Part(fetcher, firstIndex + count, from, segments));
         count += segments;
         return this;
     }
 
     /** Returns the total number of segments. */
-    int count() {
+    public int count() {
         return count;
     }
 

@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.input;
 
 import dev.jangada.api.internal.Checksums;
 import dev.jangada.engine.input.Split;
@@ -19,7 +19,7 @@ import java.util.List;
  *
  * <p>A page is named by its digest. Planning attempts therefore cannot mix up their pages, and a reader detects damage.
  */
-final class SplitStore {
+public final class SplitStore {
     /** Splits with at most this total size stay in the replicated state. */
     static final int MAX_INLINE_BYTES = 1 << 20;
 
@@ -35,7 +35,7 @@ final class SplitStore {
     private SplitStore() {}
 
     /** Returns the bytes that the masters keep for each split. A job without output has no store, so its splits stay inline. */
-    static List<byte[]> encode(List<Split> splits, OutputArea area) throws StorageException {
+    public static List<byte[]> encode(List<Split> splits, OutputArea area) throws StorageException {
         List<byte[]> encoded =
                 new ArrayList<>(splits.stream().map(Split::encode).toList());
         if (area instanceof NoOutput
@@ -86,7 +86,7 @@ final class SplitStore {
     }
 
     /** Returns the split for an element of the result of {@link #encode}. */
-    static Split resolve(byte[] bytes, OutputArea area) throws StorageException {
+    public static Split resolve(byte[] bytes, OutputArea area) throws StorageException {
         if (bytes.length != REFERENCE_BYTES || bytes[0] != MARK) {
             return Split.decode(bytes);
         }

@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.report;
 
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.storage.StorageRetries;
@@ -10,14 +10,14 @@ import java.time.Duration;
  * Counts the storage retries of an attempt. {@code jobs explain} reads them from a notice in the attempt's log while it
  * runs, and from counters after it succeeds. Thread-safe.
  */
-final class RetryCounts implements StorageRetries.Listener {
+public final class RetryCounts implements StorageRetries.Listener {
     private final AttemptLog log;
     private final AttemptControl control;
     private long throttled;
     private long failed;
     private long millis;
 
-    RetryCounts(AttemptLog log, AttemptControl control) {
+    public RetryCounts(AttemptLog log, AttemptControl control) {
         this.log = log;
         this.control = control;
     }
@@ -41,7 +41,7 @@ final class RetryCounts implements StorageRetries.Listener {
     }
 
     /** Adds the retry counters to an outcome, if there were any retries. */
-    synchronized AttemptOutcome addTo(AttemptOutcome outcome) {
+    public synchronized AttemptOutcome addTo(AttemptOutcome outcome) {
         return throttled + failed == 0
                 ? outcome
                 : outcome.toBuilder()

@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.report;
 
 import dev.jangada.engine.run.DiskTime;
 import dev.jangada.engine.runtime.RuntimeJob;
@@ -9,7 +9,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.concurrent.TimeUnit;
 
 /** Measures the CPU, garbage collection and disk time of one attempt. Owned by the attempt's thread. */
-final class UsageMeter {
+public final class UsageMeter {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final long cpuNanos = cpuNanos();
@@ -24,18 +24,18 @@ final class UsageMeter {
     }
 
     /** Notes the number of records in the run file that the attempt keeps. */
-    void kept(long records) {
+    public void kept(long records) {
         resultRecords = records;
     }
 
     /** Adds the time that a plugin's processes have spent on the attempt. */
-    void add(RuntimeJob.Result result) {
+    public void add(RuntimeJob.Result result) {
         otherCpuMillis += result.cpuMillis();
         otherGcMillis += result.gcMillis();
     }
 
     /** Returns the usage since this meter was created. */
-    TaskUsage read() {
+    public TaskUsage read() {
         return TaskUsage.newBuilder()
                 .setCpuMillis(TimeUnit.NANOSECONDS.toMillis(Math.max(0, cpuNanos() - cpuNanos)) + otherCpuMillis)
                 .setGcMillis(TaskJvms.gcMillis() - gcMillis + otherGcMillis)

@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.input;
 
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.Split;
@@ -14,14 +14,14 @@ import java.util.Map;
  * <p>The planned boundaries within such a file may no longer be valid. The task that had the start of the file therefore
  * reads all of it, and the others read none of it. Task numbers and the order of the records stay the same.
  */
-record RepairedFiles(Map<String, RepairedFile> byPath) {
+public record RepairedFiles(Map<String, RepairedFile> byPath) {
     /** Returns the files that were repaired during a step. Later steps are planned with the new files. */
-    static RepairedFiles in(CheckedInputs inputs, String step) {
+    public static RepairedFiles in(CheckedInputs inputs, String step) {
         return new RepairedFiles(inputs.getStep().equals(step) ? inputs.getRepairedMap() : Map.of());
     }
 
     /** Returns what a task reads in place of its planned split. */
-    Split applyTo(Split planned) {
+    public Split applyTo(Split planned) {
         List<FileRange> ranges = new ArrayList<>();
         for (FileRange range : planned.ranges()) {
             RepairedFile file = byPath.get(range.path());

@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.resume;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.api.Resources;
@@ -32,6 +32,9 @@ import dev.jangada.worker.job.OperatorCode;
 import dev.jangada.worker.job.PathFingerprints;
 import dev.jangada.worker.job.StepPlan;
 import dev.jangada.worker.job.UnsharedPathException;
+import dev.jangada.worker.task.input.RepairedFiles;
+import dev.jangada.worker.task.input.SplitStore;
+import dev.jangada.worker.task.report.ResultMessages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +52,7 @@ import java.util.stream.Stream;
  * nothing. The masters decide from the changes that it reports what the job keeps. A permanent failure refuses the
  * request to resume the job.
  */
-final class CheckAttempt {
+public final class CheckAttempt {
     /** The result must fit into the replicated state. */
     private static final int MAX_REPAIRED_BYTES = 512 << 10;
 
@@ -67,7 +70,7 @@ final class CheckAttempt {
     private final List<WorkChange> changes = new ArrayList<>();
     private List<Resources> needs = List.of();
 
-    CheckAttempt(JobRuntime job, FinishedWork kept, AttemptControl control) {
+    public CheckAttempt(JobRuntime job, FinishedWork kept, AttemptControl control) {
         this.control = control;
         this.job = job;
         this.kept = kept;
@@ -77,7 +80,7 @@ final class CheckAttempt {
                 .orElse(PlannerPaths.getDefaultInstance());
     }
 
-    AttemptOutcome run(JobGraph graph) throws IOException, TaskException {
+    public AttemptOutcome run(JobGraph graph) throws IOException, TaskException {
         List<String> artifacts = job.request().getArtifactsList();
         boolean hasNewFiles = !artifacts.equals(kept.getRequest().getArtifactsList());
         if (hasNewFiles) {

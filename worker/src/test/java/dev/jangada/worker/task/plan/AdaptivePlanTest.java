@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.plan;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.api.internal.ElementTypes;

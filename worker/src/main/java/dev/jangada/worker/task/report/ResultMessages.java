@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.report;
 
 import dev.jangada.api.Resources;
 import dev.jangada.engine.collect.ShuffleMeasure;
@@ -11,7 +11,7 @@ import dev.jangada.storage.PartSummary;
 import java.util.List;
 
 /** Converts the engine's task results to protocol messages. */
-final class ResultMessages {
+public final class ResultMessages {
 
     private ResultMessages() {}
 
@@ -19,14 +19,14 @@ final class ResultMessages {
      * Returns an outcome with the given counters. User and built-in names cannot collide, because the built-in ones are
      * reserved.
      */
-    static AttemptOutcome.Builder counted(Counters counters) {
+    public static AttemptOutcome.Builder counted(Counters counters) {
         AttemptOutcome.Builder outcome = AttemptOutcome.newBuilder();
         counters.builtIn().forEach(outcome::putCounters);
         counters.user().forEach(outcome::putCounters);
         return outcome;
     }
 
-    static Part part(PartSummary summary) {
+    public static Part part(PartSummary summary) {
         return Part.newBuilder()
                 .setName(summary.name())
                 .setRecords(summary.records())
@@ -36,7 +36,7 @@ final class ResultMessages {
     }
 
     /** Returns an outcome with the given counters and the size of the task's shuffle output. */
-    static AttemptOutcome.Builder measured(Counters counters, ShuffleMeasure size) {
+    public static AttemptOutcome.Builder measured(Counters counters, ShuffleMeasure size) {
         return size.equals(ShuffleMeasure.NONE)
                 ? counted(counters)
                 : counted(counters)
@@ -45,7 +45,7 @@ final class ResultMessages {
                                 .putAllHotPartitions(size.hotPartitions()));
     }
 
-    static List<Amounts> needs(List<Resources> needs) {
+    public static List<Amounts> needs(List<Resources> needs) {
         return needs.stream()
                 .map(each -> Amounts.newBuilder()
                         .putAllAmounts(each.amounts())

@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.plan;
 
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;

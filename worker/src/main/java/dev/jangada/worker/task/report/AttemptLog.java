@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.report;
 
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.local.LogDirectory;

@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.resume;
 
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.BroadcastValue;

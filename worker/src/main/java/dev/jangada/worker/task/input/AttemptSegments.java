@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.input;
 
 import dev.jangada.engine.shuffle.ReduceInput;
 import dev.jangada.engine.task.CorruptSegmentException;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * Opens the segments that an attempt reads: the map outputs of its step, and the results of earlier steps on workers or
  * in a checkpoint. Reports unreadable segments as lost. Used by the attempt's thread.
  */
-final class AttemptSegments implements StepResultParts {
+public final class AttemptSegments implements StepResultParts {
     private final JobRuntime job;
     private final AttemptRef attempt;
     private final AttemptControl control;
@@ -34,7 +34,7 @@ final class AttemptSegments implements StepResultParts {
 
     private final List<SegmentFetcher> ofMaps = new ArrayList<>();
 
-    AttemptSegments(JobRuntime job, AttemptRef attempt, AttemptControl control, AttemptListener listener) {
+    public AttemptSegments(JobRuntime job, AttemptRef attempt, AttemptControl control, AttemptListener listener) {
         this.job = job;
         this.attempt = attempt;
         this.control = control;
@@ -42,7 +42,7 @@ final class AttemptSegments implements StepResultParts {
     }
 
     /** Opens the segments of a reduce task. */
-    CompositeSegments ofReduce(PhysicalStep plan, ReduceInput input, long requiredVersion) {
+    public CompositeSegments ofReduce(PhysicalStep plan, ReduceInput input, long requiredVersion) {
         CompositeSegments segments = start();
         int probeOutputs = job.planned().getSizing().getProbeOutputs();
         for (ReduceInput.Outputs some : input.outputs(plan, job.planned().getMaps(), probeOutputs, this)) {
@@ -56,7 +56,7 @@ final class AttemptSegments implements StepResultParts {
     }
 
     /** Opens one partition of all map outputs. */
-    CompositeSegments ofPartition(int partition, long requiredVersion) {
+    public CompositeSegments ofPartition(int partition, long requiredVersion) {
         int maps = job.planned().getMaps();
         return maps == 0
                 ? start()
@@ -81,7 +81,7 @@ final class AttemptSegments implements StepResultParts {
     }
 
     /** Returns the version of the map output table that the reduce task has read. */
-    long consumedVersion() {
+    public long consumedVersion() {
         return ofMaps.stream().mapToLong(SegmentFetcher::consumedVersion).min().orElseGet(job.outputs()::version);
     }
 
@@ -112,7 +112,7 @@ final class AttemptSegments implements StepResultParts {
     }
 
     /** Reports an output as lost, if that is why the attempt failed. */
-    void report(Throwable thrown) {
+    public void report(Throwable thrown) {
         if (thrown instanceof SegmentUnavailableException e) {
             report(e.mapIndex(), describeProblem(e), reason(e));
         } else if (thrown instanceof CorruptSegmentException e) {

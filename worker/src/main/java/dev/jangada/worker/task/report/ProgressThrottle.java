@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.report;
 
 import dev.jangada.engine.task.ProgressSink;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -7,7 +7,7 @@ import dev.jangada.worker.attempt.AttemptListener;
 /**
  * Reports an attempt's progress only when it has grown by at least 2 percentage points. Used by the attempt's thread.
  */
-final class ProgressThrottle implements ProgressSink {
+public final class ProgressThrottle implements ProgressSink {
 
     private static final double STEP = 0.02;
 
@@ -15,7 +15,7 @@ final class ProgressThrottle implements ProgressSink {
     private final AttemptListener listener;
     private double reported;
 
-    ProgressThrottle(AttemptRef attempt, AttemptListener listener) {
+    public ProgressThrottle(AttemptRef attempt, AttemptListener listener) {
         this.attempt = attempt;
         this.listener = listener;
     }

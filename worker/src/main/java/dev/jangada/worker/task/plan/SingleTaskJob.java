@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.plan;
 
 import dev.jangada.engine.SequentialJob;
 import dev.jangada.engine.ShuffleLimit;
@@ -16,6 +16,7 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.ReduceOutcome;
 import dev.jangada.worker.job.JobInputs;
+import dev.jangada.worker.task.report.ResultMessages;
 import java.io.IOException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -24,7 +25,7 @@ import java.util.function.UnaryOperator;
  * Runs all steps of a small job in one task, like Hadoop's uber task. With little input, scheduling a step's tasks
  * takes longer than running them, and an iterative job has hundreds of steps.
  */
-final class SingleTaskJob {
+public final class SingleTaskJob {
     /** The input size limit. Compressed files may expand to a few hundred times this. */
     private static final long MAX_INPUT_BYTES = 256 << 10;
 
@@ -64,7 +65,7 @@ final class SingleTaskJob {
      * @param version the version of the map output table, which is empty
      * @param isTentative whether to give up and ask for ordinary steps if the data grows
      */
-    static AttemptOutcome run(
+    public static AttemptOutcome run(
             Supplier<JobGraph> graphs,
             JobInputs inputs,
             PlanCursor start,

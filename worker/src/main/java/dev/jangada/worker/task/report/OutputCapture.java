@@ -1,4 +1,4 @@
-package dev.jangada.worker.task;
+package dev.jangada.worker.task.report;
 
 import java.io.IOException;
 import java.io.OutputStream;
