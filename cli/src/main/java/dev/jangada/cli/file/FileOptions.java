@@ -175,28 +175,14 @@ final class FileOptions {
                 } catch (BadRecordException e) {
                     throw new CommandException(
                             ExitCode.FAILED,
-                            "bad record in file " + file.displayName() + ", " + reader.position() + ": " + asOptions(e),
+                            "bad record in file " + file.displayName() + ", " + reader.position() + ": " + e.getMessage(),
                             e);
                 }
             }
             return true;
         } catch (TaskException e) {
-            throw new CommandException(ExitCode.FAILED, asOptions(e), e);
+            throw new CommandException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         }
-    }
-
-    /** The readers advise calls of the Java API. Here the same settings are options. */
-    static String asOptions(Exception e) {
-        return String.valueOf(e.getMessage())
-                .replace("call backslashEscapes()", "add --backslash-escapes")
-                .replace("call noQuotes()", "add --no-quotes")
-                .replace("call skipRepeatedHeaders()", "add --repeated-headers skip")
-                .replace("call keepRepeatedHeaders()", "add --repeated-headers keep")
-                .replace("skipLines(...)", "--skip-lines")
-                .replace("charset(...)", "--charset")
-                .replace("separator(...)", "--separator")
-                .replace("columns(...)", "--columns")
-                .replace("name its format", "name its format with --format");
     }
 
     /** Converts the value of {@code --charset}. */

@@ -77,7 +77,7 @@ public final class SchemaCommand implements Callable<Integer> {
             List<String> names = files.stream().map(InputFile::displayName).toList();
             terminal.out().println(survey.suggest(name, names).source().stripTrailing());
         } catch (TaskException | FormatException e) {
-            throw new CommandException(ExitCode.FAILED, FileOptions.asOptions(e), e);
+            throw new CommandException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         }
         terminal.out().flush();
         return ExitCode.SUCCEEDED;

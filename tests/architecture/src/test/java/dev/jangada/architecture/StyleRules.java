@@ -22,6 +22,10 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
     static final int FILE_LINES = 800;
     static final int METHOD_LINES = 60;
     static final int PARAMETERS = 7;
+    static final int COLUMNS = 120;
+
+    /** The formatter wraps code, but not comments. A comment of one word, such as a URL, cannot be wrapped. */
+    private static final Pattern COMMENT = Pattern.compile("\\s*(/?\\*+|//) +\\S+ .*");
 
     private static final Pattern REASON_FOR_LENGTH = Pattern.compile("// Long because \\w");
 
@@ -66,7 +70,10 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
             report(1, "the file has %d lines, more than %d: split it by role".formatted(length, FILE_LINES));
         }
         for (int i = 0; i < text.length; i++) {
-            Matcher later = LEFT_FOR_LATER.matcher(text[i]);
+            if (text[i].length() > COLUMNS && COMMENT.matcher(text[i]).matches()) {
+report(i + 1, "a comment is wider than %d columns: wrap it".formatted(COLUMNS));
+}
+Matcher later = LEFT_FOR_LATER.matcher(text[i]);
             if (later.find()) {
                 report(
                         i + 1,

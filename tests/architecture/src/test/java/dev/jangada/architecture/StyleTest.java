@@ -31,7 +31,14 @@ class StyleTest {
     }
 
     @Test
-    void longMethodIsReported() {
+ void wideCommentIsReported() {
+ String comment = "// a " + "b".repeat(StyleRules.COLUMNS - 5);
+ assertThat(violations("T", comment + "\nclass T {}")).isEmpty();
+ assertThat(violations("T", comment + "b\nclass T {}")).singleElement().asString().contains("wrap it");
+ }
+
+ @Test
+ void longMethodIsReported() {
         assertThat(violations("T", methodOf(StyleRules.METHOD_LINES + 1)))
                 .singleElement()
                 .asString()

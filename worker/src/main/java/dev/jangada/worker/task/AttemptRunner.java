@@ -388,8 +388,7 @@ public final class AttemptRunner {
             log.write(trace, 0, trace.length);
         }
         String message = thrown instanceof InputException ? logDetails(failureCause.message()) : failureCause.message();
-        Outcome outcome =
-                failed(failureCause.kind(), thrown instanceof StorageException ? message : explained(message));
+        Outcome outcome = !(thrown instanceof StorageException) && mayBeOutOfScope(message) ? Outcomes.failed(attempt, failureCause.kind(), withScope(message), log.tail()) : failed(failureCause.kind(), message);
         outcome = Outcomes.withException(outcome, Throwables.readable(reported));
         return thrown instanceof UserCodeException user && user.position().isPresent()
                 ? Outcomes.at(
@@ -447,20 +446,21 @@ public final class AttemptRunner {
         return isCorrupt || thrown instanceof SegmentUnavailableException;
     }
 
-    /** Adds the rules of the sandbox to a message that they may have caused. To user code, other paths do not exist. */
-    private static String explained(String message) {
-        if (!Boolean.getBoolean(MountNamespace.CONFINED_PROPERTY)
-                || !DENIAL.matcher(message).find()) {
-            return message;
-        }
-        return Outcomes.head(message, Outcomes.MESSAGE_LENGTH - 2 * SCOPE.length())
+    /** Returns whether the sandbox may have caused an error. To user code, other paths do not exist. */
+ private static boolean mayBeOutOfScope(String message) {
+ return Boolean.getBoolean(MountNamespace.CONFINED_PROPERTY) && DENIAL.matcher(message).find();
+ }
+
+ /** Adds the rules of the sandbox to a message. */
+ private static String withScope(String message) {
+return Outcomes.head(message, Outcomes.MESSAGE_LENGTH - 2 * SCOPE.length())
                         .replaceFirst("\\.$", "")
                 + SCOPE;
     }
 
     private Outcome failed(FailureKind kind, String message) {
         boolean mayBeHidden = System.getProperty(MountNamespace.PROPERTY) != null
-                && !message.endsWith(SCOPE)
+                
                 && message.matches("(?s).*(Read-only file|[Pp]ermission denied|AccessDenied|broken symbolic link).*");
         String hint = " (the job sandbox also blocks access to the cluster's own files)";
         return Outcomes.failed(attempt, kind, mayBeHidden ? message.replaceFirst("\\.?$", hint) : message, log.tail());

@@ -101,7 +101,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
             throw dialect.columns().isEmpty()
                     ? new FormatException(
                             e.getMessage() + ". For another separator, call separator(...);"
-                                    + " for a file without a header, call columns(...); for lines before the header, call skipLines(...)",
+                                    + " for a file without a header, call columns(...); for lines before the header, call skipLines(...)." + " On the command line, these are --separator, --columns and --skip-lines",
                             e)
                     : e;
         }
@@ -142,13 +142,13 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                 // The rows after it would have their values in the wrong columns, so rejecting this row is not enough.
                 throw new FormatException("file " + scanner.fileName() + " has a second header with another order of"
                         + " columns at byte offset " + offset() + ": read the original files instead of their"
-                        + " concatenation, or call keepRepeatedHeaders() if this is a row");
+                        + " concatenation, or call keepRepeatedHeaders() or add --repeated-headers keep if this is a row");
             } else if (!skipsRepeats) {
                 reject(new RowProblem(
                         RowProblem.Kind.REPEATED_HEADER,
                         "the row repeats the header",
-                        "if files were concatenated, call skipRepeatedHeaders();"
-                                + " if it is a row, call keepRepeatedHeaders()"));
+                        "if files were concatenated, call skipRepeatedHeaders() or add --repeated-headers skip;"
+                                + " if it is a row, call keepRepeatedHeaders() or add --repeated-headers keep"));
                 return true;
             }
         }
@@ -251,7 +251,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                     text,
                     converter.isString()
                             ? new IllegalArgumentException(
-                                    "is not " + charset + " (name the encoding with charset(...))")
+                                    "is not " + charset + " (name the encoding with charset(...) or --charset)")
                             : e);
         }
     }

@@ -98,7 +98,7 @@ public final class CsvSniffer {
             if (possible.size() == 1) {
                 return Charset.forName(possible.get(0));
             }
-            throw new FormatException("file " + head.fileName() + " is not UTF-8: name its encoding with charset(...)."
+            throw new FormatException("file " + head.fileName() + " is not UTF-8: name its encoding with charset(...) or --charset."
                     + " It may be " + possible.stream().map(name -> name + ", ").collect(Collectors.joining())
                     + "windows-1251 or windows-1252");
         }

@@ -246,7 +246,7 @@ final class RecordScanner {
                                 "there is text after a closing quote"
                                         + (dialect.hasBackslashEscapes()
                                                 ? ""
-                                                : " (if Spark wrote the file, call backslashEscapes(); if fields are never quoted, call noQuotes())"));
+                                                : " (if Spark wrote the file, call backslashEscapes() or add --backslash-escapes;" + " if fields are never quoted, call noQuotes() or add --no-quotes)"));
             }
             case RETURN ->
                 error("there is a carriage return without a line feed (convert the line breaks, or quote the field)");

@@ -59,7 +59,7 @@ public record DetectedFormat(CsvDialect csv) implements FileFormat {
         return detect(file)
                 .orElseThrow(() -> new FormatException("file " + file.fileName() + " is neither Parquet nor Avro,"
                         + " and its name does not end with .csv, .tsv, .json, .jsonl or .ndjson: remove it from the input, or name"
-                        + " its format"));
+                        + " its format (on the command line, with --format)"));
     }
 
     @Override
