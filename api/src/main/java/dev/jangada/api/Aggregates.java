@@ -6,8 +6,8 @@ import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.MapFunction;
 
 /**
- * Lists the aggregates that {@link DataSet#aggregate} and {@link KeyedDataSet#aggregate} compute in one pass. Each call adds
- * one aggregate, which fills the next component of the result record.
+ * Lists the aggregates that {@link DataSet#aggregate} and {@link KeyedDataSet#aggregate} compute in one pass. Each call
+ * adds one aggregate, which fills the next component of the result record.
  *
  * <pre>{@code
  * record Summary(String user, long visits, long totalMillis, long slowVisits) {}
@@ -44,8 +44,9 @@ public interface Aggregates<T> {
     Aggregates<T> count(MapFunction<? super T, ?> value);
 
     /**
-     * Adds numbers. The component is a {@code long} for whole numbers, a {@code double} for floating-point numbers, and a
-     * {@code BigDecimal} for decimals. A {@code BigDecimal} also takes a sum of whole numbers, which then cannot overflow.
+     * Adds numbers. The component is a {@code long} for whole numbers, a {@code double} for floating-point numbers, and
+     * a {@code BigDecimal} for decimals. A {@code BigDecimal} also takes a sum of whole numbers, which then cannot
+     * overflow.
      *
      * @param <N> the class of the numbers, or an {@code Optional} of it
      * @param number computes the number of a record
@@ -54,8 +55,8 @@ public interface Aggregates<T> {
     <N> Aggregates<T> sum(MapFunction<? super T, ? extends N> number);
 
     /**
-     * Computes the arithmetic mean from an exact sum. The component is a {@code double}. For whole numbers and decimals it
-     * may also be a {@code BigDecimal}, which is rounded to 34 significant digits.
+     * Computes the arithmetic mean from an exact sum. The component is a {@code double}. For whole numbers and decimals
+     * it may also be a {@code BigDecimal}, which is rounded to 34 significant digits.
      *
      * @param <N> the class of the numbers, or an {@code Optional} of it
      * @param number computes the number of a record
@@ -64,8 +65,8 @@ public interface Aggregates<T> {
     <N> Aggregates<T> average(MapFunction<? super T, ? extends N> number);
 
     /**
-     * Finds the smallest value in the order of its {@link dev.jangada.api.type.Type Type}. The component has the class of
-     * the values.
+     * Finds the smallest value in the order of its {@link dev.jangada.api.type.Type Type}. The component has the class
+     * of the values.
      *
      * @param <C> the class of the values
      * @param value computes the value of a record
@@ -93,8 +94,8 @@ public interface Aggregates<T> {
     <C> Aggregates<T> apply(MapFunction<? super T, ? extends C> value, AggregateFunction<C, ?, ?> function);
 
     /**
-     * Restricts the preceding aggregate to some records, like {@code FILTER (WHERE ...)} in SQL. Its function is not called
-     * for the others.
+     * Restricts the preceding aggregate to some records, like {@code FILTER (WHERE ...)} in SQL. Its function is not
+     * called for the others.
      *
      * @param condition returns true for each record that the aggregate includes
      * @return these aggregates, with the last one restricted

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  * job.readText().pipe(Command.of("grep", "-i", "error").okExit(1)).writeText();
  * }</pre>
  *
- * <p>The program runs in a new working directory, which contains the files that were submitted with the job and is first
- * in its {@code PATH}. It gets only the variables {@code PATH}, {@code HOME}, {@code USER}, {@code LOGNAME} and
- * {@code LD_LIBRARY_PATH} from the worker, and those that you name. Its locale is {@code C.UTF-8}, and its
- * time zone is that of the submitter.
+ * <p>The program runs in a new working directory, which contains the files that were submitted with the job and is
+ * first in its {@code PATH}. It gets only the variables {@code PATH}, {@code HOME}, {@code USER}, {@code LOGNAME} and
+ * {@code LD_LIBRARY_PATH} from the worker, and those that you name. Its locale is {@code C.UTF-8}, and its time zone is
+ * that of the submitter.
  *
  * <p>A command is immutable and thread-safe. Each option returns a changed copy.
  */
@@ -96,7 +96,8 @@ public final class Command {
 
     /**
      * Passes on an environment variable of the worker. Use this for secrets, which then are not part of the job. On a
-     * cluster, the worker must list the variable in {@code --executor-environment}. The job fails if the variable is not set.
+     * cluster, the worker must list the variable in {@code --executor-environment}. The job fails if the variable is
+     * not set.
      *
      * @param name ASCII letters, digits and underscores, not starting with a digit
      * @return the changed command
@@ -134,7 +135,8 @@ public final class Command {
     }
 
     /**
-     * Lets the program exit before it has read all of its input, as {@code head} does. By default, that fails the attempt.
+     * Lets the program exit before it has read all of its input, as {@code head} does. By default, that fails the
+     * attempt.
      *
      * @return the changed command
      */

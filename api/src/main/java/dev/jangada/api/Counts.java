@@ -1,6 +1,8 @@
 package dev.jangada.api;
 
-/** The amounts that one iteration of a loop has added to the counters. Use it only in the condition that receives it. */
+/**
+ * The amounts that one iteration of a loop has added to the counters. Use it only in the condition that receives it.
+ */
 @FunctionalInterface
 public interface Counts {
     /**

@@ -27,8 +27,9 @@ import java.util.function.UnaryOperator;
  * visits.filter(visit -> visit.millis() > 100).map(Visit::url).countByValue().writeText();
  * }</pre>
  *
- * <p>The records that {@link #join}, {@link #distinct} and {@code aggregate} return have no promised order. That order is repeatable: the same job on
- * the same input and the same number of slots writes the same bytes, whatever fails. Use {@link #orderBy} to choose an order.
+ * <p>The records that {@link #join}, {@link #distinct} and {@code aggregate} return have no promised order. That order
+ * is repeatable: the same job on the same input and the same number of slots writes the same bytes, whatever fails. Use
+ * {@link #orderBy} to choose an order.
  *
  * <p>Every data set must be used, either by another operator or by a write method. A data set that is used several
  * times is computed only once. Functions must not return or emit null. At most 600 operators may follow one
@@ -38,9 +39,9 @@ import java.util.function.UnaryOperator;
  *
  * <p>Records that are shuffled, stored or written must be of a class that {@link Type#of} supports, or an
  * {@code Optional}, {@code List}, {@code Set}, {@code Map} or {@code Map.Entry} of such classes. Otherwise the job is
- * refused, and the message names the source line. Jangada takes the class from the function that creates the records. If
- * the compiler has erased it, as in a generic method, each record is stored together with its class. {@link #returns}
- * declares the class instead.
+ * refused, and the message names the source line. Jangada takes the class from the function that creates the records.
+ * If the compiler has erased it, as in a generic method, each record is stored together with its class.
+ * {@link #returns} declares the class instead.
  *
  * <p>A data set may be used only during {@link JobDefinition#define}, by the thread that called that method.
  *
@@ -110,9 +111,9 @@ public interface DataSet<T> {
     <R> DataSet<R> flatMap(Type<R> type, FlatMapFunction<? super T, R> function);
 
     /**
-     * Declares the type of the records. Use it for a custom {@link Type}, and where the compiler has erased the class: after
-     * {@code flatMap} with a lambda, and in a generic method. A table and a named data set need a known class. Other
-     * operators work without it, and are faster with it.
+     * Declares the type of the records. Use it for a custom {@link Type}, and where the compiler has erased the class:
+     * after {@code flatMap} with a lambda, and in a generic method. A table and a named data set need a known class.
+     * Other operators work without it, and are faster with it.
      *
      * <pre>{@code
      * DataSet<String> words = job.readText().flatMap(line -> List.of(line.split(" "))).returns(Type.STRING);
@@ -169,9 +170,9 @@ public interface DataSet<T> {
     <R> DataSet<R> transform(Type<R> type, Supplier<? extends Operator<? super T, R>> factory);
 
     /**
-     * Names this data set in the console, in plans and in progress reports. The name of a source is shown for its table. Any
-     * other name is shown for the step that computes the data set; of several names in one step, the last is shown. A name
-     * changes no result, and a job can be resumed with other names without repeating work.
+     * Names this data set in the console, in plans and in progress reports. The name of a source is shown for its
+     * table. Any other name is shown for the step that computes the data set; of several names in one step, the last is
+     * shown. A name changes no result, and a job can be resumed with other names without repeating work.
      *
      * <pre>{@code
      * DataSet<String> errors = job.readText().named("logs").filter(line -> line.contains("ERROR")).named("errors");
@@ -220,9 +221,9 @@ public interface DataSet<T> {
      * DataSet<String> errors = job.readText().pipe(Command.shell("grep ERROR | cut -f2").okExit(1));
      * }</pre>
      *
-     * <p>The attempt fails unless the command reads all input, ends its output and exits with code 0. An output line may
-     * have at most 64 MiB. Processes that the command leaves behind are killed. The rules of {@link Operator} apply, so
-     * the result must not depend on how the records are divided among tasks.
+     * <p>The attempt fails unless the command reads all input, ends its output and exits with code 0. An output line
+     * may have at most 64 MiB. Processes that the command leaves behind are killed. The rules of {@link Operator}
+     * apply, so the result must not depend on how the records are divided among tasks.
      *
      * @param command the command; submit its scripts with {@code Job.file} or {@code --file}
      * @return one record for each line that the command prints, without its LF
@@ -318,16 +319,16 @@ public interface DataSet<T> {
     DataSet<T> distinct();
 
     /**
-     * Spreads the records evenly over a number of tasks, like {@code repartition} in Spark. The following operators run in
-     * exactly these tasks, up to the next shuffle, whatever the size of the data and {@code --reduce-tasks} are. This needs a
-     * shuffle, and does not keep the order of the records.
+     * Spreads the records evenly over a number of tasks, like {@code repartition} in Spark. The following operators run
+     * in exactly these tasks, up to the next shuffle, whatever the size of the data and {@code --reduce-tasks} are.
+     * This needs a shuffle, and does not keep the order of the records.
      *
      * <pre>{@code
      * DataSet<byte[]> pages = urls.repartition(64).map(url -> download(url));
      * }</pre>
      *
-     * <p>Each earlier task sends its records to the new tasks in turn. If it may emit them in another order when it runs again,
-     * the job must call {@link JobBuilder#nonDeterministic()}.
+     * <p>Each earlier task sends its records to the new tasks in turn. If it may emit them in another order when it
+     * runs again, the job must call {@link JobBuilder#nonDeterministic()}.
      *
      * @param tasks the number of tasks, from 1 to 100,000
      * @return the same records
@@ -336,8 +337,8 @@ public interface DataSet<T> {
     DataSet<T> repartition(int tasks);
 
     /**
-     * Sorts all records by one or more keys. The output parts, read in sequence, are sorted as a whole. Records with equal
-     * keys are sorted by their own encoding, so the result does not depend on the order of the input.
+     * Sorts all records by one or more keys. The output parts, read in sequence, are sorted as a whole. Records with
+     * equal keys are sorted by their own encoding, so the result does not depend on the order of the input.
      *
      * <pre>{@code
      * visits.orderBy(by -> by.desc(Visit::millis).asc(Visit::user)).writeText();
@@ -364,10 +365,12 @@ public interface DataSet<T> {
     DataSet<T> limit(long count);
 
     /**
-     * Keeps a random sample that is the same in every run. Each record is an independent draw, even if records are equal.
+     * Keeps a random sample that is the same in every run. Each record is an independent draw, even if records are
+     * equal.
      *
-     * <p>A record from a file is chosen by the seed, the name of the file and its position there. After a grouping, a join,
-     * a union or an {@link Operator}, records have no unique position, so the sample needs a shuffle and has no order.
+     * <p>A record from a file is chosen by the seed, the name of the file and its position there. After a grouping, a
+     * join, a union or an {@link Operator}, records have no unique position, so the sample needs a shuffle and has no
+     * order.
      *
      * <pre>{@code
      * DataSet<Visit> onePercent = visits.sample(0.01, 42);
@@ -401,12 +404,13 @@ public interface DataSet<T> {
      * Performs an inner join, which matches each record with each record of {@code other} that has the same key.
      *
      * <pre>{@code
-     * DataSet<String> pages = visits.join(people, Visit::user, User::name).map((visit, user) -> user.country() + visit.url());
+     * DataSet<String> pages = visits.join(people, Visit::user, User::name)
+     *         .map((visit, user) -> user.country() + visit.url());
      * }</pre>
      *
-     * <p>Pass the smaller data set as {@code other}. {@link KeyedDataSet#join} describes how a join runs, and its limits. To
-     * join on several columns, use a record as the key. A key may be an {@code Optional} on either side. As in SQL, a key
-     * that is missing, or has a missing component, matches nothing.
+     * <p>Pass the smaller data set as {@code other}. {@link KeyedDataSet#join} describes how a join runs, and its
+     * limits. To join on several columns, use a record as the key. A key may be an {@code Optional} on either side. As
+     * in SQL, a key that is missing, or has a missing component, matches nothing.
      *
      * @param <U> the record type of the other data set
      * @param <K> the key type; both functions must return the same class
@@ -439,7 +443,8 @@ public interface DataSet<T> {
             DataSet<U> other, MapFunction<? super T, ? extends K> key, MapFunction<? super U, ? extends K> otherKey);
 
     /**
-     * Performs a full outer join. It is like {@link #join}, but each record of either side without a match is kept once.
+     * Performs a full outer join. It is like {@link #join}, but each record of either side without a match is kept
+     * once.
      *
      * <pre>{@code
      * DataSet<Boolean> isMatched = visits.fullJoin(people, Visit::user, User::name)
@@ -572,8 +577,8 @@ public interface DataSet<T> {
      * visits.filter(visit -> visit.millis() <= 1000).writeText("fast");
      * }</pre>
      *
-     * <p>Only the output {@code _rejects} may exist beside an unnamed output. Readers of {@code OUTPUT} skip it, and it is
-     * dropped if the result is returned to the client.
+     * <p>Only the output {@code _rejects} may exist beside an unnamed output. Readers of {@code OUTPUT} skip it, and it
+     * is dropped if the result is returned to the client.
      *
      * @param output the name of the output
      * @throws JobDefinitionException if the records have no text form, the name is in use or is not a valid directory
@@ -590,8 +595,8 @@ public interface DataSet<T> {
      * }</pre>
      *
      * @param format writes the records of a part file
-     * @throws JobDefinitionException if the format cannot store the records or has an invalid extension, the job already
-     *     has an output, or this is called in a loop body
+     * @throws JobDefinitionException if the format cannot store the records or has an invalid extension, the job
+     *     already has an output, or this is called in a loop body
      */
     void write(WriteFormat<? super T> format);
 
@@ -604,8 +609,8 @@ public interface DataSet<T> {
      *
      * @param format writes the records of a part file
      * @param output the name of the output
-     * @throws JobDefinitionException if the format cannot store the records or has an invalid extension, the name is in use
-     *     or is not a valid directory name, or the job already has an unnamed output
+     * @throws JobDefinitionException if the format cannot store the records or has an invalid extension, the name is in
+     *     use or is not a valid directory name, or the job already has an unnamed output
      */
     void write(WriteFormat<? super T> format, String output);
 

@@ -15,8 +15,8 @@ public final class FixedLength {
     private FixedLength() {}
 
     /**
-     * Reads records that have no separator, as views. A file whose first records are all followed by a newline is rejected;
-     * declare the newline with {@link #of(int, Newline)}.
+     * Reads records that have no separator, as views. A file whose first records are all followed by a newline is
+     * rejected; declare the newline with {@link #of(int, Newline)}.
      *
      * @param recordBytes the length of a record in bytes without a newline, from 1 to 2<sup>28</sup>
      * @return the format
@@ -27,8 +27,8 @@ public final class FixedLength {
     }
 
     /**
-     * Reads records with a declared separator, as views. The newline stays at the end of each record, and is added to a last
-     * record that lacks it. Any other record without it fails the job.
+     * Reads records with a declared separator, as views. The newline stays at the end of each record, and is added to a
+     * last record that lacks it. Any other record without it fails the job.
      *
      * @param recordBytes the length of a record in bytes without a newline, from 1 to 2<sup>28</sup>
      * @param newline the separator that follows each record

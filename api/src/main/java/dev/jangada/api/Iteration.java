@@ -21,7 +21,8 @@ public interface Iteration {
 
     /**
      * Ends the loop after the first iteration in which a condition holds. If there are several conditions, the loop
-     * ends when any of them holds. The job fails if the loop reaches its limit first, because its result has not converged.
+     * ends when any of them holds. The job fails if the loop reaches its limit first, because its result has not
+     * converged.
      *
      * <pre>{@code
      * numbers.iterate(100, (current, loop) -> {
@@ -81,8 +82,8 @@ public interface Iteration {
     void until(FilterFunction<Counts> condition);
 
     /**
-     * Accepts the result of the last iteration even if no condition of {@code until} holds. Otherwise that fails the job.
-     * The counter {@code jangada.loops.unconverged} counts such loops.
+     * Accepts the result of the last iteration even if no condition of {@code until} holds. Otherwise that fails the
+     * job. The counter {@code jangada.loops.unconverged} counts such loops.
      *
      * <pre>{@code
      * numbers.iterate(10, (current, loop) -> {

@@ -41,7 +41,8 @@ public interface JobBuilder {
     Arguments arguments();
 
     /**
-     * Reads lines of text. This is short for {@code read(Text.lines(), inputs)}. A line does not include its LF or CRLF.
+     * Reads lines of text. This is short for {@code read(Text.lines(), inputs)}. A line does not include its LF or
+     * CRLF.
      *
      * <pre>{@code
      * DataSet<String> lines = job.readText();
@@ -217,17 +218,17 @@ public interface JobBuilder {
     JobBuilder inMemory();
 
     /**
-     * Declares that the cost of the job is in its functions and not in the size of its data, for example because they call a
-     * model or a service. A small input or shuffle is then divided among all slots, down to about 512 bytes for each task,
-     * unless the submitter has set the split size or the number of reduce tasks.
+     * Declares that the cost of the job is in its functions and not in the size of its data, for example because they
+     * call a model or a service. A small input or shuffle is then divided among all slots, down to about 512 bytes for
+     * each task, unless the submitter has set the split size or the number of reduce tasks.
      *
      * <pre>{@code
      * job.expensiveFunctions().readText().map(url -> download(url).length).writeText();
      * }</pre>
      *
-     * <p>Without faults, each record then passes through each function exactly once. A sort stores its input before it takes a
-     * sample, no task gets a speculative attempt, and the checks that call a function again are off. A combiner and a
-     * partitioner may still be called several times.
+     * <p>Without faults, each record then passes through each function exactly once. A sort stores its input before it
+     * takes a sample, no task gets a speculative attempt, and the checks that call a function again are off. A combiner
+     * and a partitioner may still be called several times.
      *
      * @return this builder
      */

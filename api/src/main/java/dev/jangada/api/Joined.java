@@ -7,7 +7,8 @@ import dev.jangada.api.function.BiMapFunction;
  * The matches of a join of two data sets. Call one of the methods to turn each match into records.
  *
  * <pre>{@code
- * DataSet<String> pages = visits.join(people, Visit::user, User::name).map((visit, user) -> user.country() + visit.url());
+ * DataSet<String> pages = visits.join(people, Visit::user, User::name)
+ *         .map((visit, user) -> user.country() + visit.url());
  * }</pre>
  *
  * @param <A> the left side of a match; an {@code Optional} if it may be missing

@@ -163,7 +163,8 @@ public interface KeyedDataSet<K, V> {
 
     /**
      * Passes the pairs through an external command, as lines of key, tab and value; see {@link DataSet#pipe(Command)}.
-     * After {@link #sortWithinPartitions}, one process receives all pairs of a key, and receives its keys in ascending order.
+     * After {@link #sortWithinPartitions}, one process receives all pairs of a key, and receives its keys in ascending
+     * order.
      *
      * <pre>{@code
      * DataSet<String> totals = counts.sortWithinPartitions().pipe(Command.of("./reduce").env("MIN_COUNT", "3"));
@@ -228,8 +229,8 @@ public interface KeyedDataSet<K, V> {
      * @param <C> the type of the sort key; use a record to sort by several fields
      * @param order computes the sort key of a value
      * @return the same pairs with this grouping option
-     * @throws JobDefinitionException if {@code sortValuesBy} was already called for this grouping, or the values or sort
-     *     keys have no {@link Type}
+     * @throws JobDefinitionException if {@code sortValuesBy} was already called for this grouping, or the values or
+     *     sort keys have no {@link Type}
      */
     <C> KeyedDataSet<K, V> sortValuesBy(MapFunction<? super V, ? extends C> order);
 
@@ -318,8 +319,8 @@ public interface KeyedDataSet<K, V> {
      * }</pre>
      *
      * @return one pair for each key
-     * @throws JobDefinitionException if the keys have no {@link Type}, or if {@link #combine} or {@link #sortValuesBy} was
-     *     called for this grouping
+     * @throws JobDefinitionException if the keys have no {@link Type}, or if {@link #combine} or {@link #sortValuesBy}
+     *     was called for this grouping
      */
     KeyedDataSet<K, Long> count();
 
@@ -338,8 +339,9 @@ public interface KeyedDataSet<K, V> {
     KeyedDataSet<K, Double> average();
 
     /**
-     * Computes several aggregates of the values of each key, like {@code GROUP BY} in SQL. The result record has the key
-     * first, and then one component for each aggregate. A key that is a record may also be spread over several components.
+     * Computes several aggregates of the values of each key, like {@code GROUP BY} in SQL. The result record has the
+     * key first, and then one component for each aggregate. A key that is a record may also be spread over several
+     * components.
      *
      * <pre>{@code
      * record Summary(String user, long visits, double meanMillis) {}
@@ -380,8 +382,8 @@ public interface KeyedDataSet<K, V> {
      *
      * @param limit the number of values to keep per key, from 1 to 100,000; they are held in memory
      * @return at most {@code limit} pairs for each key
-     * @throws JobDefinitionException if {@code limit} is out of range, or if {@link #combine} or {@link #sortValuesBy} was
-     *     called for this grouping
+     * @throws JobDefinitionException if {@code limit} is out of range, or if {@link #combine} or {@link #sortValuesBy}
+     *     was called for this grouping
      */
     KeyedDataSet<K, V> top(int limit);
 
@@ -397,8 +399,8 @@ public interface KeyedDataSet<K, V> {
      * @param limit the number of values to keep per key, from 1 to 100,000; they are held in memory
      * @param order computes the sort key of a value
      * @return at most {@code limit} pairs for each key
-     * @throws JobDefinitionException if {@code limit} is out of range, or if {@link #combine} or {@link #sortValuesBy} was
-     *     called for this grouping
+     * @throws JobDefinitionException if {@code limit} is out of range, or if {@link #combine} or {@link #sortValuesBy}
+     *     was called for this grouping
      */
     <C> KeyedDataSet<K, V> top(int limit, MapFunction<? super V, ? extends C> order);
 
@@ -579,8 +581,8 @@ public interface KeyedDataSet<K, V> {
     <W> KeyedDataSet<K, V> antiJoin(KeyedDataSet<K, W> other);
 
     /**
-     * Groups both data sets by key. The values of {@code other} are held in memory, at most 64 MiB for one key. As in any
-     * grouping, missing keys form one group.
+     * Groups both data sets by key. The values of {@code other} are held in memory, at most 64 MiB for one key. As in
+     * any grouping, missing keys form one group.
      *
      * <pre>{@code
      * KeyedDataSet<String, Integer> accounts = byUser.cogroup(users).map((mine, theirs) -> theirs.size());
@@ -654,16 +656,16 @@ public interface KeyedDataSet<K, V> {
     void writeText(String output);
 
     /**
-     * Writes the pairs in a format, as the job's only output. A table gets the columns {@code key} and {@code value}. A key
-     * or value that is a record gets a column for each component instead.
+     * Writes the pairs in a format, as the job's only output. A table gets the columns {@code key} and {@code value}. A
+     * key or value that is a record gets a column for each component instead.
      *
      * <pre>{@code
      * counts.write(Text.outputBy(pair -> pair.value() > 1000 ? "common" : "rare"));
      * }</pre>
      *
      * @param format writes the pairs of a part file
-     * @throws JobDefinitionException if the format cannot store the pairs, the job already has an output, or this is called
-     *     in a loop body
+     * @throws JobDefinitionException if the format cannot store the pairs, the job already has an output, or this is
+     *     called in a loop body
      */
     void write(WriteFormat<? super KeyValue<K, V>> format);
 
@@ -676,8 +678,8 @@ public interface KeyedDataSet<K, V> {
      *
      * @param format writes the pairs of a part file
      * @param output the name of the output
-     * @throws JobDefinitionException if the format cannot store the pairs, the name is in use or is not a valid directory
-     *     name, or the job already has an unnamed output
+     * @throws JobDefinitionException if the format cannot store the pairs, the name is in use or is not a valid
+     *     directory name, or the job already has an unnamed output
      */
     void write(WriteFormat<? super KeyValue<K, V>> format, String output);
 

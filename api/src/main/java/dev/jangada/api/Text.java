@@ -40,8 +40,8 @@ public final class Text {
     }
 
     /**
-     * Reads each line as a string, without its LF or CRLF. A job fails if it shuffles or writes a part of a line that is not
-     * UTF-8; see {@link Utf8#toString()}.
+     * Reads each line as a string, without its LF or CRLF. A job fails if it shuffles or writes a part of a line that
+     * is not UTF-8; see {@link Utf8#toString()}.
      *
      * @return the format
      */
@@ -50,8 +50,8 @@ public final class Text {
     }
 
     /**
-     * Reads like {@link #lines()}, and makes {@link TaskContext#lineNumber()} available. To count the lines, the input is
-     * read one additional time when the job is planned.
+     * Reads like {@link #lines()}, and makes {@link TaskContext#lineNumber()} available. To count the lines, the input
+     * is read one additional time when the job is planned.
      *
      * @return the format
      */
@@ -60,8 +60,8 @@ public final class Text {
     }
 
     /**
-     * Reads each line as a view of its bytes, which is faster than {@link #lines()} and accepts any bytes. A line does not
-     * include its LF, but it does include a CR before the LF. A view is valid only while its line is processed.
+     * Reads each line as a view of its bytes, which is faster than {@link #lines()} and accepts any bytes. A line does
+     * not include its LF, but it does include a CR before the LF. A view is valid only while its line is processed.
      *
      * @return the format
      */
@@ -88,8 +88,8 @@ public final class Text {
     }
 
     /**
-     * Writes each line to the named output that a function chooses for its record: the directory {@code OUTPUT/name}. The
-     * job fails if a name is not a valid directory name, or if one task produces more than 10,000 names.
+     * Writes each line to the named output that a function chooses for its record: the directory {@code OUTPUT/name}.
+     * The job fails if a name is not a valid directory name, or if one task produces more than 10,000 names.
      *
      * @param <T> the record type
      * @param name computes the name of the output for a record

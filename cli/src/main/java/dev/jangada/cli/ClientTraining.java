@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * The training run for the class data sharing archive of client commands. It runs common commands against the cluster
  * that {@link ArchiveTraining} started, and loads no server classes.
  *
- * <p>From Java 25 on, a JVM loads all classes of its archive before {@code main}. With 5,800 classes instead of the servers'
- * 12,500, a tiny job on a warm cluster took 0.56 s instead of 0.65 s.
+ * <p>From Java 25 on, a JVM loads all classes of its archive before {@code main}. With 5,800 classes instead of the
+ * servers' 12,500, a tiny job on a warm cluster took 0.56 s instead of 0.65 s.
  */
 final class ClientTraining {
     /** After this time the JVM halts, and the archive contains the classes loaded so far. */
@@ -64,7 +64,9 @@ final class ClientTraining {
                 && succeeds("masters", "list", masters);
     }
 
-    /** Runs the programs of {@link TrainingJob} from a jar, as a user would. Each reads the output of the one before. */
+    /**
+     * Runs the programs of {@link TrainingJob} from a jar, as a user would. Each reads the output of the one before.
+     */
     boolean runsTablePrograms(Path directory, String... options) throws IOException {
         // From a few thousand records on, the engine generates code for their class.
         StringBuilder rows = new StringBuilder("id,shop,units,score,day\n");

@@ -99,9 +99,8 @@ class InstallScriptIT {
 
     @Test
     void anotherPlatformGetsTheArchiveWithoutARuntime() throws IOException {
-        assertThat(
-                        shell(
-                                "sed -i /linux/d 1.0.0/SHA256SUMS; sh 1.0.0/install.sh --prefix=~/x && \"$HOME/x/bin/jangada\""))
+        assertThat(shell("sed -i /linux/d 1.0.0/SHA256SUMS; sh 1.0.0/install.sh --prefix=~/x &&"
+                        + " \"$HOME/x/bin/jangada\""))
                 .contains("will need a JDK")
                 .endsWith("\n1.0.0\n");
     }

@@ -102,7 +102,8 @@ public interface Jangada extends AutoCloseable {
      * {@code --overwrite}, {@code --append}, {@code --compress gzip|zstd},
      * {@code --warehouse LOCATION}, {@code --reduce-tasks N}, {@code --split-size SIZE},
      * {@code --arg KEY=VALUE}, {@code --library FILE}, {@code --token TOKEN} and {@code --masters PROFILE}. Without
-     * {@code --masters}, the cluster is chosen as in {@link #connect()}. The libraries on the class path are uploaded with the job.
+     * {@code --masters}, the cluster is chosen as in {@link #connect()}. The libraries on the class path are uploaded
+     * with the job.
      *
      * <p>This method returns only if the job succeeds. Otherwise it exits the JVM, with code 2 if the arguments are
      * malformed, with code 7 if the outcome is unknown, and with code 1 for any other failure.
@@ -215,8 +216,8 @@ public interface Jangada extends AutoCloseable {
     void remove(String output);
 
     /**
-     * Deletes an output like {@link #remove(String)}. A second call with the same token waits for the first removal, and
-     * deletes nothing more.
+     * Deletes an output like {@link #remove(String)}. A second call with the same token waits for the first removal,
+     * and deletes nothing more.
      *
      * @param output a directory, or {@code data:NAME}
      * @param token identifies the removal, like {@link Job#token(String)}

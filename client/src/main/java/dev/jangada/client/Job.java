@@ -136,8 +136,8 @@ public interface Job {
     Job overwrite();
 
     /**
-     * Compresses the output. Text files get the suffix {@code .gz} or {@code .zst}. Parquet and Avro use the codec inside
-     * their files.
+     * Compresses the output. Text files get the suffix {@code .gz} or {@code .zst}. Parquet and Avro use the codec
+     * inside their files.
      *
      * @param codec the compression
      * @return the changed job
@@ -171,8 +171,8 @@ public interface Job {
     Job reducers(int number);
 
     /**
-     * Sets how many bytes of the input files each map task reads. By default, the size grows with the input. A file that
-     * cannot be split is still read by one task.
+     * Sets how many bytes of the input files each map task reads. By default, the size grows with the input. A file
+     * that cannot be split is still read by one task.
      *
      * @param bytes the size of a split, before decompression
      * @return the modified copy
@@ -210,9 +210,9 @@ public interface Job {
     Job priority(Priority level);
 
     /**
-     * Starts Java Flight Recorder with the job's first task, for a more exact flame graph. That costs about a second of CPU
-     * time in each executor. Without this option, executors sample thread stacks, and start the recorder after a minute of
-     * task time.
+     * Starts Java Flight Recorder with the job's first task, for a more exact flame graph. That costs about a second of
+     * CPU time in each executor. Without this option, executors sample thread stacks, and start the recorder after a
+     * minute of task time.
      *
      * @return the changed job
      */
@@ -295,8 +295,8 @@ public interface Job {
     Job checkpointEvery(Duration interval);
 
     /**
-     * Sets how long the job must have run for a failure to {@linkplain JobState#HELD hold} it. The default is one minute.
-     * An embedded cluster holds no jobs by default.
+     * Sets how long the job must have run for a failure to {@linkplain JobState#HELD hold} it. The default is one
+     * minute. An embedded cluster holds no jobs by default.
      *
      * @param time the time since the job's start, or zero to hold it after any failure of a planned job's task
      * @return the modified copy
@@ -334,7 +334,8 @@ public interface Job {
     /**
      * Sets an idempotency token. Submitting the same job again with the same token returns the existing job, even from
      * another process or after it has ended. A different job is refused. Without a token, each submission is a new job.
-     * If the job has succeeded, but its inputs have changed or its output is gone or replaced, the submission is refused too.
+     * If the job has succeeded, but its inputs have changed or its output is gone or replaced, the submission is
+     * refused too.
      *
      * @param unique 1 to 200 characters that identify this submission among the user's own
      * @return the modified copy

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>It has a constructor that reproduces the message and the cause.
  * </ul>
  *
- * <p>Otherwise the copy is a {@link ReportedException}. It has at most 8 exceptions, each with the first 2,000 characters of
- * its message and up to 64 frames. There is no cause if nothing was thrown, as after a timeout or a crash.
+ * <p>Otherwise the copy is a {@link ReportedException}. It has at most 8 exceptions, each with the first 2,000
+ * characters of its message and up to 64 frames. There is no cause if nothing was thrown, as after a timeout or a
+ * crash.
  */
 public final class JobFailedException extends JangadaException {
 

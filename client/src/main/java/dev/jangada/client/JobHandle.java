@@ -75,9 +75,9 @@ public interface JobHandle {
     JobStatus setPriority(Priority priority);
 
     /**
-     * Lets a paused or held job continue. Unless the options {@linkplain ResumeOptions#keepResults keep results}, its output
-     * is that of a fresh run: finished work runs again if its code, its options or the inputs have changed. This method
-     * waits until a worker has compared them. It does not wait for the job to end.
+     * Lets a paused or held job continue. Unless the options {@linkplain ResumeOptions#keepResults keep results}, its
+     * output is that of a fresh run: finished work runs again if its code, its options or the inputs have changed. This
+     * method waits until a worker has compared them. It does not wait for the job to end.
      *
      * @param options the changes, or {@link ResumeOptions#NONE}
      * @return a description of the results that are kept, such as {@code the results of steps 1 to 3}, followed by
@@ -89,8 +89,8 @@ public interface JobHandle {
     String resume(ResumeOptions options);
 
     /**
-     * Tells what {@link #resume} would keep, and throws the same exceptions. The job stays paused or held, with all of its
-     * finished work.
+     * Tells what {@link #resume} would keep, and throws the same exceptions. The job stays paused or held, with all of
+     * its finished work.
      *
      * @param options the changes, or {@link ResumeOptions#NONE}
      * @return the description that {@link #resume} would return
@@ -112,7 +112,8 @@ public interface JobHandle {
      * @throws JobCancelledException if the job is cancelled
      * @throws PathMismatchException if this handle submitted the job, and its output exists on a worker but not on
      *     this host
-     * @throws NoLeaderException if no leader responds within the client's timeout; the job does not depend on the client
+     * @throws NoLeaderException if no leader responds within the client's timeout; the job does not depend on the
+     *     client
      */
     JobStatus await();
 
@@ -126,26 +127,27 @@ public interface JobHandle {
     JobStatus await(Duration timeout);
 
     /**
-     * Returns a future for the end of the job. One thread of the client serves the futures of all its jobs, and asks for
-     * their states about five times a second.
+     * Returns a future for the end of the job. One thread of the client serves the futures of all its jobs, and asks
+     * for their states about five times a second.
      *
      * <p>The future has the result or the exception of {@link #await()}. If the client is closed first, it fails with
-     * {@link IllegalStateException}. It is completed in the {@linkplain CompletableFuture#defaultExecutor default executor}.
-     * Cancelling it ends only the wait; {@link #cancel} cancels the job.
+     * {@link IllegalStateException}. It is completed in the {@linkplain CompletableFuture#defaultExecutor default
+     * executor}. Cancelling it ends only the wait; {@link #cancel} cancels the job.
      *
      * @return a new future for the final status
      */
     CompletableFuture<JobStatus> completion();
 
     /**
-     * Waits until the job ends or is held, and reports each change to a listener. Unlike {@link #await()}, this method does not
-     * throw if the job fails or is cancelled.
+     * Waits until the job ends or is held, and reports each change to a listener. Unlike {@link #await()}, this method
+     * does not throw if the job fails or is cancelled.
      *
      * @param listener receives the changes on the calling thread
      * @return the final status
      * @throws PathMismatchException if this handle submitted the job, and its output exists on a worker but not on
      *     this host
-     * @throws NoLeaderException if no leader responds within the client's timeout; the job does not depend on the client
+     * @throws NoLeaderException if no leader responds within the client's timeout; the job does not depend on the
+     *     client
      */
     JobStatus watch(JobListener listener);
 
@@ -241,9 +243,9 @@ public interface JobHandle {
         }
 
         /**
-         * Keeps finished results even if the code or the inputs have changed. Use this only if the new code gives the same
-         * results for the records that were already processed. Otherwise the output is wrong. The request is refused if
-         * keys, types or operators have changed, or files that finished tasks have read.
+         * Keeps finished results even if the code or the inputs have changed. Use this only if the new code gives the
+         * same results for the records that were already processed. Otherwise the output is wrong. The request is
+         * refused if keys, types or operators have changed, or files that finished tasks have read.
          *
          * @return the modified copy
          */

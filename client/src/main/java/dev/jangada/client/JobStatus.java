@@ -111,8 +111,8 @@ public record JobStatus(
      * @param submitted when the job was accepted
      * @param started when its first attempt was assigned, if that has happened
      * @param finished when it ended, if it has
-     * @param duration the time from its submission to its end, if it has ended. Outages of the whole cluster and changes
-     *     of clocks do not count
+     * @param duration the time from its submission to its end, if it has ended. Outages of the whole cluster and
+     *     changes of clocks do not count
      */
     public record Times(
             Instant submitted, Optional<Instant> started, Optional<Instant> finished, Optional<Duration> duration) {}
@@ -127,7 +127,8 @@ public record JobStatus(
     public record OutputTotals(int parts, long records, long bytes) {}
 
     /**
-     * The estimated time until a part of a job ends. Later parts are not estimated, because nothing tells how long they take.
+     * The estimated time until a part of a job ends. Later parts are not estimated, because nothing tells how long they
+     * take.
      *
      * @param time the estimate
      * @param part {@code map stage}, {@code reduce stage} or {@code loop}
@@ -141,7 +142,8 @@ public record JobStatus(
      * @param heldUntil when a held job will be cleaned up; empty for a paused job
      * @param kept a description of the finished work, such as {@code the results of steps 1 to 3}
      * @param unstoredOutputs the number of needed task outputs that exist only on workers
-     * @param hasJar whether the job has a jar that the caller may see; a resume can replace it unless the job runs scripts
+     * @param hasJar whether the job has a jar that the caller may see; a resume can replace it unless the job runs
+     *     scripts
      */
     public record Suspension(
             Instant since, Optional<Instant> heldUntil, String kept, int unstoredOutputs, boolean hasJar) {

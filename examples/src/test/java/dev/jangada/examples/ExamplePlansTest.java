@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Compares the steps of every built-in job with a committed file. {@code docs/internals/planner.md} explains the notation. */
+/**
+ * Compares the steps of every built-in job with a committed file. {@code docs/internals/planner.md} explains the
+ * notation.
+ */
 class ExamplePlansTest {
 
     private static final Path PLANS = Path.of("src/test/resources/plans.txt");

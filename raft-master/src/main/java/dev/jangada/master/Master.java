@@ -51,7 +51,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running master. It assembles and owns the Raft replica, the leader loop, and the API server and an extension. Thread-safe.
+ * A running master. It assembles and owns the Raft replica, the leader loop, and the API server and an extension.
+ * Thread-safe.
  */
 public final class Master implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Master.class);
@@ -193,7 +194,9 @@ public final class Master implements AutoCloseable {
         return currentLeadership;
     }
 
-    /** Returns {@code service} with each of its calls replaced by the call of the same name in {@code calls}, if any. */
+    /**
+     * Returns {@code service} with each of its calls replaced by the call of the same name in {@code calls}, if any.
+     */
     private static BindableService withCalls(BindableService service, List<ServerMethodDefinition<?, ?>> calls) {
         ServerServiceDefinition own = service.bindService();
         ServerServiceDefinition.Builder merged = ServerServiceDefinition.builder(own.getServiceDescriptor());
@@ -282,7 +285,9 @@ public final class Master implements AutoCloseable {
         }
     }
 
-    /** Closes and removes the components of a master or of an extension, the last started first. Failures are logged. */
+    /**
+     * Closes and removes the components of a master or of an extension, the last started first. Failures are logged.
+     */
     public static void closeAll(Deque<AutoCloseable> parts) {
         while (!parts.isEmpty()) {
             try {

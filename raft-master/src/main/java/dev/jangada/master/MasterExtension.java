@@ -23,7 +23,10 @@ public interface MasterExtension extends AutoCloseable {
         return List.of();
     }
 
-    /** Called once the API port is open, before the leader loop starts. If it throws, the master closes this extension and does not start. */
+    /**
+     * Called once the API port is open, before the leader loop starts. If it throws, the master closes this extension
+     * and does not start.
+     */
     default void start() throws MasterStartException {}
 
     /** Called on the leader loop after a batch of this leader was applied. It must be fast and must not block. */

@@ -102,10 +102,10 @@ record DataPortAddress(InetSocketAddress bind, String advertisedHost) {
                 .findFirst()
                 .map(master -> ", but the master at " + master.getHostAddress() + " is on another host. ");
         if (bind.getAddress().isLoopbackAddress()) {
-            return remote.map(
-                    master -> "The worker would listen on the loopback address "
-                            + bind.getAddress().getHostAddress() + master
-                            + "Leave out --listen-host and --advertised-host, or set them to an address that other hosts can reach.");
+            return remote.map(master -> "The worker would listen on the loopback address "
+                    + bind.getAddress().getHostAddress() + master
+                    + "Leave out --listen-host and --advertised-host, or set them to an address that other"
+                    + " hosts can reach.");
         }
         if (advertised.filter(InetAddress::isLoopbackAddress).isPresent()) {
             return remote.map(master -> "The worker would advertise the loopback address " + advertisedHost + master

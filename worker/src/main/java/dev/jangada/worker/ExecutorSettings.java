@@ -80,7 +80,10 @@ public record ExecutorSettings(
         return Math.max(MIN_DEFAULT_MEBIBYTES, Math.min(MAX_DEFAULT_MEBIBYTES, share));
     }
 
-    /** Returns settings for running attempts in this process, with the smallest default heap for each slot if it has that much. */
+    /**
+     * Returns settings for running attempts in this process, with the smallest default heap for each slot if it has
+     * that much.
+     */
     public static ExecutorSettings ownProcess(int slots) {
         return new ExecutorSettings(
                 ExecutorKind.IN_PROCESS,

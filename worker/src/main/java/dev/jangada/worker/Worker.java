@@ -225,7 +225,8 @@ public final class Worker implements AutoCloseable {
         CompletableFuture<Void> drained = session.drain();
         if (!waitFor(drained, configuration.drainGrace())) {
             LOG.warn(
-                    "worker {}: the grace period has ended; releasing the running attempts. Outputs that are not stored yet are computed again unless it restarts soon:"
+                    "worker {}: the grace period has ended; releasing the running attempts. Outputs that are not"
+                            + " stored yet are computed again unless it restarts soon:"
                             + " raise --drain-grace if tasks or uploads need longer",
                     configuration.id());
             session.releaseAll();

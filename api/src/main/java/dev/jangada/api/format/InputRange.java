@@ -11,12 +11,13 @@ import java.io.InputStream;
  * {@link #start()}, and reads past {@link #end()} to complete its last record. It may read any part of the file, such
  * as a header or a footer.
  *
- * <p>Row formats such as CSV use {@link #openStream}, which also decompresses the file. Columnar formats such as Parquet
- * use {@link #read}, which returns the stored bytes. A compressed file has one range, which starts at 0 and
+ * <p>Row formats such as CSV use {@link #openStream}, which also decompresses the file. Columnar formats such as
+ * Parquet use {@link #read}, which returns the stored bytes. A compressed file has one range, which starts at 0 and
  * ends at {@link Long#MAX_VALUE}, unless the format is split into {@link Splitting#LINES}.
  *
  * <p>The framework implements this interface. If a read fails, or the file changes while the job runs, the task fails
- * even if the format catches the exception, unless it can {@link #ignore} it. A range is not thread-safe, and is valid until its reader is closed.
+ * even if the format catches the exception, unless it can {@link #ignore} it. A range is not thread-safe, and is valid
+ * until its reader is closed.
  */
 @Experimental
 public interface InputRange {
@@ -57,7 +58,9 @@ public interface InputRange {
      */
     long firstLineNumber();
 
-    /** {@return the result of the format's {@linkplain ReadFormat#survey survey}, or an empty string if there was none} */
+    /**
+     * {@return the result of the format's {@linkplain ReadFormat#survey survey}, or an empty string if there was none}
+     */
     default String survey() {
         return "";
     }
@@ -99,9 +102,9 @@ public interface InputRange {
     default void willRead(long from, long to) throws IOException {}
 
     /**
-     * Declares that the format has dealt with a corrupt or truncated compressed stream, so that it does not fail the task. The
-     * format must not read further from that stream. Any other failure of a read, and a change of the file, still fails the
-     * task. If a bzip2 file is split, several of its ranges may meet the same damage.
+     * Declares that the format has dealt with a corrupt or truncated compressed stream, so that it does not fail the
+     * task. The format must not read further from that stream. Any other failure of a read, and a change of the file,
+     * still fails the task. If a bzip2 file is split, several of its ranges may meet the same damage.
      *
      * @param damage the exception that {@link #openStream} or its stream has thrown, or one that is caused by it
      */

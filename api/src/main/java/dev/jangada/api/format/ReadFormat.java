@@ -15,8 +15,8 @@ import java.util.Optional;
  * }</pre>
  *
  * <p>The framework lists the input files, divides them into {@linkplain InputRange ranges}, and calls {@link #open} for
- * each range. It may read a range more than once, to sample keys or to retry a task, and each reading must give the same
- * records in the same order. A format must be immutable; keep all state in the {@link Reader}.
+ * each range. It may read a range more than once, to sample keys or to retry a task, and each reading must give the
+ * same records in the same order. A format must be immutable; keep all state in the {@link Reader}.
  *
  * @param <T> the class of the records
  */
@@ -24,8 +24,8 @@ import java.util.Optional;
 public interface ReadFormat<T> {
 
     /**
-     * Returns a short name for messages, such as {@code csv}. Workers compare it to check that they run the same job, so
-     * it must be the same in every process. Include options that change the records, as in {@code fixed(100)}.
+     * Returns a short name for messages, such as {@code csv}. Workers compare it to check that they run the same job,
+     * so it must be the same in every process. Include options that change the records, as in {@code fixed(100)}.
      *
      * @return the name of the format
      */
@@ -46,8 +46,8 @@ public interface ReadFormat<T> {
     Splitting splitting();
 
     /**
-     * Returns whether readers drop records that do not satisfy a condition. The planner then expects fewer records when it
-     * decides which side of a join to measure first. The answer affects only the speed and the order of a join.
+     * Returns whether readers drop records that do not satisfy a condition. The planner then expects fewer records when
+     * it decides which side of a join to measure first. The answer affects only the speed and the order of a join.
      *
      * @return true if the format filters its records; false by default
      */
@@ -69,8 +69,8 @@ public interface ReadFormat<T> {
     }
 
     /**
-     * Chooses the files to read from those that the inputs contain. The framework calls this once, while it plans the job.
-     * A format can thereby skip files by their directory, or refuse an empty file.
+     * Chooses the files to read from those that the inputs contain. The framework calls this once, while it plans the
+     * job. A format can thereby skip files by their directory, or refuse an empty file.
      *
      * @param files the files in input order
      * @return the files to read, in the same order; all of them by default
@@ -81,8 +81,8 @@ public interface ReadFormat<T> {
     }
 
     /**
-     * Starts a survey, with which a format decides something once for the whole input. The framework runs it while it plans
-     * the job, and gives its result to all readers as {@link InputRange#survey()}.
+     * Starts a survey, with which a format decides something once for the whole input. The framework runs it while it
+     * plans the job, and gives its result to all readers as {@link InputRange#survey()}.
      *
      * @param files the {@linkplain #select selected} files
      * @return a new survey, or empty (the default)
@@ -114,8 +114,8 @@ public interface ReadFormat<T> {
     }
 
     /**
-     * Returns whether a reader reads its range from start to end. If so, an object store fetches the range with one request.
-     * A columnar format returns false, and then only the bytes that it asks for are transferred.
+     * Returns whether a reader reads its range from start to end. If so, an object store fetches the range with one
+     * request. A columnar format returns false, and then only the bytes that it asks for are transferred.
      *
      * @param fileName the name of the file
      * @return true by default
@@ -145,9 +145,9 @@ public interface ReadFormat<T> {
     /**
      * A cursor over the records of one range. One thread at a time uses it.
      *
-     * <p>Finding a record and parsing it are separate calls. A failure in {@link #next()} means that the file is corrupt,
-     * and fails the task. A failure in {@link #record()} means that one record is bad, and {@code --skip-records} can skip
-     * that record.
+     * <p>Finding a record and parsing it are separate calls. A failure in {@link #next()} means that the file is
+     * corrupt, and fails the task. A failure in {@link #record()} means that one record is bad, and
+     * {@code --skip-records} can skip that record.
      *
      * @param <T> the class of the records
      */

@@ -3,8 +3,8 @@ package dev.jangada.api.format;
 import dev.jangada.api.annotation.Experimental;
 
 /**
- * Says what happens to the bad records that a {@link ReadFormat} leaves out. The framework reads the same files a second
- * time with {@code source}, writes its records to the named output, and counts them in the counter
+ * Says what happens to the bad records that a {@link ReadFormat} leaves out. The framework reads the same files a
+ * second time with {@code source}, writes its records to the named output, and counts them in the counter
  * {@code rejected.NAME}.
  *
  * @param <B> the class that describes a bad record

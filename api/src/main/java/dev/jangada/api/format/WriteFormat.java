@@ -16,9 +16,9 @@ import java.util.Optional;
  * }</pre>
  *
  * <p>Each task of the job's last step writes one part file, even if it has no records. The framework names the parts,
- * discards those of failed attempts, and publishes the others atomically. If the extension is {@code .csv}, {@code .tsv},
- * {@code .json}, {@code .parquet} or {@code .avro}, a part without records is published only as the single part of an empty
- * output. A format must be immutable; keep all state in the {@link Writer}.
+ * discards those of failed attempts, and publishes the others atomically. If the extension is {@code .csv},
+ * {@code .tsv}, {@code .json}, {@code .parquet} or {@code .avro}, a part without records is published only as the
+ * single part of an empty output. A format must be immutable; keep all state in the {@link Writer}.
  *
  * @param <T> the class of the records
  */
@@ -26,8 +26,8 @@ import java.util.Optional;
 public interface WriteFormat<T> {
 
     /**
-     * Returns a short name for messages, such as {@code csv}. Workers compare it to check that they run the same job, so
-     * it must be the same in every process.
+     * Returns a short name for messages, such as {@code csv}. Workers compare it to check that they run the same job,
+     * so it must be the same in every process.
      *
      * @return the name of the format
      */
@@ -42,8 +42,8 @@ public interface WriteFormat<T> {
     String extension();
 
     /**
-     * Checks that this format can store records of a type. The framework calls this while the job is defined, so that the
-     * job is refused before it starts. The default does nothing.
+     * Checks that this format can store records of a type. The framework calls this while the job is defined, so that
+     * the job is refused before it starts. The default does nothing.
      *
      * @param type the type of the records
      * @throws dev.jangada.api.error.JobDefinitionException if the format cannot store them
@@ -51,8 +51,8 @@ public interface WriteFormat<T> {
     default void check(Type<T> type) {}
 
     /**
-     * Returns a function that chooses a subdirectory of the output for each record. The framework then groups the records by
-     * directory, which needs a shuffle, and writes one file into each.
+     * Returns a function that chooses a subdirectory of the output for each record. The framework then groups the
+     * records by directory, which needs a shuffle, and writes one file into each.
      *
      * @param type the type of the records
      * @return a function that returns a relative path such as {@code country=BR/year=2026}, or empty (the default)
@@ -62,8 +62,8 @@ public interface WriteFormat<T> {
     }
 
     /**
-     * Returns this format without its {@link #directories}, so that a file has all columns. A table without records has no
-     * subdirectories, and consists of one empty file in this format.
+     * Returns this format without its {@link #directories}, so that a file has all columns. A table without records has
+     * no subdirectories, and consists of one empty file in this format.
      *
      * @return the changed format; by default, this one
      */
@@ -109,8 +109,8 @@ public interface WriteFormat<T> {
         void write(T record) throws IOException;
 
         /**
-         * Returns the number of rows that a record stands for. The manifest and the counter of output records add up these
-         * numbers, and a part without rows counts as a part without records. It is called after {@link #write}.
+         * Returns the number of rows that a record stands for. The manifest and the counter of output records add up
+         * these numbers, and a part without rows counts as a part without records. It is called after {@link #write}.
          *
          * @param record the record that was just written
          * @return the number of rows, at least 0; by default, 1
@@ -120,8 +120,8 @@ public interface WriteFormat<T> {
         }
 
         /**
-         * Completes the file: writes buffered records and any footer, and releases resources. It is called exactly once.
-         * After a failure it is called too, and the file is then discarded. The default does nothing.
+         * Completes the file: writes buffered records and any footer, and releases resources. It is called exactly
+         * once. After a failure it is called too, and the file is then discarded. The default does nothing.
          *
          * @throws IOException if the storage fails
          */

@@ -4,8 +4,8 @@ import dev.jangada.api.type.Type;
 import java.util.Optional;
 
 /**
- * A user-defined aggregate. Each task adds its values to an <i>accumulator</i> for each key. The accumulators are shuffled
- * and merged, and the last one is turned into the result.
+ * A user-defined aggregate. Each task adds its values to an <i>accumulator</i> for each key. The accumulators are
+ * shuffled and merged, and the last one is turned into the result.
  *
  * <pre>{@code
  * final class DistinctCount implements AggregateFunction<String, Set<String>, Long> {
@@ -21,8 +21,8 @@ import java.util.Optional;
  * thread uses an instance. An accumulator must fit in memory, together with those of up to 16,384 other keys.
  *
  * @param <T> the class of the values
- * @param <A> the class of the accumulators: one that {@link Type#of} supports, or a {@code List}, {@code Set}, {@code Map}
- *     or {@code Optional} of such classes
+ * @param <A> the class of the accumulators: one that {@link Type#of} supports, or a {@code List}, {@code Set},
+ *     {@code Map} or {@code Optional} of such classes
  * @param <R> the class of the result
  */
 public interface AggregateFunction<T, A, R> {

@@ -5,8 +5,8 @@ import java.io.Serializable;
 /**
  * Computes one result from two arguments, such as a key and a value, or two joined values.
  *
- * <p>A function is never serialized, so it may capture any object. The interface extends {@link Serializable} only because
- * the compiler then records the class of a lambda's result.
+ * <p>A function is never serialized, so it may capture any object. The interface extends {@link Serializable} only
+ * because the compiler then records the class of a lambda's result.
  *
  * @param <A> the type of the first argument
  * @param <B> the type of the second argument

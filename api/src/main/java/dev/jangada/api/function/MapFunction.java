@@ -5,8 +5,8 @@ import java.io.Serializable;
 /**
  * Transforms each input record into one output record.
  *
- * <p>A function is never serialized, so it may capture any object. The interface extends {@link Serializable} only because
- * the compiler then records the class of a lambda's result.
+ * <p>A function is never serialized, so it may capture any object. The interface extends {@link Serializable} only
+ * because the compiler then records the class of a lambda's result.
  *
  * @param <T> the input type
  * @param <R> the result type

@@ -2,8 +2,8 @@ package dev.jangada.api.function;
 
 /**
  * Merges two values into one, as {@code Long::sum} does. The function must be associative: {@code merge(merge(a,
- * b), c)} must equal {@code merge(a, merge(b, c))}. Each task checks this with additional calls on a few values, and fails
- * the job if the numbers in the results differ by more than rounding.
+ * b), c)} must equal {@code merge(a, merge(b, c))}. Each task checks this with additional calls on a few values, and
+ * fails the job if the numbers in the results differ by more than rounding.
  *
  * @param <V> the value type
  */

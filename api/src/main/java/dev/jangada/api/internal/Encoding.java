@@ -27,7 +27,10 @@ public final class Encoding {
         return Utf8.wrap(bytes.bytes(), 0, bytes.length());
     }
 
-    /** Returns whether a type is known to have no decimals. As keys, its values then lose nothing but the sign of a zero. */
+    /**
+     * Returns whether a type is known to have no decimals. As keys, its values then lose nothing but the sign of a
+     * zero.
+     */
     public static boolean lacksDecimals(Type<?> type) {
         try {
             return !Schema.of(type).contains(Set.of(Schema.Primitive.DECIMAL));

@@ -109,7 +109,9 @@ public final class EngineAccess {
         return line.columns();
     }
 
-    /** Returns a function like {@link RecordType#construct} that does not check its values. It does not keep the array. */
+    /**
+     * Returns a function like {@link RecordType#construct} that does not check its values. It does not keep the array.
+     */
     public static Function<Object[], Object> uncheckedConstructor(RecordType<?> type) {
         return codec(type)::constructUnchecked;
     }

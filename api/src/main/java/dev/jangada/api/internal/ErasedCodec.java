@@ -66,7 +66,9 @@ final class ErasedCodec implements FieldCodec {
 
     private final Map<HashedBytes, FieldCodec> byName = new ConcurrentHashMap<>();
 
-    /** The bytes before the values of a class, their codec, and their type if they must be checked for trailing zeros. */
+    /**
+     * The bytes before the values of a class, their codec, and their type if they must be checked for trailing zeros.
+     */
     private record Tagged(
             Utf8 tag, FieldCodec codec, @Nullable Type<Object> checked) {}
 

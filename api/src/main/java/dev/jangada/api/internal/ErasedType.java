@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The type of values whose class is generic or is not known when the job is defined. Each value is encoded together with
- * its class. All instances have the same encoding. Thread-safe.
+ * The type of values whose class is generic or is not known when the job is defined. Each value is encoded together
+ * with its class. All instances have the same encoding. Thread-safe.
  */
 public final class ErasedType implements Type<Object> {
     private final java.lang.reflect.Type declared;
@@ -41,8 +41,8 @@ public final class ErasedType implements Type<Object> {
     }
 
     /**
-     * Returns the type of keys that the job sees again. Keeping the form of a key slows a grouping down, so that is done only
-     * if the declaration shows a decimal. Otherwise, the type refuses a decimal that would change.
+     * Returns the type of keys that the job sees again. Keeping the form of a key slows a grouping down, so that is
+     * done only if the declaration shows a decimal. Otherwise, the type refuses a decimal that would change.
      */
     public Type<Object> asStoredKey() {
         return keyType == this || declared.getTypeName().contains("java.math.BigDecimal")
@@ -69,15 +69,17 @@ public final class ErasedType implements Type<Object> {
                     destination + " needs the classes of its columns, but " + origin + " creates the generic record "
                             + generic.getSimpleName() + ": map it to a record without type parameters");
         }
-        return new JobDefinitionException(
-                destination + " needs the class of its records, but " + origin
-                        + (declared == Object.class
-                                ? " does not say it: import dev.jangada.api.type.Type, and add .returns(Type.of(YourClass.class))"
-                                        + " after that call. On pairs, add .returns(Type.of(YourKey.class), Type.of(YourValue.class))"
-                                : " creates a " + declared.getTypeName() + ": make that a component of a record"
-                                        + (declared == Optional.class
-                                                ? ", or use a method reference such as Order::email"
-                                                : ", or turn the elements of a list into records with flatMap or flatMapGroups")));
+        return new JobDefinitionException(destination + " needs the class of its records, but " + origin
+                + (declared == Object.class
+                        ? " does not say it: import dev.jangada.api.type.Type, and add"
+                                + " .returns(Type.of(YourClass.class))"
+                                + " after that call. On pairs, add .returns(Type.of(YourKey.class),"
+                                + " Type.of(YourValue.class))"
+                        : " creates a " + declared.getTypeName() + ": make that a component of a record"
+                                + (declared == Optional.class
+                                        ? ", or use a method reference such as Order::email"
+                                        : ", or turn the elements of a list into records with flatMap or"
+                                                + " flatMapGroups")));
     }
 
     @Override

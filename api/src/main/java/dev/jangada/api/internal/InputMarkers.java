@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the names which show that the visible files of a directory are not its content. A table format keeps deleted rows
- * in visible files, and an unfinished copy lacks rows. A slash separates the names in a path, and ends the path of a
- * directory. Owned by the thread that lists one input.
+ * Finds the names which show that the visible files of a directory are not its content. A table format keeps deleted
+ * rows in visible files, and an unfinished copy lacks rows. A slash separates the names in a path, and ends the path of
+ * a directory. Owned by the thread that lists one input.
  */
 public final class InputMarkers {
 
@@ -38,14 +38,16 @@ public final class InputMarkers {
             Map.entry("transactional Hive", "(?:(?:delete_)?delta_[0-9]{7,}_[0-9]{7,}|base_[0-9]{7})(?:_v?[0-9]+)*/"),
             Map.entry("DuckLake", "ducklake-[0-9a-f-]{36}(?:-delete)?\\.parquet$"));
 
-    /** Group N matches the table format N. The last group matches the directories of a job or a copy that is running. */
+    /**
+     * Group N matches the table format N. The last group matches the directories of a job or a copy that is running.
+     */
     private static final Pattern DIRECTORY = Pattern.compile("(?<![^/])(?:("
             + String.join(")|(", TABLES.stream().map(Map.Entry::getValue).toList())
             + ")|((?:_temporary|__magic[^/]*|\\.~tmp~)/))");
 
     /**
-     * The names of files that are being written. The first group that matches is the final name. The temporary name of rsync
-     * ends with six random characters, which a name such as {@code .env.sample} is unlikely to be.
+     * The names of files that are being written. The first group that matches is the final name. The temporary name of
+     * rsync ends with six random characters, which a name such as {@code .env.sample} is unlikely to be.
      */
     private static final Pattern UNFINISHED = Pattern.compile(
             "(.+?)(?:\\._COPYING_|\\.crdownload|\\.part|(?:\\.[0-9a-f]{8})?\\.partial|\\.filepart|\\.aria2|_\\.gstmp)"
@@ -70,7 +72,9 @@ public final class InputMarkers {
         return name.equals("metadata") || name.equals("snapshot");
     }
 
-    /** Returns whether a directory of this name may be a marker. A listing need not ask for the type of other entries. */
+    /**
+     * Returns whether a directory of this name may be a marker. A listing need not ask for the type of other entries.
+     */
     public static boolean mayBeDirectory(String name) {
         return needsEntries(name) || DIRECTORY.matcher(name + "/").matches();
     }
@@ -102,8 +106,9 @@ public final class InputMarkers {
     }
 
     /**
-     * Returns the directories in and above the directory of an input that would be markers. The search ends at the first
-     * directory that is not a partition, unless the files are columnar: some formats name the directories of those freely.
+     * Returns the directories in and above the directory of an input that would be markers. The search ends at the
+     * first directory that is not a partition, unless the files are columnar: some formats name the directories of
+     * those freely.
      *
      * @param directory the path from the root, without a leading slash
      * @param files the files of the input
@@ -154,7 +159,8 @@ public final class InputMarkers {
                         + TABLES.get(i).getKey() + ", as "
                         + PrintableText.ofLine(shown)
                         + " shows. Only the table's metadata says which files and rows are"
-                        + " current, and Jangada does not read it: export the table to plain files with a program that does.";
+                        + " current, and Jangada does not read it: export the table to plain files with a"
+                        + " program that does.";
             }
         }
         return unfinished(shown);
@@ -162,6 +168,7 @@ public final class InputMarkers {
 
     private String unfinished(String path) {
         return "The input " + input + " is incomplete: " + PrintableText.ofLine(path)
-                + " belongs to an unfinished copy, download or job. Wait until that has finished, or else remove or rename it.";
+                + " belongs to an unfinished copy, download or job. Wait until that has finished, or else remove"
+                + " or rename it.";
     }
 }

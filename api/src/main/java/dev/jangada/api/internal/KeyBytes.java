@@ -81,7 +81,9 @@ public final class KeyBytes {
         return word;
     }
 
-    /** Returns whether two ranges of the same length are equal. For a short key, this is faster than the JDK's method. */
+    /**
+     * Returns whether two ranges of the same length are equal. For a short key, this is faster than the JDK's method.
+     */
     public static boolean areEqual(byte[] left, int leftOffset, byte[] right, int rightOffset, int length) {
         return length <= Long.BYTES
                 ? word(left, leftOffset, length) == word(right, rightOffset, length)

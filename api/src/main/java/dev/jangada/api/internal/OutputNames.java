@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
 
 /** Validates the names of a job's named outputs. A name may come from the data, and it becomes a directory name. */
 public final class OutputNames {
-    /** The only output that may exist beside an unnamed one. Readers of that output skip it because of its underscore. */
+    /**
+     * The only output that may exist beside an unnamed one. Readers of that output skip it because of its underscore.
+     */
     public static final String REJECTS = "_rejects";
 
     /** The maximum length of a file name on common file systems. */
@@ -29,7 +31,10 @@ public final class OutputNames {
     /** The maximum number of levels of an output's path: its name, and the directories that its format chooses. */
     private static final int MAX_LEVELS = 16;
 
-    /** Like {@link #problem}, for a relative path whose names are separated by slashes. It may start in {@link #REJECTS}. */
+    /**
+     * Like {@link #problem}, for a relative path whose names are separated by slashes. It may start in
+     * {@link #REJECTS}.
+     */
     public static Optional<String> pathProblem(String path) {
         String[] names = path.split("/", -1);
         int first = names[0].equals(REJECTS) ? 1 : 0;

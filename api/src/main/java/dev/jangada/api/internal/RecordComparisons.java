@@ -28,8 +28,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Refuses a record whose own {@code equals} or {@code compareTo} disagrees with its encoding, which is all that the engine
- * compares. It calls these methods on examples, so a method that agrees is never refused. Thread-safe.
+ * Refuses a record whose own {@code equals} or {@code compareTo} disagrees with its encoding, which is all that the
+ * engine compares. It calls these methods on examples, so a method that agrees is never refused. Thread-safe.
  */
 public final class RecordComparisons {
     /** Bounds the pairs that are compared. */
@@ -100,10 +100,14 @@ public final class RecordComparisons {
                             Check.RECORD_COMPARISON,
                             "record " + record.getName()
                                     + (isSorted
-                                            ? " has its own compareTo, but Jangada orders records by their components, from the first to the last: sort by"
-                                                    + " the components, as in orderBy(by -> by.desc(...).asc(...)) or top(n, key)"
-                                            : " has its own equals, but Jangada compares keys by all their components: use what equals compares as"
-                                                    + " the key, as in keyBy(User::id).first(), or normalize the components in the constructor"));
+                                            ? " has its own compareTo, but Jangada orders records by their"
+                                                    + " components, from the first to the last: sort by"
+                                                    + " the components, as in orderBy(by -> by.desc(...).asc(...))"
+                                                    + " or top(n, key)"
+                                            : " has its own equals, but Jangada compares keys by all their"
+                                                    + " components: use what equals compares as"
+                                                    + " the key, as in keyBy(User::id).first(), or normalize the"
+                                                    + " components in the constructor"));
                 }
             }
         }

@@ -5,12 +5,13 @@ import dev.jangada.api.text.Utf8;
 import java.nio.file.Path;
 
 /**
- * What a planning attempt or a task provides to a {@link StagedOperator}. Only the thread of the attempt may use it, except where a
- * method says otherwise. Its exceptions tell the cluster what it has to repair, so the attempt fails even if the operator catches one.
+ * What a planning attempt or a task provides to a {@link StagedOperator}. Only the thread of the attempt may use it,
+ * except where a method says otherwise. Its exceptions tell the cluster what it has to repair, so the attempt fails
+ * even if the operator catches one.
  *
- * <p>A <i>result</i> is the output of an earlier stage, and has the number of that stage. It has one <i>part</i> for each task, and each
- * part has the same partitions. An input data set is a result too, with the number {@link StagedOperator#resultOfInput}. It has one
- * partition, with a block for each record.
+ * <p>A <i>result</i> is the output of an earlier stage, and has the number of that stage. It has one <i>part</i> for
+ * each task, and each part has the same partitions. An input data set is a result too, with the number
+ * {@link StagedOperator#resultOfInput}. It has one partition, with a block for each record.
  */
 @Experimental
 public interface StageContext {

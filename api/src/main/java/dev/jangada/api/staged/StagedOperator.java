@@ -4,12 +4,13 @@ import dev.jangada.api.annotation.Experimental;
 import java.util.List;
 
 /**
- * An operator that runs as a sequence of <i>stages</i>, and plans each one after the one before it has finished. The stages are
- * numbered from 0. Their tasks exchange blocks of bytes, and those of the last stage emit the operator's records.
+ * An operator that runs as a sequence of <i>stages</i>, and plans each one after the one before it has finished. The
+ * stages are numbered from 0. Their tasks exchange blocks of bytes, and those of the last stage emit the operator's
+ * records.
  *
- * <p>Every planning attempt and every task calls {@code define} again, and so gets its own instance. A field therefore does not
- * carry a value from {@link #plan} to a task, or from one stage to the next. The bytes of the plan and of the {@linkplain
- * StagePlan#passing state} do. The job fails if {@code plan} changes a field that the tasks only read.
+ * <p>Every planning attempt and every task calls {@code define} again, and so gets its own instance. A field therefore
+ * does not carry a value from {@link #plan} to a task, or from one stage to the next. The bytes of the plan and of the
+ * {@linkplain StagePlan#passing state} do. The job fails if {@code plan} changes a field that the tasks only read.
  *
  * <p>Any attempt can be repeated on another worker, and must then give the same result. {@code LocalRun} checks that.
  *

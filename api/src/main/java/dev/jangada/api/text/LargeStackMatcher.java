@@ -42,7 +42,8 @@ final class LargeStackMatcher {
             throw new JobDefinitionException(
                     "the pattern '" + PrintableText.ofLine(pattern.pattern()) + "' exhausts the stack on a text of "
                             + text.length()
-                            + " characters, because Java recurses for each repetition of a group: use a character class,"
+                            + " characters, because Java recurses for each repetition of a group: use a"
+                            + " character class,"
                             + " such as [ab]* instead of (a|b)*, or a possessive quantifier, such as (a|b)*+",
                     e);
         }

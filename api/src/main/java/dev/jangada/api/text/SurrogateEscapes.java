@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 /**
  * Represents invalid UTF-8 bytes as unpaired surrogates, which never occur in valid text (PEP 383, "surrogateescape").
  *
- * <p>The JDK maps all invalid bytes to one character, so different names in a Latin-1 file would silently become one key.
- * Encoding rejects unpaired surrogates, so a job fails only if it emits or writes such a string. Throwing in
+ * <p>The JDK maps all invalid bytes to one character, so different names in a Latin-1 file would silently become one
+ * key. Encoding rejects unpaired surrogates, so a job fails only if it emits or writes such a string. Throwing in
  * {@code toString()} would also fail a job over a bad byte in a field that it never uses.
  */
 final class SurrogateEscapes {

@@ -8,10 +8,11 @@ import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The type of {@link BigDecimal}. A value keeps its scale. A key loses its trailing zeros, so that 1.0 and 1.00 are one key.
+ * The type of {@link BigDecimal}. A value keeps its scale. A key loses its trailing zeros, so that 1.0 and 1.00 are one
+ * key.
  *
- * <p>The encoding starts with a byte for the sign. A number other than zero continues with its magnitude: the position of
- * the decimal point in two bytes, the significant digits in pairs, and a terminator. The bytes of the magnitude are
+ * <p>The encoding starts with a byte for the sign. A number other than zero continues with its magnitude: the position
+ * of the decimal point in two bytes, the significant digits in pairs, and a terminator. The bytes of the magnitude are
  * inverted for a negative number. The last two bytes are the scale. Offsets keep 0x00 out of usual encodings, so that
  * records need not escape them.
  */

@@ -17,9 +17,9 @@ import java.util.Map;
  * List<JsonValue> tags = post.tags().kind() == JsonValue.Kind.ARRAY ? post.tags().elements() : List.of(post.tags());
  * }</pre>
  *
- * <p>A value is its compact text, which {@link #toString()} returns. That text has no white space and no needless escapes.
- * It keeps the order of members and the digits of numbers. Values are compared by this text, so {@code 1} and {@code 1.0}
- * differ. JSON files hold the value itself. CSV, Parquet and Avro files hold its text.
+ * <p>A value is its compact text, which {@link #toString()} returns. That text has no white space and no needless
+ * escapes. It keeps the order of members and the digits of numbers. Values are compared by this text, so {@code 1} and
+ * {@code 1.0} differ. JSON files hold the value itself. CSV, Parquet and Avro files hold its text.
  *
  * <p>A value is immutable and thread-safe.
  */

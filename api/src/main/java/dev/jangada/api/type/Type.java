@@ -11,7 +11,8 @@ import dev.jangada.api.text.Utf8;
  * <p>Use the constants of this interface, or {@link #of} for any supported class:
  *
  * <pre>{@code
- * job.read(Tsv.of(Visit.class)).flatMapToPairs(Type.STRING, Type.of(Visit.class), (visit, out) -> out.emit(visit.url(), visit));
+ * job.read(Tsv.of(Visit.class))
+ *         .flatMapToPairs(Type.STRING, Type.of(Visit.class), (visit, out) -> out.emit(visit.url(), visit));
  * }</pre>
  *
  * <h2>Custom types</h2>
@@ -88,8 +89,9 @@ public interface Type<T> {
 
     /**
      * Returns the type that encodes these values when they are keys. It differs from this type only if values that are
-     * equal as keys have different encodings. That is the case for decimals: as values, 1.0 and 1.00 keep their scales, and
-     * as keys, both become 1. Likewise, -0.0 becomes 0.0. The two types have the same name, and each decodes the encodings of the other.
+     * equal as keys have different encodings. That is the case for decimals: as values, 1.0 and 1.00 keep their scales,
+     * and as keys, both become 1. Likewise, -0.0 becomes 0.0. The two types have the same name, and each decodes the
+     * encodings of the other.
      *
      * @return the type of keys, which is the same instance for each call; by default, this type
      */

@@ -43,7 +43,8 @@ final class TypeDerivation {
                     + ": use a data class of your own, and mark it with @JvmRecord");
         }
         throw new JobDefinitionException("there is no type for " + valueClass.getTypeName()
-                + ": make it a record, whose components may also be Lists, Maps and Optionals, or use an enum or one of "
+                + ": make it a record, whose components may also be Lists, Maps and Optionals, or use an"
+                + " enum or one of "
                 + primitiveNames());
     }
 

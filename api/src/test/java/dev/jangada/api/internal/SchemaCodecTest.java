@@ -31,8 +31,9 @@ class SchemaCodecTest {
         Visit visit =
                 new Visit(new Inner("a\0b", -1), Kind.IMAGE, Instant.EPOCH, Optional.empty(), true, List.of("x", "y"));
         Utf8 encoded = Encoding.encode(Type.of(Visit.class), visit);
-        SchemaCodec schema = SchemaCodec.parse(
-                "record(who:record(name:string,number:int),kind:enum(PAGE,IMAGE),time:instant,seconds:optional(double),isNew:boolean,tags:list(string))");
+        SchemaCodec schema =
+                SchemaCodec.parse("record(who:record(name:string,number:int),kind:enum(PAGE,IMAGE),time:instant,"
+                        + "seconds:optional(double),isNew:boolean,tags:list(string))");
 
         assertThat(SchemaCodec.of(Type.of(Visit.class))).isEqualTo(schema);
         assertThat(schema.render(encoded)).hasToString("a\0b\t-1\tIMAGE\t1970-01-01T00:00:00Z\t\ttrue\tx\ty");

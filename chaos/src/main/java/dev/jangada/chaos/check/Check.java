@@ -21,7 +21,8 @@ public enum Check {
     /** A fault costs work only on the workers that it touched. */
     COST_IS_EXPLAINED(
             'I',
-            "only a worker that a fault touched is lost, and a pause or restart of up to 10 s repeats no finished task"),
+            "only a worker that a fault touched is lost, and a pause or restart of up to 10 s repeats no"
+                    + " finished task"),
     /** Jobs make progress during a fault. */
     JOBS_PROGRESS('J', "jobs make progress while a majority of the masters and one worker are usable");
 

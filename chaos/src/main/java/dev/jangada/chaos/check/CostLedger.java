@@ -13,8 +13,8 @@ import java.util.Set;
  * of up to 10 s explains no repeated task. Each loss is charged
  * to the latest fault that explains it. Used by one thread.
  *
- * <p>Times are measured on the observer's monotonic clock, from any origin. The cluster's own times are not used, because
- * some faults set its clocks.
+ * <p>Times are measured on the observer's monotonic clock, from any origin. The cluster's own times are not used,
+ * because some faults set its clocks.
  */
 public final class CostLedger {
     /**
@@ -103,8 +103,9 @@ public final class CostLedger {
      * Charges a loss to the fault that explains it, or reports a violation. An overload of the machine can explain a
      * fence, but never the loss of finished work.
      *
-     * @param notBefore the earliest time of its cause. For a fence, that is when it was last known not to have happened.
-     *     For finished work, it is when the job was last known not to exist, since damage may be found long after a fault
+     * @param notBefore the earliest time of its cause. For a fence, that is when it was last known not to have
+     *     happened. For finished work, it is when the job was last known not to exist, since damage may be found long
+     *     after a fault
      */
     public void charge(Loss loss, Duration notBefore) {
         for (int i = accounts.size() - 1; i >= 0 && !accounts.get(i).isOverAt(notBefore); i--) {

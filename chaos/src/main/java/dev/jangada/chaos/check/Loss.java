@@ -2,9 +2,9 @@ package dev.jangada.chaos.check;
 
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.Cause;
-import dev.jangada.core.report.Failure;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.report.Failure;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.protocol.v1.EventInfo;

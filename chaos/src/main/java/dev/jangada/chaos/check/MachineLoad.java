@@ -15,11 +15,11 @@ import java.util.function.LongSupplier;
  * Measures when the machine itself is overloaded, so that the checks do not blame a fault for it. Thread-safe.
  *
  * <p>A thread that no fault touches sleeps and computes in turn. The time that a round takes beyond its sleep and its
- * CPU time is a stall. Sleeping alone would not do: the kernel wakes a sleeper on time even while it starves the threads
- * that compute. The CPU use of the machine would not do either, because a chaos run keeps a small machine busy.
+ * CPU time is a stall. Sleeping alone would not do: the kernel wakes a sleeper on time even while it starves the
+ * threads that compute. The CPU use of the machine would not do either, because a chaos run keeps a small machine busy.
  *
- * <p>The kernel shares the cores among control groups, so it may starve the nodes in containers and spare that thread. The
- * machine is therefore also overloaded while several nodes are starved. No fault takes CPU time from more than one.
+ * <p>The kernel shares the cores among control groups, so it may starve the nodes in containers and spare that thread.
+ * The machine is therefore also overloaded while several nodes are starved. No fault takes CPU time from more than one.
  */
 public final class MachineLoad implements AutoCloseable {
     /**

@@ -243,7 +243,9 @@ public final class ContainerCluster extends MultiHostTarget {
         return false;
     }
 
-    /** Enters the container's network namespace from the host, so the container needs neither iptables nor privileges. */
+    /**
+     * Enters the container's network namespace from the host, so the container needs neither iptables nor privileges.
+     */
     private String iptables(String node, String arguments) throws IOException {
         long pid = engine.pid(container(node));
         if (pid <= 0) {

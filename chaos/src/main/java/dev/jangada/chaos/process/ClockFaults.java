@@ -48,8 +48,8 @@ final class ClockFaults {
     }
 
     /**
-     * Restarts a node with a wrong clock, and lets it lead if it is a master. Healing restarts it with the correct time,
-     * so its clock jumps twice.
+     * Restarts a node with a wrong clock, and lets it lead if it is a master. Healing restarts it with the correct
+     * time, so its clock jumps twice.
      */
     private Optional<Injection> shiftClock(String node, Duration offset) throws IOException {
         Optional<FakeClock> clock = FakeClock.in(cluster.directory().resolve(node + ".clock"));

@@ -34,8 +34,8 @@ public final class ProcessTarget extends ChaosTarget {
     private final NodeDisks disks;
 
     /**
-     * Creates a target, which stops the cluster when it is closed. {@link #start} gives all masters and one worker their
-     * own disks where possible.
+     * Creates a target, which stops the cluster when it is closed. {@link #start} gives all masters and one worker
+     * their own disks where possible.
      *
      * @param cluster the cluster, which must have proxies
      * @param data the directory for inputs and outputs

@@ -218,7 +218,9 @@ public final class Proxies implements AutoCloseable {
         set(changes);
     }
 
-    /** Holds each new connection to a port for a time, as slow name resolution or TLS would. It then has its full speed. */
+    /**
+     * Holds each new connection to a port for a time, as slow name resolution or TLS would. It then has its full speed.
+     */
     public void delayOpening(int port, Duration delay) {
         openingDelays.put(port, delay);
     }

@@ -11,8 +11,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Renders the report as a self-contained HTML page, with the console's stylesheet and icon. The timeline is an SVG chart
- * with one lane per kind of entry, and a tooltip on each mark.
+ * Renders the report as a self-contained HTML page, with the console's stylesheet and icon. The timeline is an SVG
+ * chart with one lane per kind of entry, and a tooltip on each mark.
  */
 final class HtmlPage {
     private static final int WIDTH = 1_200;
@@ -114,8 +114,8 @@ final class HtmlPage {
                 if (entry.kind() == lane.kind()) {
                     long x = LEFT + millis(entry) * (WIDTH - LEFT) / span;
                     long end = entry.kind() == Kind.FAULT ? LEFT + healed(entries, i) * (WIDTH - LEFT) / span : x;
-                    svg.append(
-                            "<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"18\" rx=\"2\" fill=\"var(--%s)\"><title>%s</title></rect>\n"
+                    svg.append("<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"18\" rx=\"2\""
+                            + " fill=\"var(--%s)\"><title>%s</title></rect>\n"
                                     .formatted(x, y + 5, Math.max(4, end - x), lane.color(), escape(entry.toString())));
                 }
             }

@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Performs check I (the cost of faults) and check J (progress) around each fault, and decides whether it hit. Used by the thread of the
- * {@link FaultLoop}.
+ * Performs check I (the cost of faults) and check J (progress) around each fault, and decides whether it hit. Used by
+ * the thread of the {@link FaultLoop}.
  */
 final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);

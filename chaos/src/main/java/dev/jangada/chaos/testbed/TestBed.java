@@ -225,7 +225,9 @@ public final class TestBed implements AutoCloseable {
         return false;
     }
 
-    /** Limits a host's link to a rate in each direction. Packets wait up to 400 ms in a queue, and are dropped beyond. */
+    /**
+     * Limits a host's link to a rate in each direction. Packets wait up to 400 ms in a queue, and are dropped beyond.
+     */
     public synchronized void slowLink(String name, int kilobitsPerSecond) throws IOException {
         String limit = " root tbf rate " + kilobitsPerSecond + "kbit burst 16kb latency 400ms";
         host(name).shell("tc qdisc replace dev eth0" + limit);

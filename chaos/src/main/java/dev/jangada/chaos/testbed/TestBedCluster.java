@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * A cluster on a {@link TestBed}, set up as users do: with certificates, and with the sandbox where it works. Each of
- * the nodes m1, m2, ... and w1, w2, ... has a host of its name, and one more host is for clients. This JVM can reach every host that is not unplugged. Thread-safe, except that
- * two threads must not launch the same node.
+ * the nodes m1, m2, ... and w1, w2, ... has a host of its name, and one more host is for clients. This JVM can reach
+ * every host that is not unplugged. Thread-safe, except that two threads must not launch the same node.
  */
 public final class TestBedCluster extends MultiHostTarget {
     /** The name of the host for clients. Its {@link #CREDENTIALS} are an operator's profile. */

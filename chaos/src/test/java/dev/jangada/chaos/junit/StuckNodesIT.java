@@ -20,7 +20,10 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests masters and workers that answer but cannot work. Each must be named with its cause, and lose its work to others. */
+/**
+ * Tests masters and workers that answer but cannot work. Each must be named with its cause, and lose its work to
+ * others.
+ */
 class StuckNodesIT {
     private static final String SYNC = "org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream#flush";
 

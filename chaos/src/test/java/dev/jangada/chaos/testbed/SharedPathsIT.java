@@ -98,8 +98,10 @@ class SharedPathsIT {
         client().shell("head -c 600000 /dev/urandom | base64 | cat -n | tr -d ' ' > /tmp/rows");
         String script =
                 "umount " + cluster.data() + " && cd /tmp && export JANGADA_MASTERS=" + TestBedCluster.CREDENTIALS
-                        + " && jangada data put rows rows --key-column 1 && jangada data get rows | sort -n | cmp - rows"
-                        + " && test \"$(jangada data get rows 7)\" = \"$(sed -n 7p rows | cut -f 2)\" && jangada data list && jangada data remove rows";
+                        + " && jangada data put rows rows --key-column 1 && jangada data get rows | sort -n"
+                        + " | cmp - rows"
+                        + " && test \"$(jangada data get rows 7)\" = \"$(sed -n 7p rows | cut -f 2)\" && jangada"
+                        + " data list && jangada data remove rows";
 
         CommandResult result = client().run("unshare", "-m", "sh", "-c", script);
 

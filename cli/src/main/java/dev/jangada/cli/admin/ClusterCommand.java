@@ -175,8 +175,8 @@ public final class ClusterCommand {
 
     @Command(
             name = "restart",
-            description =
-                    "Restart processes, one at a time. Their data is kept. Tasks that do not end within 10 s are repeated.")
+            description = "Restart processes, one at a time. Their data is kept. Tasks that do not end within 10 s"
+                    + " are repeated.")
     void restart(
             @Parameters(paramLabel = "NAME", arity = "0..*", description = "a process, such as m2 (default: all)")
                     @Nullable

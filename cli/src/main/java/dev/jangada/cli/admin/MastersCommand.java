@@ -202,7 +202,8 @@ public final class MastersCommand {
     @Command(
             name = "replace",
             description =
-                    "Replace a master with one that was started with --join. The new master may have the id and the addresses of the old one."
+                    "Replace a master with one that was started with --join. The new master may have the id and the"
+                            + " addresses of the old one."
                             + " Safe to repeat if interrupted.")
     void replace(
             @Parameters(paramLabel = "OLD", description = "id of the master to remove") String old,

@@ -135,7 +135,8 @@ final class Recovery {
         list(jobs);
         if (jobs.stream().anyMatch(job -> !job.isStopping())) {
             terminal.printMessage(
-                    "the paused jobs may have finished in the changes that were lost: jangada output verify names the job"
+                    "the paused jobs may have finished in the changes that were lost: jangada output verify"
+                            + " names the job"
                             + " that published an output. Check each,"
                             + " and then run jangada jobs resume or jangada jobs cancel");
         }

@@ -25,8 +25,8 @@ final class Redactor {
 
     /** Patterns for sensitive text. The first group of each match is kept, and the rest is replaced. */
     private static final List<Pattern> SENSITIVE_PATTERNS = List.of(
-            Pattern.compile(
-                    "(?s)((?:Exception|Error)\\b|can't help:|last as \\S+ on \\S+:|last on \\S+:|is FAILED \\(\\w+\\):).+"),
+            Pattern.compile("(?s)((?:Exception|Error)\\b|can't help:|last as \\S+ on \\S+:|last on \\S+:|is FAILED"
+                    + " \\(\\w+\\):).+"),
             Pattern.compile("(?s)(key )[\"'].+"),
             Pattern.compile("(://)[^/@\\s]+(?=@)"),
             Pattern.compile("(?i)((?:password|passwd|secret|token|signature|credential|key)\\w*=)[^\\s&;,]+"));

@@ -11,7 +11,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Collects attempts to reach the ports of masters, and reports one finding for each cause of failure. Not thread-safe. */
+/**
+ * Collects attempts to reach the ports of masters, and reports one finding for each cause of failure. Not thread-safe.
+ */
 final class ConnectionChecks {
     static final String THIS_HOST = "this host";
 
@@ -82,14 +84,16 @@ final class ConnectionChecks {
                         Check.CERTIFICATES,
                         text + "one side does not accept the certificate of the other.",
                         "Run 'jangada security show DIR' on both sides. They need certificates of the same CA that are"
-                                + " valid by both clocks, and not revoked. Either both use certificates, or neither does.");
+                                + " valid by both clocks, and not revoked. Either both use certificates, or"
+                                + " neither does.");
             case CONNECTION_REFUSED ->
                 Finding.failure(
                         Check.PORTS,
                         text + "the connection is refused.",
                         "Start the master on " + cause.host
                                 + ", and read its log if it stops. If it is running, a firewall"
-                                + " rejects the connection, or the master listens on another address: set --listen-host 0.0.0.0.");
+                                + " rejects the connection, or the master listens on another address: set"
+                                + " --listen-host 0.0.0.0.");
             case NO_ANSWER ->
                 Finding.failure(
                         Check.PORTS,

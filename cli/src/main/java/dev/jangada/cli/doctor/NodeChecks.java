@@ -87,12 +87,12 @@ final class NodeChecks {
         List<Finding> ending = holders.stream()
                 .map(node -> node.certificate())
                 .filter(certificate -> !certificate.getWarning().isEmpty())
-                .map(
-                        certificate -> Finding.failure(
-                                Check.CERTIFICATES,
-                                certificate.getWarning(),
-                                "Run 'jangada security " + (certificate.getAuthorityExpiring() ? "rotate add" : "renew")
-                                        + " --ca DIR', and copy the new files to the --security directory. No restart is needed."))
+                .map(certificate -> Finding.failure(
+                        Check.CERTIFICATES,
+                        certificate.getWarning(),
+                        "Run 'jangada security " + (certificate.getAuthorityExpiring() ? "rotate add" : "renew")
+                                + " --ca DIR', and copy the new files to the --security directory. No"
+                                + " restart is needed."))
                 .toList();
         return !ending.isEmpty()
                 ? ending

@@ -205,16 +205,16 @@ final class PathChecks {
             byError.computeIfAbsent(error, first -> new ArrayList<>()).add(worker);
         }
         return byError.entrySet().stream()
-                .map(
-                        each -> each.getKey().isEmpty()
-                                ? Finding.ok(
-                                        Check.PATHS,
-                                        names(each.getValue()) + " can list " + location + ". Writing was not tried.")
-                                : Finding.failure(
-                                        Check.PATHS,
-                                        names(each.getValue()) + " could not list " + location + ": " + each.getKey(),
-                                        "Check the address, the credentials and the permissions of the storage in the"
-                                                + " environment of these workers; see docs/guides/s3.md or docs/guides/hdfs.md."))
+                .map(each -> each.getKey().isEmpty()
+                        ? Finding.ok(
+                                Check.PATHS,
+                                names(each.getValue()) + " can list " + location + ". Writing was not tried.")
+                        : Finding.failure(
+                                Check.PATHS,
+                                names(each.getValue()) + " could not list " + location + ": " + each.getKey(),
+                                "Check the address, the credentials and the permissions of the storage in the"
+                                        + " environment of these workers; see docs/guides/s3.md or"
+                                        + " docs/guides/hdfs.md."))
                 .toList();
     }
 

@@ -163,7 +163,9 @@ final class FileOptions {
         return Storages.byPath().list(AbsolutePaths.of(input), input);
     }
 
-    /** Passes the records of a file to {@code each}, until that returns false. Returns whether it always returned true. */
+    /**
+     * Passes the records of a file to {@code each}, until that returns false. Returns whether it always returned true.
+     */
     static <T> boolean read(ReadFormat<T> format, InputFile file, Class<T> type, Predicate<T> each) throws IOException {
         Split whole = new Split(0, List.of(FileRange.of(file, 0, file.length())));
         try (FormatReader reader = new FormatReader(format, whole, Storages.byPath(), () -> {})) {
@@ -175,7 +177,8 @@ final class FileOptions {
                 } catch (BadRecordException e) {
                     throw new CommandException(
                             ExitCode.FAILED,
-                            "bad record in file " + file.displayName() + ", " + reader.position() + ": " + e.getMessage(),
+                            "bad record in file " + file.displayName() + ", " + reader.position() + ": "
+                                    + e.getMessage(),
                             e);
                 }
             }

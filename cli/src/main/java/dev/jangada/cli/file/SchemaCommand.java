@@ -24,9 +24,9 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code jangada schema}, which prints a record class for a file. */
 @Command(
         name = "schema",
-        description =
-                "Print a Java record for a CSV, JSON, Parquet or Avro table, and the line that reads it. Guesses the CSV"
-                        + " options that you leave out, and says so in comments. Does not need a cluster.",
+        description = "Print a Java record for a CSV, JSON, Parquet or Avro table, and the line that reads it."
+                + " Guesses the CSV"
+                + " options that you leave out, and says so in comments. Does not need a cluster.",
         footerHeading = "%nExamples:%n",
         footer = {"  jangada schema sales.csv --name Sale", "  jangada schema s3://warehouse/visits"})
 public final class SchemaCommand implements Callable<Integer> {

@@ -9,9 +9,10 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Collects the old generation of an embedded run when it outgrows the memory of the slots. Java 25 would wait until the heap is at
- * its limit, which is far higher so that user code can hold large data. After a collection, the heap may grow by 2 MiB for each
- * CPU millisecond that it took, and at least by an eighth of the budget. Large live data is therefore collected rarely.
+ * Collects the old generation of an embedded run when it outgrows the memory of the slots. Java 25 would wait until the
+ * heap is at its limit, which is far higher so that user code can hold large data. After a collection, the heap may
+ * grow by 2 MiB for each CPU millisecond that it took, and at least by an eighth of the budget. Large live data is
+ * therefore collected rarely.
  */
 final class HeapCollector {
     private HeapCollector() {}

@@ -82,7 +82,8 @@ final class JobInspection {
                 .orElseThrow(() -> new CommandException(
                         ExitCode.FAILED,
                         job + " has no measured step " + step
-                                + ": use the number in the job's graph, which can differ from the number in the step's id",
+                                + ": use the number in the job's graph, which can differ from the number in"
+                                + " the step's id",
                         null));
     }
 

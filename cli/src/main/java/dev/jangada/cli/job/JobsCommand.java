@@ -225,7 +225,8 @@ public final class JobsCommand {
     @Command(
             name = "resume",
             description =
-                    "Continue a paused job, or a failed job that is held, and wait for it. Finished work runs again if its code or inputs have changed. The exit codes are those of 'jangada run'.")
+                    "Continue a paused job, or a failed job that is held, and wait for it. Finished work runs again"
+                            + " if its code or inputs have changed. The exit codes are those of 'jangada run'.")
     int resume(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
             @Mixin ResumeCommandLine changes,
@@ -273,8 +274,8 @@ public final class JobsCommand {
             @Parameters(
                             index = "1",
                             paramLabel = "LEVEL",
-                            description =
-                                    "low, normal, high (before your other jobs) or urgent (before all users; operators only)")
+                            description = "low, normal, high (before your other jobs) or urgent (before all users;"
+                                    + " operators only)")
                     Priority priority,
             @Mixin ClusterOptions options,
             @Mixin OutputOption output) {
@@ -334,9 +335,9 @@ public final class JobsCommand {
 
     @Command(
             name = "rerun",
-            description =
-                    "Submit a job again with the same program, arguments, inputs and output, print the new id, and wait for"
-                            + " it. The exit codes are those of 'jangada run'.")
+            description = "Submit a job again with the same program, arguments, inputs and output, print the new id,"
+                    + " and wait for"
+                    + " it. The exit codes are those of 'jangada run'.")
     int rerun(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
             @Mixin RerunOptions changes,
@@ -391,8 +392,8 @@ public final class JobsCommand {
             @Option(
                             names = "--step",
                             paramLabel = "N",
-                            description =
-                                    "only the step with this number in the graph, with all of its iterations (default: all steps)")
+                            description = "only the step with this number in the graph, with all of its iterations"
+                                    + " (default: all steps)")
                     @Nullable
                     Integer step,
             @Option(
@@ -416,9 +417,10 @@ public final class JobsCommand {
 
     @Command(
             name = "logs",
-            description =
-                    "Show the logs of a job's attempts. Workers keep the logs of their last 1,000 jobs, and of the last 1,000"
-                            + " with a failure. The masters keep the last lines of the 20 most recent failed or lost attempts.")
+            description = "Show the logs of a job's attempts. Workers keep the logs of their last 1,000 jobs, and of"
+                    + " the last 1,000"
+                    + " with a failure. The masters keep the last lines of the 20 most recent failed or"
+                    + " lost attempts.")
     void logs(
             @Parameters(index = "0", paramLabel = "JOB", description = JOB_HELP) String job,
             @Parameters(
@@ -446,8 +448,8 @@ public final class JobsCommand {
                             arity = "0..1",
                             paramLabel = "ATTEMPT",
                             defaultValue = "",
-                            description =
-                                    "an attempt or task, such as map/3/0 or map/3 (default: the oldest running attempt)")
+                            description = "an attempt or task, such as map/3/0 or map/3 (default: the oldest"
+                                    + " running attempt)")
                     String attempt,
             @Option(names = "--all", description = "print all threads of its executor, not only the attempt's")
                     boolean all,

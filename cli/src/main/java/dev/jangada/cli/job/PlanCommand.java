@@ -27,9 +27,9 @@ import picocli.CommandLine.Option;
 /** Implements {@code jangada plan}, which previews the execution plan of a job. */
 @Command(
         name = "plan",
-        description =
-                "Show the steps and shuffles of a job without running it. Some of the job's"
-                        + " functions run on a sample of the input. For a streaming job, omit JOB and give the options of 'jangada stream'.",
+        description = "Show the steps and shuffles of a job without running it. Some of the job's"
+                + " functions run on a sample of the input. For a streaming job, omit JOB and give the"
+                + " options of 'jangada stream'.",
         customSynopsis = "jangada plan [OPTIONS] JOB INPUT...",
         footerHeading = "%nExamples:%n",
         footer = {

@@ -12,7 +12,10 @@ import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The arguments of a command that a plugin adds. The plugin parses its own options, and the job runs as with {@code run}. */
+/**
+ * The arguments of a command that a plugin adds. The plugin parses its own options, and the job runs as with
+ * {@code run}.
+ */
 public final class PluginCommandLine extends JobCommandLine {
     /** The name of the mixin with the plugin's options. */
     public static final String MIXIN = "plugin";

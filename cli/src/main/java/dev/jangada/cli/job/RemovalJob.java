@@ -7,7 +7,9 @@ import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.protocol.v1.OutputTarget;
 import java.util.Optional;
 
-/** Deletes an output or data set by running a job on the cluster. Used by {@code output remove} and {@code data remove}. */
+/**
+ * Deletes an output or data set by running a job on the cluster. Used by {@code output remove} and {@code data remove}.
+ */
 final class RemovalJob {
 
     private RemovalJob() {}

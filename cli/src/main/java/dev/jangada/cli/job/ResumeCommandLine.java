@@ -43,7 +43,8 @@ final class ResumeCommandLine {
     @Option(
             names = "--keep-results",
             description =
-                    "keep finished results even if the code or the inputs have changed; the output may then differ from that of a fresh run")
+                    "keep finished results even if the code or the inputs have changed; the output may then differ"
+                            + " from that of a fresh run")
     private boolean keepsResults;
 
     @Option(names = "--dry-run", description = "only print what would be kept and what would run again")

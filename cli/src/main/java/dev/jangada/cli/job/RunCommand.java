@@ -111,7 +111,8 @@ public class RunCommand implements Callable<Integer> {
             names = "--hold-after",
             paramLabel = "TIME",
             description =
-                    "keep the finished work for 'jobs resume' if the job fails after this time; 0s always keeps it (default: 1m)")
+                    "keep the finished work for 'jobs resume' if the job fails after this time; 0s always keeps it"
+                            + " (default: 1m)")
     private @Nullable Duration holdAfter;
 
     @Option(

@@ -14,8 +14,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * Serves the console on a loopback port, for {@code jangada console}, {@code jangada run --console} or a session. It admits
- * only the bearer of a random token, which is worthless once the server has stopped.
+ * Serves the console on a loopback port, for {@code jangada console}, {@code jangada run --console} or a session. It
+ * admits only the bearer of a random token, which is worthless once the server has stopped.
  */
 public final class RunConsole implements AutoCloseable {
     private final Terminal terminal;

@@ -64,7 +64,8 @@ final class ScriptOptions {
 
     /**
      * Removes what differs between two submissions of one plan. The first job may create a data set, whose schemas the
-     * second then finds. The plan has hashes that stand for the shipped files, and for a temporary upload named PLAN.input.
+     * second then finds. The plan has hashes that stand for the shipped files, and for a temporary upload named
+     * PLAN.input.
      */
     static JobRequest stablePart(Path plan, Job job, JobRequest request) {
         JobRequest.Builder stable = request.toBuilder().clearArguments().clearArtifacts();

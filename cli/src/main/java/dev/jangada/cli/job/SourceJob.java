@@ -28,7 +28,10 @@ import org.slf4j.Logger;
 /** Compiles the source file of {@code jangada run X.java}, and finds the job in it. */
 final class SourceJob {
 
-    /** One class from each jar that a job may use. Other libraries of the framework are hidden from jobs at run time too. */
+    /**
+     * One class from each jar that a job may use. Other libraries of the framework are hidden from jobs at run time
+     * too.
+     */
     private static final List<Class<?>> VISIBLE =
             List.of(JobDefinition.class, Csv.class, Exec.class, Jangada.class, Logger.class);
 

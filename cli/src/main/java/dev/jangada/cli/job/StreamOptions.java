@@ -145,8 +145,8 @@ final class StreamOptions {
     }
 
     /**
-     * Returns a streaming job. As in Hadoop, a reducer command has one task by default, because many scripts rely on seeing
-     * all keys.
+     * Returns a streaming job. As in Hadoop, a reducer command has one task by default, because many scripts rely on
+     * seeing all keys.
      */
     Job job(@Nullable Integer reducers, List<String> variables) {
         if (!definesJob()) {

@@ -31,7 +31,8 @@ final class TokenOptions {
     @Option(
             names = "--accept-stale",
             description =
-                    "with --token: accept that job's success even if its inputs have changed or its output is gone or replaced")
+                    "with --token: accept that job's success even if its inputs have changed or its output is gone"
+                            + " or replaced")
     private boolean acceptsStale;
 
     private @Nullable Token token;

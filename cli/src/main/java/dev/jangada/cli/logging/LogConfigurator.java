@@ -19,7 +19,8 @@ import java.util.List;
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_LOW_PRIORITY)
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
     private static final String SERVER_LINE =
-            "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} level=%-5level logger=%logger{0} %replace(%kvp{NONE}){'.+','$0 '}%msg%n%ex";
+            "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} level=%-5level logger=%logger{0} %replace(%kvp{NONE}){'.+','$0"
+                    + " '}%msg%n%ex";
     private static final String COMMAND_LINE = "jangada: %-5level %logger{0}: %msg%n%ex{short}";
     private static final String JOB_LINE = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger: %msg%n%ex";
 

@@ -104,7 +104,9 @@ public final class JobReport {
         to.flush();
     }
 
-    /** A Python job has one counter for its output {@code _rejects}. A Java job has one for each output of bad records. */
+    /**
+     * A Python job has one counter for its output {@code _rejects}. A Java job has one for each output of bad records.
+     */
     private static boolean isOfRejects(JobStatus job, String counter) {
         return job.program().name().startsWith(SCRIPT_JOBS) ? counter.equals("rejected") : counter.startsWith(REJECTED);
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Opens a secret link in the user's browser. Other users can read the arguments of a process, so the browser gets the name
- * of a file that redirects to the link. Only its owner can read a temporary file. Stateless.
+ * Opens a secret link in the user's browser. Other users can read the arguments of a process, so the browser gets the
+ * name of a file that redirects to the link. Only its owner can read a temporary file. Stateless.
  */
 final class BrowserLaunch {
     private BrowserLaunch() {}

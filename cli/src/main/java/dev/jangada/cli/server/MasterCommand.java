@@ -31,7 +31,8 @@ import picocli.CommandLine.Command;
         footerHeading = "%nSettings can also come from JANGADA_* environment variables or the --config"
                 + " file.%n%nExamples:%n",
         footer = {
-            "  jangada master --id m1 --directory /var/lib/jangada/m1 --security blue/master/m1 --group m1=...,m2=...,m3=... --bootstrap",
+            "  jangada master --id m1 --directory /var/lib/jangada/m1 --security blue/master/m1 --group"
+                    + " m1=...,m2=...,m3=... --bootstrap",
             "  jangada master --config master.properties --print-config"
         })
 public final class MasterCommand extends ServerCommand {
@@ -60,12 +61,14 @@ public final class MasterCommand extends ServerCommand {
                     "job-retention",
                     "DURATION",
                     "30d",
-                    "how long the summaries, failure logs and tokens of ended jobs are kept, up to 3,000 jobs and 16 MiB"),
+                    "how long the summaries, failure logs and tokens of ended jobs are kept, up to 3,000"
+                            + " jobs and 16 MiB"),
             Setting.of(
                     "timeout-scale",
                     "N",
                     "1",
-                    "multiplies the timeouts of elections, workers and shuffles, for slow machines; give all masters the same value"),
+                    "multiplies the timeouts of elections, workers and shuffles, for slow machines; give all"
+                            + " masters the same value"),
             Setting.of("snapshot-entries", "N", "advanced: number of log entries between snapshots"),
             Setting.of(
                     "retained-entries",

@@ -170,9 +170,9 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     /**
-     * Limits how long a server caches DNS results. By default, the JVM and gRPC each cache them for 30 seconds. A recreated
-     * container gets a new address, and a master with a stale address cannot reach its peers.
-     * Sets the TTL to one second, unless the operator has set another. Call this before the first lookup.
+     * Limits how long a server caches DNS results. By default, the JVM and gRPC each cache them for 30 seconds. A
+     * recreated container gets a new address, and a master with a stale address cannot reach its peers. Sets the TTL to
+     * one second, unless the operator has set another. Call this before the first lookup.
      */
     private static void shortenDnsCache() {
         String ttl = System.getProperty(DNS_TTL, DNS_TTL_SECONDS); // read by gRPC

@@ -33,7 +33,8 @@ import picocli.CommandLine.Command;
         footerHeading = "%nSettings can also come from JANGADA_* environment variables or the --config"
                 + " file.%n%nExamples:%n",
         footer = {
-            "  jangada worker --id w1 --directory /var/lib/jangada/w1 --security blue/worker/w1 --masters m1:7102,m2:7102,m3:7102",
+            "  jangada worker --id w1 --directory /var/lib/jangada/w1 --security blue/worker/w1 --masters"
+                    + " m1:7102,m2:7102,m3:7102",
             "  jangada worker --config worker.properties --print-config"
         })
 public final class WorkerCommand extends ServerCommand {
@@ -93,7 +94,8 @@ public final class WorkerCommand extends ServerCommand {
                     "disk space for cached copies of named data sets; 0 disables the cache"),
             Setting.flag(
                     "preemptible",
-                    "copy each task output to the job's storage at once, because this machine may disappear without notice"),
+                    "copy each task output to the job's storage at once, because this machine may disappear"
+                            + " without notice"),
             Setting.flag(MEMORY_OUTPUTS, "store map outputs in /dev/shm instead of on disk while there is room"),
             Setting.of(
                     "sandbox",

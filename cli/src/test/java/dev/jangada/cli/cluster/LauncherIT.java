@@ -52,7 +52,9 @@ class LauncherIT {
         Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"17.0.15\"\n");
     }
 
-    /** A command may leave a training run in the background, which would write into the directory while it is deleted. */
+    /**
+     * A command may leave a training run in the background, which would write into the directory while it is deleted.
+     */
     @AfterEach
     void awaitTraining() {
         await().atMost(Timeouts.MEDIUM)
@@ -85,7 +87,9 @@ class LauncherIT {
         return said;
     }
 
-    /** Runs a script in which {@code $L} is the launcher and {@code $JDK} is the fake JDK, and returns all its output. */
+    /**
+     * Runs a script in which {@code $L} is the launcher and {@code $JDK} is the fake JDK, and returns all its output.
+     */
     private String shell(String script) throws IOException {
         ProcessBuilder builder = new ProcessBuilder("bash", "-c", script).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("JANGADA_"));
@@ -135,9 +139,8 @@ class LauncherIT {
     @EnabledOnOs(OS.LINUX)
     void commandLearnsTheWidthOfItsTerminal() throws Exception {
         Files.writeString(home.resolve("jdk/bin/java"), "#!/bin/sh\necho \"width $COLUMNS.\"\n");
-        assertThat(
-                        shell(
-                                "JAVA_HOME=$JDK script -qec 'stty cols 123; env -u COLUMNS bash $L run </dev/null | cat' /dev/null"))
+        assertThat(shell("JAVA_HOME=$JDK script -qec 'stty cols 123; env -u COLUMNS bash $L run </dev/null |"
+                        + " cat' /dev/null"))
                 .contains("width 123.");
     }
 

@@ -79,7 +79,8 @@ class PlanCommandTest {
         assertThat(plan("visits-by-country", "visits=" + visits, "users=" + users, "--reduce-tasks", "8"))
                 .endsWith(
                         "1 read users (VisitsByCountry.java) users 1 0",
-                        "2 countByValue visits (VisitsByCountry.java) visits, step 1 (broadcast) [count] by Place, combined 1 8",
+                        "2 countByValue visits (VisitsByCountry.java) visits, step 1 (broadcast) [count] by Place,"
+                                + " combined 1 8",
                         "",
                         "join (VisitsByCountry.java): broadcast join; the right side is computed from 7 bytes.",
                         "A running job measures each side after its filters, and may choose differently.");

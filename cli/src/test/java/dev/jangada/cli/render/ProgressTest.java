@@ -54,8 +54,8 @@ class ProgressTest {
                 Duration.ofSeconds(9),
                 120);
         assertThat(bar)
-                .isEqualTo(
-                        "job-7 [########------------] 40%  9.0 s, about 14 s left in the map stage  map 12/27, 2 running");
+                .isEqualTo("job-7 [########------------] 40%  9.0 s, about 14 s left in the map stage  map"
+                        + " 12/27, 2 running");
         assertThat(ProgressText.bar(status(running(12, 0.4)), Duration.ofSeconds(9), 40))
                 .hasSize(39);
     }
@@ -126,7 +126,8 @@ class ProgressTest {
                 console.console().out());
         assertThat(console.out().lines())
                 .containsExactly(
-                        "wordcount succeeded in 2.5 s: 27 map tasks, 4 reduce tasks (2 extra attempts, 2 lost attempts, 1 failover)",
+                        "wordcount succeeded in 2.5 s: 27 map tasks, 4 reduce tasks (2 extra attempts, 2 lost"
+                                + " attempts, 1 failover)",
                         "  read    3 files, 12 MB, 1,234 records",
                         "  note    skipped 2 records on which the job's code failed twice",
                         "  wrote   700 bytes, 42 records",
@@ -225,7 +226,8 @@ class ProgressTest {
         JobReport.failure(failed, Optional.of("jangada jobs explain job-7"), false, console.console());
         assertThat(console.err().lines())
                 .containsExactly(
-                        "jangada: job-7 (wordcount) failed: map task 3, attempt 1 on w2: no number in a.txt at offset 17."
+                        "jangada: job-7 (wordcount) failed: map task 3, attempt 1 on w2: no number in a.txt"
+                                + " at offset 17."
                                 + " This job published nothing."
                                 + " For details, run: jangada jobs explain job-7",
                         "Last lines of the log:",

@@ -1,6 +1,6 @@
 /**
- * The addresses of a cluster's masters and the credentials for connecting to them. All types are immutable. Applications
- * do not use this package.
+ * The addresses of a cluster's masters and the credentials for connecting to them. All types are immutable.
+ * Applications do not use this package.
  */
 @NullMarked
 package dev.jangada.client.address;

@@ -26,8 +26,8 @@ import org.eclipse.elk.graph.ElkNode;
 import org.eclipse.elk.graph.util.ElkGraphUtil;
 
 /**
- * The positions of a job's nodes, loops and edges, in pixels. Sizes do not depend on measurements, so the picture keeps its
- * shape while a job runs. Not modified after construction.
+ * The positions of a job's nodes, loops and edges, in pixels. Sizes do not depend on measurements, so the picture keeps
+ * its shape while a job runs. Not modified after construction.
  */
 final class GraphLayout {
     static final int LINE = 17;

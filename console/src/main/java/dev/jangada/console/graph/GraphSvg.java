@@ -16,7 +16,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Draws the graph of a job as SVG. The style sheet {@code console/graph.css} gives it its colors. An instance is used once. */
+/**
+ * Draws the graph of a job as SVG. The style sheet {@code console/graph.css} gives it its colors. An instance is used
+ * once.
+ */
 public final class GraphSvg {
     /** The width at which a graph is no longer drawn from left to right, unless the caller gives another. */
     public static final int DEFAULT_WIDTH = 1_240;
@@ -56,7 +59,8 @@ public final class GraphSvg {
     private String draw(JobGraphResponse graph, String job, String style) {
         Box whole = layout.whole();
         add(
-                "<svg xmlns='http://www.w3.org/2000/svg' class='graph' width='%.0f' height='%.0f' viewBox='0 0 %.0f %.0f'>%n",
+                "<svg xmlns='http://www.w3.org/2000/svg' class='graph' width='%.0f' height='%.0f' viewBox='0 0"
+                        + " %.0f %.0f'>%n",
                 whole.width(), whole.height(), whole.width(), whole.height());
         svg.append(style);
         if (job.isEmpty()) {

@@ -30,8 +30,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Writes the console's pages of one job as a single HTML file. The file contains the console's code and the responses that
- * those pages ask for, so it needs no server and no network. An instance is used once.
+ * Writes the console's pages of one job as a single HTML file. The file contains the console's code and the responses
+ * that those pages ask for, so it needs no server and no network. An instance is used once.
  */
 public final class ReportPage {
     /** Keeps the file at a few megabytes. */
@@ -59,7 +59,8 @@ public final class ReportPage {
     }
 
     /**
-     * Returns the report of a job. Parts that the caller may not see, such as another user's logs, are replaced by the reason.
+     * Returns the report of a job. Parts that the caller may not see, such as another user's logs, are replaced by the
+     * reason.
      *
      * @param page the page below the job's at which the report opens, such as {@code /profile}; empty for the job's own
      * @throws RuntimeException what {@code calls} throws if the job cannot be read
@@ -161,7 +162,10 @@ public final class ReportPage {
                 .replaceAll(found -> Matcher.quoteReplacement(parts.getOrDefault(found.group(1), "")));
     }
 
-    /** Adds a module and those that it imports. A module in a data URL cannot import by relative path, so it gets a name. */
+    /**
+     * Adds a module and those that it imports. A module in a data URL cannot import by relative path, so it gets a
+     * name.
+     */
     private static void addModule(String path, Map<String, String> modules) throws IOException {
         if (modules.putIfAbsent("console" + path, "") != null) {
             return;

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 /**
  * The recent values of the cluster's metrics, at three resolutions. Every master keeps a copy in memory. Thread-safe.
  *
- * <p>Each resolution has a limit in samples and in bytes. On a large cluster the byte limit is reached first. The oldest
- * samples then lose the rows of single workers, and keep those of the cluster and the masters.
+ * <p>Each resolution has a limit in samples and in bytes. On a large cluster the byte limit is reached first. The
+ * oldest samples then lose the rows of single workers, and keep those of the cluster and the masters.
  */
 public final class MetricHistory {
     /** The interval between the finest samples. */
@@ -177,7 +177,8 @@ public final class MetricHistory {
     /**
      * Returns the series of a time range, at the finest resolution that covers it.
      *
-     * @param subject empty for the cluster, a subject such as {@code worker/w1}, or {@code worker} or {@code master} for each
+     * @param subject empty for the cluster, a subject such as {@code worker/w1}, or {@code worker} or {@code master}
+     *     for each
      */
     public MetricHistoryResponse.Builder series(String subject, long fromMillis, long toMillis) {
         List<Stored> samples;

@@ -24,9 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this master's {@link MetricHistory} current. The leader takes a sample every two seconds, and each follower fetches
- * the new samples from it. A new leader first fetches what each follower has, because it may have just restarted. Samples do
- * not pass through the Raft log, so they cause no writes. The recorder's own thread owns its state.
+ * Keeps this master's {@link MetricHistory} current. The leader takes a sample every two seconds, and each follower
+ * fetches the new samples from it. A new leader first fetches what each follower has, because it may have just
+ * restarted. Samples do not pass through the Raft log, so they cause no writes. The recorder's own thread owns its
+ * state.
  */
 public final class MetricRecorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetricRecorder.class);

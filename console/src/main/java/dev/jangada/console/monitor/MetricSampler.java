@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
 
-/** Turns the latest metrics of the workers and masters into samples. It remembers counters to compute rates. Not thread-safe. */
+/**
+ * Turns the latest metrics of the workers and masters into samples. It remembers counters to compute rates. Not
+ * thread-safe.
+ */
 final class MetricSampler {
     /** Further workers count only toward the row of the cluster. */
     private static final int MAX_WORKER_ROWS = 1_000;

@@ -1,9 +1,9 @@
 package dev.jangada.console.monitor;
 
+import dev.jangada.core.cluster.DateOffsets;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.cluster.DateOffsets;
 import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.TraceIds;
 import io.opentelemetry.api.trace.Span;

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Lists the attempts of a job in pages. The state drops a finished step once its result is not needed, and the timeline in
- * its summary then stands for its attempts.
+ * Lists the attempts of a job in pages. The state drops a finished step once its result is not needed, and the timeline
+ * in its summary then stands for its attempts.
  */
 public final class AttemptsView {
     private static final int PAGE = 5_000;

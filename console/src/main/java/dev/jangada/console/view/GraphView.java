@@ -1,8 +1,8 @@
 package dev.jangada.console.view;
 
 import dev.jangada.api.internal.DataSetNames;
-import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.summary.StepSummary;
 import dev.jangada.master.codec.Codecs;
@@ -30,7 +30,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Builds the graph of a job: its inputs, steps, loops and output, with the data on the edges. An instance is used once. */
+/**
+ * Builds the graph of a job: its inputs, steps, loops and output, with the data on the edges. An instance is used once.
+ */
 public final class GraphView {
     /** A larger graph cannot be read, and takes seconds to lay out. */
     private static final int MAX_STEPS = 100;

@@ -6,11 +6,11 @@ import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.cause.StopReason;
+import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.leader.SoftState;
@@ -55,8 +55,8 @@ public final class LogView {
     }
 
     /**
-     * Returns the workers that may have matching logs. The state does not record which workers ran finished steps or summarized jobs, so
-     * all attached workers are included for those.
+     * Returns the workers that may have matching logs. The state does not record which workers ran finished steps or
+     * summarized jobs, so all attached workers are included for those.
      */
     public static Set<String> holders(Job job, ClusterState state, SoftState soft, String prefix) {
         Set<String> holders = matchingAttempts(job, prefix)
@@ -166,7 +166,8 @@ public final class LogView {
                 .setWorker(IdCodec.encode(attempt.worker()))
                 .setSource(
                         heard.isEmpty()
-                                ? "no log was found; the attempt wrote none, or its worker has dropped it for newer logs"
+                                ? "no log was found; the attempt wrote none, or its worker has dropped it"
+                                        + " for newer logs"
                                 : "reported by worker " + attempt.worker() + " while the attempt runs")
                 .setText(heard)
                 .setMessage(CauseText.DETAILED.endOf(attempt))

@@ -2,13 +2,13 @@ package dev.jangada.console.view;
 
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
+import dev.jangada.core.progress.ResumeState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepSummarizer;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummary;
-import dev.jangada.core.progress.ResumeState;
 import dev.jangada.master.codec.SummaryCodec;
 import dev.jangada.master.text.Phrases;
 import dev.jangada.master.view.StepGraph;
@@ -126,7 +126,9 @@ public final class StepsView {
                 .filter(millis -> job.summaries().dropped() == 0 && !job.isSummarized());
     }
 
-    /** Converts the time of tasks to the time of the job, which is shorter by the mean number of tasks that ran at once. */
+    /**
+     * Converts the time of tasks to the time of the job, which is shorter by the mean number of tasks that ran at once.
+     */
     public long delay(long taskMillis) {
         long active = details.stream().mapToLong(StepDetails::activeMillis).sum();
         long all = details.stream()
@@ -180,11 +182,11 @@ public final class StepsView {
         long runMillis = total(details, StageSummary.Measure.RUN_MILLIS);
         long gcMillis = total(details, StageSummary.Measure.GC_MILLIS);
         if (runMillis >= 2 * MIN_MILLIS && gcMillis >= MIN_SHARE * runMillis) {
-            findings.add(
-                    new Finding(
-                            delay(gcMillis),
-                            "Garbage collection took " + Phrases.percent(gcMillis, runMillis)
-                                    + " of the time of the tasks. Keep less data in the job's functions, or give the executors more memory."));
+            findings.add(new Finding(
+                    delay(gcMillis),
+                    "Garbage collection took " + Phrases.percent(gcMillis, runMillis)
+                            + " of the time of the tasks. Keep less data in the job's functions, or give"
+                            + " the executors more memory."));
         }
         return findings;
     }

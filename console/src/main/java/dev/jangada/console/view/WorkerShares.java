@@ -1,8 +1,8 @@
 package dev.jangada.console.view;
 
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.report.TaskUsage;
 import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.report.TaskUsage;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.master.codec.Codecs;
@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Compares the workers of a job, to find one that is slow. A worker's tasks are compared only with other workers' tasks of
- * the same stage, and by their time for each record, so that skewed data does not count against it.
+ * Compares the workers of a job, to find one that is slow. A worker's tasks are compared only with other workers' tasks
+ * of the same stage, and by their time for each record, so that skewed data does not count against it.
  */
 final class WorkerShares {
     private static final int MAX_WORKERS = 50;
@@ -87,7 +87,9 @@ final class WorkerShares {
                 .forEach(span -> addUnsuccessful(span, spans));
     }
 
-    /** A map attempt that lost the race against another attempt of its task would have needed at least its time so far. */
+    /**
+     * A map attempt that lost the race against another attempt of its task would have needed at least its time so far.
+     */
     private void addUnsuccessful(AttemptSpan span, List<AttemptSpan> stage) {
         Share share = shares.computeIfAbsent(span.worker(), first -> new Share());
         share.unsuccessful += span.count();

@@ -3,9 +3,9 @@ package dev.jangada.console.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.report.TaskUsage;
-import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StepDetails;
 import java.util.List;

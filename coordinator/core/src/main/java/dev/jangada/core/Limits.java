@@ -75,7 +75,9 @@ public final class Limits {
     public static final int COUNTERS_PER_ATTEMPT = 200;
     /** The number of reader and holder pairs with failed fetches that are kept per job. The oldest is dropped first. */
     public static final int FETCH_FAILURES_PER_JOB = 1_000;
-    /** The maximum number of CHECK tasks of a job, and thus of requests to resume it after a failure or with changes. */
+    /**
+     * The maximum number of CHECK tasks of a job, and thus of requests to resume it after a failure or with changes.
+     */
     public static final int CHECKS_PER_JOB = 1_000;
     /** The maximum size of a CHECK task's description of the inputs. */
     public static final int CHECKED_INPUTS_BYTES = 1 << 20;

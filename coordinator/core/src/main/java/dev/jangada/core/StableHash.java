@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Computes a 64-bit hash of an immutable value that is the same on every machine and Java version. It is used to compare
- * replicas and is not cryptographic. The mixing and finalization steps are those of MurmurHash3 x64 (public domain).
- * Thread-safe.
+ * Computes a 64-bit hash of an immutable value that is the same on every machine and Java version. It is used to
+ * compare replicas and is not cryptographic. The mixing and finalization steps are those of MurmurHash3 x64 (public
+ * domain). Thread-safe.
  *
  * <p>The hash is derived from the components of records, so no field can be forgotten. As in Protocol Buffers, a
  * component that has its default value adds nothing. The defaults are zero, false, an empty string, blob, list, map or

@@ -7,9 +7,9 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
 /**
- * Chooses a handler by the class of a value of a sealed type, like the switch over types that Java 17 lacks. A switch is
- * built once, in a static field, and is then thread-safe. Its class fails to load unless each record of the sealed type
- * has exactly one handler, so the first test finds every place that must handle a new one.
+ * Chooses a handler by the class of a value of a sealed type, like the switch over types that Java 17 lacks. A switch
+ * is built once, in a static field, and is then thread-safe. Its class fails to load unless each record of the sealed
+ * type has exactly one handler, so the first test finds every place that must handle a new one.
  *
  * @param <S> the sealed type
  * @param <H> the type of the handlers

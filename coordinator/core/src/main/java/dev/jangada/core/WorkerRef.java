@@ -1,7 +1,8 @@
 package dev.jangada.core;
 
 /**
- * A worker id and an epoch. Epochs start at 1 and increase when the worker returns after being fenced, or without its outputs.
+ * A worker id and an epoch. Epochs start at 1 and increase when the worker returns after being fenced, or without its
+ * outputs.
  *
  * <p>Together with an attempt id, this is the fencing token on every write of a worker.
  */

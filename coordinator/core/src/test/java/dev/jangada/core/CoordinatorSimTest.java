@@ -97,7 +97,9 @@ class CoordinatorSimTest {
             return ended;
         }
 
-        /** Starts a new generation, as a recovery or a restore does. No job may run by itself, and no id may come again. */
+        /**
+         * Starts a new generation, as a recovery or a restore does. No job may run by itself, and no id may come again.
+         */
         private void recover() {
             long lastLost = first.state().lastJobNumber() + 1_000;
             term = Generations.termBefore(Generations.of(term) + 1) + 1;

@@ -111,7 +111,9 @@ final class TranscriptCommands {
                         words.contains("replace") ? Blob.copyOf(new byte[] {8, 1}) : Blob.EMPTY));
     }
 
-    /** Parses a change as {@code changed=STEP [reduces] [incompatible]}. Only the inputs of a fresh start have bytes. */
+    /**
+     * Parses a change as {@code changed=STEP [reduces] [incompatible]}. Only the inputs of a fresh start have bytes.
+     */
     private static AttemptResult checked(List<String> words) {
         AttemptResult.Checked.Change change = new AttemptResult.Checked.Change(
                 number(words, "changed", 0),

@@ -19,7 +19,8 @@ import java.util.Set;
 
 /**
  * Checks the cost of faults. A worker is suspected only if a fault has touched it. Its finished tasks are rerun only if
- * a fault has damaged it, or has kept it away for more than 10 s. When it returns, the outputs that were given up are used.
+ * a fault has damaged it, or has kept it away for more than 10 s. When it returns, the outputs that were given up are
+ * used.
  *
  * <p>A pause or a restart touches a worker. A fault of its disk or of one of its links damages it. A fault of a master
  * does neither. A worker stays touched or damaged for the rest of the run.

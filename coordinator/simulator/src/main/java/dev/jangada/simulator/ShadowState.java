@@ -9,9 +9,7 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.cause.StopReason;
-import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.report.Failure;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
@@ -20,6 +18,8 @@ import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.plan.StepSpec;
+import dev.jangada.core.report.AttemptResult;
+import dev.jangada.core.report.Failure;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.simulator.check.Coverage;
@@ -145,7 +145,9 @@ final class ShadowState {
             this.plan = plan;
         }
 
-        /** Returns whether the step has a live attempt. A check belongs to the job, although it names the first step. */
+        /**
+         * Returns whether the step has a live attempt. A check belongs to the job, although it names the first step.
+         */
         boolean runs() {
             return live.keySet().stream().anyMatch(attempt -> attempt.task().kind() != TaskKind.CHECK);
         }

@@ -4,14 +4,14 @@ import dev.jangada.api.Priority;
 import dev.jangada.core.Blob;
 import dev.jangada.core.JobId;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.spec.HoldPolicy;
-import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
-import dev.jangada.core.spec.ResumeRequest;
 import dev.jangada.core.lifecycle.JobState;
-import dev.jangada.core.state.Job;
 import dev.jangada.core.progress.ResumeState;
+import dev.jangada.core.spec.HoldPolicy;
+import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.spec.ResumeRequest;
+import dev.jangada.core.state.Job;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated client with one job. It submits the job until it is acknowledged, polls its state, and cancels it if the
- * schedule says so. It resumes the job whenever it finds it suspended. It retries unanswered calls on the masters in turn.
+ * schedule says so. It resumes the job whenever it finds it suspended. It retries unanswered calls on the masters in
+ * turn.
  */
 final class SimClient {
     private static final long CALL_TIMEOUT = 1_500 * EventQueue.MILLI;
@@ -133,7 +134,10 @@ final class SimClient {
         }
     }
 
-    /** Tries a wrong jar or a dry run first. A job that keeps failing is left to expire, or cancelled if that takes too long. */
+    /**
+     * Tries a wrong jar or a dry run first. A job that keeps failing is left to expire, or cancelled if that takes too
+     * long.
+     */
     private void resume(JobId known, View view) {
         boolean isHeld = view.resume.heldFailure().isPresent();
         if (isHeld && resumes >= MAX_RESUMES) {

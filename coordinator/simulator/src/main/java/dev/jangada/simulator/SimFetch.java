@@ -106,7 +106,10 @@ final class SimFetch {
         }
     }
 
-    /** Supplies a segment from the storage, or reports that the storage fails. Returns false if the output is not stored. */
+    /**
+     * Supplies a segment from the storage, or reports that the storage fails. Returns false if the output is not
+     * stored.
+     */
     private boolean readStored(int map) {
         MapOutputTable.Location place = Objects.requireNonNull(places.get(map));
         WorkerToken holder = place.holder().getWorker();

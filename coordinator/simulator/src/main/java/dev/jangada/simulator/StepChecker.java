@@ -6,11 +6,11 @@ import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
-import dev.jangada.core.plan.PlanSummary;
-import dev.jangada.core.plan.ShuffleSize;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
+import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.plan.ReduceLayout;
+import dev.jangada.core.plan.ShuffleSize;
 import dev.jangada.core.plan.StepSpec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.MeasuredSize;
@@ -231,7 +231,10 @@ final class StepChecker {
         shadow.open(step);
     }
 
-    /** Checks that every result that a running step may read is complete, and is stored or on workers with a valid epoch. */
+    /**
+     * Checks that every result that a running step may read is complete, and is stored or on workers with a valid
+     * epoch.
+     */
     void checkResults() {
         for (StepSpec step : live.values()) {
             for (StepId read : step.reads()) {

@@ -2,12 +2,12 @@ package dev.jangada.simulator;
 
 import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
-import dev.jangada.core.plan.NextStep;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
+import dev.jangada.core.plan.NextStep;
+import dev.jangada.core.plan.StepSpec;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.plan.StepSpec;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
 import java.util.Comparator;

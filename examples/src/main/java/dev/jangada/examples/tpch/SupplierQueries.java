@@ -88,7 +88,9 @@ final class SupplierQueries {
                 .limit(100);
     }
 
-    /** Important stock identification. The specification divides the fraction by the scale factor; this query does not. */
+    /**
+     * Important stock identification. The specification divides the fraction by the scale factor; this query does not.
+     */
     static DataSet<?> q11(Tables tables) {
         record Answer(long ps_partkey, BigDecimal value) {}
 

@@ -19,8 +19,8 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 
 /**
- * Generates the eight TPC-H tables with {@code io.trino.tpch}, which produces the same rows as the official generator. Each
- * table is a named output. The library needs 300 MB of heap for its pool of text.
+ * Generates the eight TPC-H tables with {@code io.trino.tpch}, which produces the same rows as the official generator.
+ * Each table is a named output. The library needs 300 MB of heap for its pool of text.
  */
 public final class TpchGenerator implements JobDefinition {
 

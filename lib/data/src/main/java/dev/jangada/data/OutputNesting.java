@@ -18,7 +18,8 @@ public final class OutputNesting {
     private OutputNesting() {}
 
     /**
-     * Checks the location of a job's output directory. Only a {@link Principal#isRestricted restricted} user is checked.
+     * Checks the location of a job's output directory. Only a {@link Principal#isRestricted restricted} user is
+     * checked.
      *
      * @throws StorageException if the location is, or is inside, an output that the user may not change; if it is among
      *     the files of a data set or a running job; or if the storage fails

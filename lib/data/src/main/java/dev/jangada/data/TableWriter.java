@@ -53,9 +53,9 @@ public final class TableWriter implements Closeable {
     public void add(Utf8 key, Utf8 value) throws StorageException {
         int order = records == 0 ? 1 : key.compareTo(Utf8.wrap(lastKey.bytes(), 0, lastKey.length()));
         if (order == 0) {
-            throw StorageException.permanent(
-                    "The key " + schemas.quoted(key)
-                            + " has several values, and a data set has one for each key: reduce them to one, or choose a unique key.");
+            throw StorageException.permanent("The key " + schemas.quoted(key)
+                    + " has several values, and a data set has one for each key: reduce them to one, or"
+                    + " choose a unique key.");
         } else if (order < 0 || !partition.contains(key)) {
             throw StorageException.permanent("The key " + schemas.quoted(key)
                     + " has changed since it was grouped: functions and constructors must not modify keys.");
@@ -84,7 +84,8 @@ public final class TableWriter implements Closeable {
         }
         if (indexBytes > TableIndex.MAX_BYTES - BLOCK_BYTES) {
             throw StorageException.permanent(
-                    "A part of the data set is too large for its index: ask for more parts with --reduce-tasks, or use shorter keys.");
+                    "A part of the data set is too large for its index: ask for more parts with --reduce-tasks, or"
+                            + " use shorter keys.");
         }
         out.write(buffer.bytes(), 0, buffer.length());
         checksum.update(buffer.bytes(), 0, buffer.length());

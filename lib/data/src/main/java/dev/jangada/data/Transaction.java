@@ -83,8 +83,8 @@ public final class Transaction {
     }
 
     /**
-     * Refuses to replace, hide or remove what a later job has written. A job finds that if a recovery has brought it back, or
-     * if a job with another mode has overtaken it.
+     * Refuses to replace, hide or remove what a later job has written. A job finds that if a recovery has brought it
+     * back, or if a job with another mode has overtaken it.
      */
     private void checkNotNewer(Version latest) throws StorageException {
         if (job.isBeforeJobWithTag(latest.lastJob())) {
@@ -117,7 +117,8 @@ public final class Transaction {
      * Removes the data set and deletes its runs.
      *
      * @return false if the removal is not prepared, which is also the case after an earlier call has finished
-     * @throws StorageException if the data set now belongs to another user, a later job has changed it, the job was aborted, or the storage fails
+     * @throws StorageException if the data set now belongs to another user, a later job has changed it, the job was
+     *     aborted, or the storage fails
      */
     public boolean remove() throws StorageException {
         Optional<WriteIntent> intent = log.intent(job.tag());

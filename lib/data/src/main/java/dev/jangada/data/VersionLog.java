@@ -125,7 +125,8 @@ public final class VersionLog {
     StorageException superseded(long number) {
         return StorageException.permanent(
                 "Version " + number + " of the data set '" + name + "' is no longer in " + warehouse
-                        + ": a replaced version is kept for a day, or until jangada data remove or compact; read it again.");
+                        + ": a replaced version is kept for a day, or until jangada data remove or compact;"
+                        + " read it again.");
     }
 
     /**
@@ -169,10 +170,9 @@ public final class VersionLog {
             String parent = at.parent();
             at = read(at.number() - 1)
                     .filter(before -> before.writer().equals(parent))
-                    .orElseThrow(
-                            () -> StorageException.permanent(
-                                    "The data set '" + name
-                                            + "' has changed and this writer started more than a day ago, so it is unknown whether its objects were saved: write them again."));
+                    .orElseThrow(() -> StorageException.permanent("The data set '" + name
+                            + "' has changed and this writer started more than a day ago, so it is"
+                            + " unknown whether its objects were saved: write them again."));
         }
         return at.writer().equals(writer) ? Optional.of(at) : Optional.empty();
     }

@@ -31,11 +31,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Joins the partitions of a reduce task one at a time. It loads the build side of a partition into a hash table, and streams the
- * other side past it, unsorted. Owned by the task's thread.
+ * Joins the partitions of a reduce task one at a time. It loads the build side of a partition into a hash table, and
+ * streams the other side past it, unsorted. Owned by the task's thread.
  *
- * <p>A partition that exceeds the limit of the table takes several passes over its probe side. The limit is part of the plan, so
- * the order of the results does not depend on the worker.
+ * <p>A partition that exceeds the limit of the table takes several passes over its probe side. The limit is part of the
+ * plan, so the order of the results does not depend on the worker.
  */
 final class HashJoin {
     private static final int MAX_BATCH_BYTES = 1 << 16;
@@ -67,7 +67,9 @@ final class HashJoin {
         TaskException of(Throwable thrown, byte[] key, int length) throws IOException, TaskException;
     }
 
-    /** Creates a join. Its results have no real keys unless {@code needsKeys} is set or the API gives them to the user. */
+    /**
+     * Creates a join. Its results have no real keys unless {@code needsKeys} is set or the API gives them to the user.
+     */
     HashJoin(
             Shuffle shuffle,
             Emitter<Object, Object> out,

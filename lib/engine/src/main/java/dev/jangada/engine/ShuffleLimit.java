@@ -8,7 +8,10 @@ import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Shuffle;
 import java.util.Optional;
 
-/** Cancels a {@link SequentialJob} once a task writes a shuffle that several reduce tasks should share. Owned by one thread. */
+/**
+ * Cancels a {@link SequentialJob} once a task writes a shuffle that several reduce tasks should share. Owned by one
+ * thread.
+ */
 public final class ShuffleLimit {
 
     private final long maxBytes;
@@ -24,7 +27,10 @@ public final class ShuffleLimit {
         return isExceeded;
     }
 
-    /** Returns the environment for a task that writes {@code shuffle}. Without a combiner, the task can be stopped early. */
+    /**
+     * Returns the environment for a task that writes {@code shuffle}. Without a combiner, the task can be stopped
+     * early.
+     */
     TaskEnvironment watch(Optional<Shuffle> shuffle, TaskEnvironment environment) {
         if (shuffle.isEmpty() || shuffle.get().combinesOnMapSide()) {
             return environment;

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Code that users of Spark and of Java streams write without reading the reference. The input is the lines b, a, c, a. */
+/**
+ * Code that users of Spark and of Java streams write without reading the reference. The input is the lines b, a, c, a.
+ */
 class OrdinaryCodeTest {
     private static final Set<String> SEEN = new HashSet<>();
 

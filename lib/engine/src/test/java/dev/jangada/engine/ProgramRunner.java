@@ -30,7 +30,10 @@ public enum ProgramRunner {
     MANY_TASKS,
     /** The engine with six partitions, which each step coalesces at random, and splits if it is a suitable join. */
     ADAPTIVE,
-    /** Like {@link #ADAPTIVE}, with limits so low that joins are broadcast, filtered or shuffled depending on their data. */
+    /**
+     * Like {@link #ADAPTIVE}, with limits so low that joins are broadcast, filtered or shuffled depending on their
+     * data.
+     */
     MIXED_JOINS;
 
     private static final int TINY_SPLIT_BYTES = 16;
@@ -62,7 +65,8 @@ public enum ProgramRunner {
     /**
      * Runs a program.
      *
-     * @param inputs the text of each input by its name, which is also the name of its file; the program need not read all
+     * @param inputs the text of each input by its name, which is also the name of its file; the program need not read
+     *     all
      */
     public Result run(JobDefinition program, Map<String, String> inputs, Path work) throws TaskException, IOException {
         Map<String, String> read = new TreeMap<>(inputs);

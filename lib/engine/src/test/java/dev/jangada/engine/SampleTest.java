@@ -22,7 +22,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each record is an independent draw wherever {@code sample} stands, and the splits and tasks do not change the draws. */
+/**
+ * Each record is an independent draw wherever {@code sample} stands, and the splits and tasks do not change the draws.
+ */
 class SampleTest {
     @TempDir
     private Path work;

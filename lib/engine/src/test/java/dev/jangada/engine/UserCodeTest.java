@@ -69,7 +69,8 @@ class UserCodeTest {
                         .flatMapToPairs(STRING, LONG, (line, out) -> ((Emitter) out).emit(line, (Object) 1L))
                         .sum()
                         .writeText(),
-                "emit was given an object of class dev.jangada.api.text.Utf8 as a key, which the job declares to be STRING");
+                "emit was given an object of class dev.jangada.api.text.Utf8 as a key, which the job declares"
+                        + " to be STRING");
         assertFails(
                 job -> job.read(Text.utf8())
                         .flatMapToPairs(TEXT, LONG, (line, out) -> ((Emitter) out).emit(line, "one"))

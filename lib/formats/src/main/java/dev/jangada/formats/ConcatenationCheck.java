@@ -9,8 +9,8 @@ import java.nio.ByteOrder;
 import java.util.Optional;
 
 /**
- * Rejects a text file that continues with a compressed or UTF-16 file. The command {@code cat access.log*} produces such
- * a file from rotated logs.
+ * Rejects a text file that continues with a compressed or UTF-16 file. The command {@code cat access.log*} produces
+ * such a file from rotated logs.
  */
 final class ConcatenationCheck {
 
@@ -69,8 +69,8 @@ final class ConcatenationCheck {
     }
 
     /**
-     * The fast path. Text has no byte 0 or 8, while the gzip signature has one, and so does one in 128 bytes of compressed
-     * data. Tests eight bytes at a time (Warren, Hacker's Delight, section 6-1).
+     * The fast path. Text has no byte 0 or 8, while the gzip signature has one, and so does one in 128 bytes of
+     * compressed data. Tests eight bytes at a time (Warren, Hacker's Delight, section 6-1).
      */
     private static boolean hasNoNulOrBackspace(byte[] bytes, int from, int to) {
         long zeros = 0;

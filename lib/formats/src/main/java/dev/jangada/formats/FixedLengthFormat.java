@@ -17,8 +17,8 @@ import java.util.Optional;
  * Reads records of a fixed length. This is the format of {@code FixedLength.of}.
  *
  * <p>If the job declares a newline, it must follow every record and is returned as part of the record. It is added to a
- * last record that lacks it. If the job declares nothing, records have no separator, but a file whose first records are all
- * followed by a newline is rejected: reading it would shift every record after the first.
+ * last record that lacks it. If the job declares nothing, records have no separator, but a file whose first records are
+ * all followed by a newline is rejected: reading it would shift every record after the first.
  */
 public final class FixedLengthFormat implements ReadFormat<Utf8> {
 

@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A sliding buffer over the content of a file. Readers return records as views of this buffer, without copying them. The
- * buffer grows only when a single record does not fit. Not thread-safe.
+ * A sliding buffer over the content of a file. Readers return records as views of this buffer, without copying them.
+ * The buffer grows only when a single record does not fit. Not thread-safe.
  *
  * <p>The window is {@code bytes()[start()..limit())}, and holds the content from {@link #position()} on.
  */
@@ -27,7 +27,9 @@ public final class InputWindow {
 
     private static final int MIN_CAPACITY = 4 << 10;
 
-    /** A record needs this many times its size in heap: here while the buffer grows, and later in the task's buffers. */
+    /**
+     * A record needs this many times its size in heap: here while the buffer grows, and later in the task's buffers.
+     */
     private static final int COPIES = 3;
 
     private final InputRange range;
@@ -64,8 +66,8 @@ public final class InputWindow {
     }
 
     /**
-     * Opens a window on lines of text. Unless the range starts the file, the window starts one byte before the range, so that
-     * the reader can see whether a line ends there.
+     * Opens a window on lines of text. Unless the range starts the file, the window starts one byte before the range,
+     * so that the reader can see whether a line ends there.
      */
     static InputWindow ofLines(InputRange range) throws IOException {
         return ofText(range, Math.max(0, range.start() - 1), range.start() == 0 && range.end() > 0);

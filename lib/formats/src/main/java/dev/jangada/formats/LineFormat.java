@@ -47,7 +47,9 @@ public abstract class LineFormat<T> implements ReadFormat<T> {
         return new LineReader<>(this, range);
     }
 
-    /** Opens a reader for a whole file whose head the caller has examined through a window, without dropping from it. */
+    /**
+     * Opens a reader for a whole file whose head the caller has examined through a window, without dropping from it.
+     */
     public final Reader<T> open(InputRange file, InputWindow window) throws IOException {
         return new LineReader<>(this, file, window);
     }

@@ -10,8 +10,8 @@ import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
 
 /**
- * Renders a key, a value or a record as text. It rejects text that a reader would split into different lines or columns,
- * because the format has no escapes.
+ * Renders a key, a value or a record as text. It rejects text that a reader would split into different lines or
+ * columns, because the format has no escapes.
  *
  * @param type renders the encoded values
  * @param isChecked whether the text is part of a line and could contain an LF

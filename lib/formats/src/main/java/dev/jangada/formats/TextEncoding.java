@@ -14,8 +14,8 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>A file that starts with a UTF-16 or UTF-32 byte order mark is in that encoding. Any other file is UTF-8.
- *   <li>A file of lines must not have a NUL byte in its first {@value #HEAD_BYTES} bytes. This rejects binary files, and
- *       UTF-16 or UTF-32 without a byte order mark.
+ *   <li>A file of lines must not have a NUL byte in its first {@value #HEAD_BYTES} bytes. This rejects binary files,
+ *       and UTF-16 or UTF-32 without a byte order mark.
  *   <li>A UTF-8 byte order mark is not part of the text.
  * </ol>
  *
@@ -83,8 +83,8 @@ public final class TextEncoding {
     }
 
     /**
-     * Returns the total length of the UTF-8 byte order marks at the start of {@code bytes[from..to)}. There are several if
-     * a file that contains only a mark was concatenated with another file.
+     * Returns the total length of the UTF-8 byte order marks at the start of {@code bytes[from..to)}. There are several
+     * if a file that contains only a mark was concatenated with another file.
      */
     static int bomLength(byte[] bytes, int from, int to) {
         int at = from;
@@ -98,8 +98,8 @@ public final class TextEncoding {
     }
 
     /**
-     * Returns the error for a part file that starts with the signature of a compression format or an encoding. The bytes
-     * could also be the job's first record, so neither interpretation is safe.
+     * Returns the error for a part file that starts with the signature of a compression format or an encoding. The
+     * bytes could also be the job's first record, so neither interpretation is safe.
      */
     public static FormatException ambiguousPart(String fileName, String format) {
         return new FormatException("file " + fileName + " is named like a part of a job's output, but starts like "

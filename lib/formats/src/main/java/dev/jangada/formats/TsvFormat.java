@@ -37,7 +37,9 @@ public final class TsvFormat<R extends Record> extends LineFormat<R> {
         return type.parse(line);
     }
 
-    /** Refuses a header, which would be a valid record if all components are text. A single word may well be a record. */
+    /**
+     * Refuses a header, which would be a valid record if all components are text. A single word may well be a record.
+     */
     @Override
     void checkFirstLine(Utf8 line) {
         String header = type.schema().fields().stream().map(Schema.Field::name).collect(Collectors.joining("\t"));

@@ -12,8 +12,8 @@ import dev.jangada.api.type.Type;
 import java.io.IOException;
 
 /**
- * Reads each file as one {@link Document}. This is the format of {@code WholeFiles.documents()}. A file with a byte order mark is
- * converted to UTF-8; any other content, text or binary, is returned unchanged.
+ * Reads each file as one {@link Document}. This is the format of {@code WholeFiles.documents()}. A file with a byte
+ * order mark is converted to UTF-8; any other content, text or binary, is returned unchanged.
  */
 public final class WholeFileFormat implements ReadFormat<Document> {
 

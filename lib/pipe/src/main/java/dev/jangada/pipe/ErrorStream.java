@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the standard error of a command. It takes out the supervisor's reports and the {@code reporter:} lines of Hadoop
- * Streaming, and passes the other lines to {@code System.err}, which a worker redirects to the attempt's log. One thread
- * reads the stream. The results are guarded by this object.
+ * Reads the standard error of a command. It takes out the supervisor's reports and the {@code reporter:} lines of
+ * Hadoop Streaming, and passes the other lines to {@code System.err}, which a worker redirects to the attempt's log.
+ * One thread reads the stream. The results are guarded by this object.
  */
 final class ErrorStream {
     /** A longer line is passed on in pieces. */

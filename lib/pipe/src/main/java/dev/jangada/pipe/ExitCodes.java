@@ -22,8 +22,9 @@ final class ExitCodes {
     private ExitCodes() {}
 
     /**
-     * Returns the words that start a command. A {@linkplain Command#shell shell command} is made to exit when any of its
-     * programs fails. Otherwise bash would report only the last pipeline, and an accepted code would hide earlier ones.
+     * Returns the words that start a command. A {@linkplain Command#shell shell command} is made to exit when any of
+     * its programs fails. Otherwise bash would report only the last pipeline, and an accepted code would hide earlier
+     * ones.
      */
     static List<String> checkedWords(Command command) {
         List<String> words = new ArrayList<>(command.words());

@@ -10,11 +10,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps commands alive between the tasks of one step, so that an interpreter loads its libraries and models once for each
- * slot. A command is either here or in use by a task, so there are no more of them than slots. Thread-safe.
+ * Keeps commands alive between the tasks of one step, so that an interpreter loads its libraries and models once for
+ * each slot. A command is either here or in use by a task, so there are no more of them than slots. Thread-safe.
  */
 public final class IdleCommands implements AutoCloseable {
-    /** The next task of a step normally arrives within milliseconds. Until then, the command holds memory that nobody counts. */
+    /**
+     * The next task of a step normally arrives within milliseconds. Until then, the command holds memory that nobody
+     * counts.
+     */
     private static final long MAX_IDLE_MILLIS = 5_000;
 
     private final Directory directory;

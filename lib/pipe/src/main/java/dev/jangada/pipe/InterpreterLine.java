@@ -22,7 +22,9 @@ public final class InterpreterLine {
         }
     }
 
-    /** Throws {@link CommandException} if the line ends with a CR, which would become part of the interpreter's name. */
+    /**
+     * Throws {@link CommandException} if the line ends with a CR, which would become part of the interpreter's name.
+     */
     public static void checkEnding(String script, String line) {
         if (line.endsWith("\r")) {
             throw CommandException.permanent("the script " + script + " has Windows line endings (CRLF), so its #! line"

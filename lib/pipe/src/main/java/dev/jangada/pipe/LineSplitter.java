@@ -5,7 +5,9 @@ import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.util.function.Consumer;
 
-/** Splits the output of a command into lines. Each line is a view of an array that is never reused. Owned by one thread. */
+/**
+ * Splits the output of a command into lines. Each line is a view of an array that is never reused. Owned by one thread.
+ */
 final class LineSplitter {
     static final int MAX_LINE_BYTES = 64 << 20;
 

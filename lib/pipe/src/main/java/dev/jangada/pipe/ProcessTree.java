@@ -15,11 +15,13 @@ import java.util.stream.Stream;
 /**
  * The operating system processes of one command. Owned by the task's thread.
  *
- * <p>A <i>supervisor</i> shell runs the command and reports on the standard error how it ended. It stays alive until the
- * output has ended, because the JDK closes the pipes of a process that exits, and would cut off the output of its children.
+ * <p>A <i>supervisor</i> shell runs the command and reports on the standard error how it ended. It stays alive until
+ * the output has ended, because the JDK closes the pipes of a process that exits, and would cut off the output of its
+ * children.
  *
- * <p>A <i>guard</i> shell waits for a list of processes, or for the end of its standard input. It then kills these, the command's
- * process group and every process whose environment has the command's mark. The input ends if this JVM is killed.
+ * <p>A <i>guard</i> shell waits for a list of processes, or for the end of its standard input. It then kills these, the
+ * command's process group and every process whose environment has the command's mark. The input ends if this JVM is
+ * killed.
  */
 final class ProcessTree {
     private static final String SHELL = "/bin/sh";
@@ -36,8 +38,9 @@ final class ProcessTree {
             """;
 
     /**
-     * All processes are stopped before the first is killed. Otherwise one could see its pipe close, and report that as an error or
-     * take it for the end of its input. Later passes catch the processes that were started during an earlier one.
+     * All processes are stopped before the first is killed. Otherwise one could see its pipe close, and report that as
+     * an error or take it for the end of its input. Later passes catch the processes that were started during an
+     * earlier one.
      */
     private static final String GUARD = """
             trap '' HUP INT TERM
@@ -115,7 +118,9 @@ final class ProcessTree {
         }
     }
 
-    /** Where {@code setsid} exists, the shell gets its own process group, which Ctrl-C on the terminal does not reach. */
+    /**
+     * Where {@code setsid} exists, the shell gets its own process group, which Ctrl-C on the terminal does not reach.
+     */
     private static ProcessBuilder shell(
             WorkingDirectory directory, String script, String mark, Map<String, String> environment) {
         List<String> words = new ArrayList<>();

@@ -87,8 +87,8 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     /**
-     * Like {@link #start}, for a command that uses {@link DataChannels#SEPARATE}. It takes over a command that an earlier task
-     * has {@linkplain #release released} under an equal key, or else one that accepts any key.
+     * Like {@link #start}, for a command that uses {@link DataChannels#SEPARATE}. It takes over a command that an
+     * earlier task has {@linkplain #release released} under an equal key, or else one that accepts any key.
      *
      * @param out receives the output in blocks of any size
      */
@@ -146,7 +146,9 @@ public final class RunningCommand implements AutoCloseable {
         }
     }
 
-    /** Gives the command to the calling task. The thread for the messages is new, because it inherits the task's log. */
+    /**
+     * Gives the command to the calling task. The thread for the messages is new, because it inherits the task's log.
+     */
     private void attach(List<CommandScope.Input> inputs, Consumer<byte[]> out, boolean mayBecomeIdle) {
         scope = CommandScope.current();
         inputName = inputs.isEmpty()
@@ -207,8 +209,8 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     /**
-     * Sends the buffered input, and passes on output until a condition holds. The condition is still false afterwards if the
-     * command has exited with success.
+     * Sends the buffered input, and passes on output until a condition holds. The condition is still false afterwards
+     * if the command has exited with success.
      *
      * @throws CommandException if the command has failed
      */
@@ -223,8 +225,8 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     /**
-     * Offers a {@linkplain #connect connected} command that has completed its work to a later task. The command must write the
-     * line {@code reporter:idle} to its standard error.
+     * Offers a {@linkplain #connect connected} command that has completed its work to a later task. The command must
+     * write the line {@code reporter:idle} to its standard error.
      *
      * @param isShared whether a task with another key may take the command
      * @return true if the command was kept, in which case the caller must not use or close it

@@ -30,8 +30,8 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Packs the files that a job's commands need into one archive, and unpacks it on workers. The archive is a ZIP file with
- * sorted entries and fixed times, so unchanged files keep their digest and are not uploaded again. Thread-safe.
+ * Packs the files that a job's commands need into one archive, and unpacks it on workers. The archive is a ZIP file
+ * with sorted entries and fixed times, so unchanged files keep their digest and are not uploaded again. Thread-safe.
  */
 public final class ShippedFiles {
     /**
@@ -164,8 +164,8 @@ public final class ShippedFiles {
     }
 
     /**
-     * Unpacks an archive into a new directory, unless that exists. The files are executable and read-only. The directory
-     * appears atomically, so several processes may call this at once.
+     * Unpacks an archive into a new directory, unless that exists. The files are executable and read-only. The
+     * directory appears atomically, so several processes may call this at once.
      */
     public static void unpack(InputStream archive, Path directory) throws IOException {
         if (Files.isDirectory(directory)) {

@@ -43,8 +43,9 @@ final class WorkingDirectory {
             """;
 
     /**
-     * Python's {@code os._exit} discards buffered output without an error. A forked child must not flush, because it has
-     * a copy of its parent's buffer. The last lines run the installation's own module of this name, if there is one.
+     * Python's {@code os._exit} discards buffered output without an error. A forked child must not flush, because it
+     * has a copy of its parent's buffer. The last lines run the installation's own module of this name, if there is
+     * one.
      */
     private static final String FLUSH_ON_EXIT = """
             import os, sys
@@ -122,7 +123,9 @@ final class WorkingDirectory {
         return environment;
     }
 
-    /** Returns the value of {@code TZ} for a zone. POSIX counts an offset westward, so {@code GMT+03:00} would be wrong. */
+    /**
+     * Returns the value of {@code TZ} for a zone. POSIX counts an offset westward, so {@code GMT+03:00} would be wrong.
+     */
     private static String timeZone(ZoneId zone) {
         if (!(zone.normalized() instanceof ZoneOffset offset)) {
             return zone.getId();

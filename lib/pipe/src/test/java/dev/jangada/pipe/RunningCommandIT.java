@@ -200,7 +200,10 @@ class RunningCommandIT {
         assertThat(ended).doesNotExist();
     }
 
-    /** Idle processes stand between the two ends of a pipe in the process tree, so that killing them one by one takes time. */
+    /**
+     * Idle processes stand between the two ends of a pipe in the process tree, so that killing them one by one takes
+     * time.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"", "setsid"})
     @EnabledOnOs(OS.LINUX)

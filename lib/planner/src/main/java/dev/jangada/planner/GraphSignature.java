@@ -46,8 +46,9 @@ public final class GraphSignature {
     }
 
     /**
-     * Hashes what is fixed when a job is submitted, so that it cannot change even if the job starts again: the data sets
-     * that it loads and saves, whether it has an output, and the types of an output that is not a directory of files.
+     * Hashes what is fixed when a job is submitted, so that it cannot change even if the job starts again: the data
+     * sets that it loads and saves, whether it has an output, and the types of an output that is not a directory of
+     * files.
      */
     public static int ofSubmission(JobGraph graph) {
         boolean isTyped = graph.output().destination() == Destination.DATA_SET

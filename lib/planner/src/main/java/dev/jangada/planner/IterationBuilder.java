@@ -95,7 +95,8 @@ final class IterationBuilder implements Iteration {
     public <T> void until(Broadcast<T> value, FilterFunction<? super T> condition) {
         if (!(value instanceof BroadcastValue<?> known)) {
             throw new JobDefinitionException(
-                    "until(...) takes a counter of the job, or the result of broadcastList, broadcastMap or broadcastReduce");
+                    "until(...) takes a counter of the job, or the result of broadcastList, broadcastMap or"
+                            + " broadcastReduce");
         }
         if (job.loop() != number.loop()) {
             throw new JobDefinitionException(

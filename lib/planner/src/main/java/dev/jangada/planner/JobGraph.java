@@ -117,9 +117,9 @@ public final class JobGraph {
     }
 
     /**
-     * Instantiates a definition class and builds its graph, with the submitter's changes to its output. During the call, the
-     * thread's context class loader is the loader of that class, so that {@code ServiceLoader} and other libraries find the
-     * contents of the job's jars.
+     * Instantiates a definition class and builds its graph, with the submitter's changes to its output. During the
+     * call, the thread's context class loader is the loader of that class, so that {@code ServiceLoader} and other
+     * libraries find the contents of the job's jars.
      *
      * @throws JobDefinitionException if the class cannot be instantiated or the definition is invalid
      */
@@ -259,7 +259,10 @@ public final class JobGraph {
         return nodes.all().stream().anyMatch(Node.Loop.class::isInstance);
     }
 
-    /** Returns whether the definition sets a number of tasks, with {@code generate}, {@code repartition} or a staged operator. */
+    /**
+     * Returns whether the definition sets a number of tasks, with {@code generate}, {@code repartition} or a staged
+     * operator.
+     */
     public boolean setsTasks() {
         return nodes.all().stream()
                 .anyMatch(node -> (node instanceof Node.Read read && read.source() instanceof SourceKind.Generated)
@@ -380,9 +383,9 @@ public final class JobGraph {
     /** Returns why the job fails if a loop reaches its limit, or empty if that is a normal end. */
     public Optional<String> limitFailure(Node.Loop loop) {
         return loop.mustConverge()
-                ? Optional.of(
-                        "the loop of " + callSite(loop) + " has not converged after " + loop.maxIterations()
-                                + " iterations: raise its limit, or accept such a result with allowUnconverged (allow_unconverged in Python)")
+                ? Optional.of("the loop of " + callSite(loop) + " has not converged after " + loop.maxIterations()
+                        + " iterations: raise its limit, or accept such a result with allowUnconverged"
+                        + " (allow_unconverged in Python)")
                 : Optional.empty();
     }
 

@@ -29,8 +29,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups keys that are equal although they are written differently, such as the decimals 19.9 and 19.90. The shuffle key has
- * lost that form, so each value carries it as a tag. A group gets the form of its first value.
+ * Groups keys that are equal although they are written differently, such as the decimals 19.9 and 19.90. The shuffle
+ * key has lost that form, so each value carries it as a tag. A group gets the form of its first value.
  *
  * @param keyType the type that keeps the form of a key
  * @param values the type of the values without the tag
@@ -47,7 +47,10 @@ record KeyForms(LazyType keyType, Type<Object> values) {
         return LazyType.from(() -> new KeyValueType(keys.type(), values.type()));
     }
 
-    /** Adapts a join to values and results that carry their key. A result has the key of the last left value that was read. */
+    /**
+     * Adapts a join to values and results that carry their key. A result has the key of the last left value that was
+     * read.
+     */
     static Join.GroupMatcher joining(Join.GroupMatcher matcher) {
         return (probe, build, out) -> {
             Iterator<Object> all = probe.iterator();

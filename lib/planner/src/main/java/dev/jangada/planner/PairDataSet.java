@@ -223,7 +223,9 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         return pairs.withKeys(LazyType.of(keys).asStoredKey().type());
     }
 
-    /** Returns the pairs with another encoding of their keys. The planner then knows that their partitioning is lost. */
+    /**
+     * Returns the pairs with another encoding of their keys. The planner then knows that their partitioning is lost.
+     */
     private PairDataSet<K, V> withKeys(Type<?> keys) {
         if (keys == keyType.type()) {
             return this;
@@ -262,7 +264,9 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         return with(options.partitionedBy(new Partitioning.ByFunction(erase(partitioner))));
     }
 
-    /** Sends all pairs to one partition. Global operators such as {@code broadcastReduce} use this with a constant key. */
+    /**
+     * Sends all pairs to one partition. Global operators such as {@code broadcastReduce} use this with a constant key.
+     */
     PairDataSet<K, V> inSinglePartition() {
         return with(options.partitionedBy(new Partitioning.SinglePartition()));
     }

@@ -21,8 +21,8 @@ import java.util.Optional;
 /**
  * A join of pairs that still needs its function. Every join of the API becomes one of these.
  *
- * <p>A missing key must match nothing. It is enough to take such keys out of the right side. Where the left ones have no
- * effect either, they are dropped too, so that they do not all meet in one task.
+ * <p>A missing key must match nothing. It is enough to take such keys out of the right side. Where the left ones have
+ * no effect either, they are dropped too, so that they do not all meet in one task.
  *
  * @param left the probe side
  * @param right the build side

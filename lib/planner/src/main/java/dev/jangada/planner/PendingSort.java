@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sort that {@code orderBy} asks for. Its nodes are created on first use, because a following {@code limit} needs only
- * the tagged records. Owned by the thread that calls {@code define}.
+ * The sort that {@code orderBy} asks for. Its nodes are created on first use, because a following {@code limit} needs
+ * only the tagged records. Owned by the thread that calls {@code define}.
  */
 final class PendingSort {
 

@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Prints the steps of a job as text, for golden tests and for debugging the planner. It reads no input and calls no user
- * function. The text contains no line numbers, so it changes only when the plan does.
+ * Prints the steps of a job as text, for golden tests and for debugging the planner. It reads no input and calls no
+ * user function. The text contains no line numbers, so it changes only when the plan does.
  */
 public final class PlanPrinter {
 

@@ -454,7 +454,10 @@ final class RecordDataSet<T> implements DataSet<T> {
         }
     }
 
-    /** Adds the step that finds the columns of rows, and returns the output that has them. Headers serve even without rows. */
+    /**
+     * Adds the step that finds the columns of rows, and returns the output that has them. Headers serve even without
+     * rows.
+     */
     private WriteFormat<Object> surveyed(DynamicType<Object> rows, DynamicType.Survey<Object> survey) {
         List<Optional<ReadFormat<Object>>> headers = origins.stream()
                 .map(read -> read.source() instanceof SourceKind.Files files

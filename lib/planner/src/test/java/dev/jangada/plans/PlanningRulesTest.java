@@ -26,8 +26,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Golden tests for the rules of the planner: each test has a job and its steps. {@code docs/internals/planner.md} explains the
- * notation.
+ * Golden tests for the rules of the planner: each test has a job and its steps. {@code docs/internals/planner.md}
+ * explains the notation.
  *
  * <p>This class is outside the planner's package, because call sites skip the stack frames of that package.
  */

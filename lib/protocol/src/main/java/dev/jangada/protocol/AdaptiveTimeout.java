@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A timeout that doubles whenever it expires, like the retransmission timeout of TCP (RFC 6298, section 5.5). An operation
- * that is repeated under it completes in the end, however slow it is. Thread-safe.
+ * A timeout that doubles whenever it expires, like the retransmission timeout of TCP (RFC 6298, section 5.5). An
+ * operation that is repeated under it completes in the end, however slow it is. Thread-safe.
  */
 public final class AdaptiveTimeout {
     private static final Duration MAX = Duration.ofHours(1);

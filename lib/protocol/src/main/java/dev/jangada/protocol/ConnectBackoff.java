@@ -7,9 +7,10 @@ import java.util.Map;
 /**
  * Gives each address a factor for the timeouts of the next connection to it. Thread-safe.
  *
- * <p>A timeout cannot tell a slow host from a dead one. Doubling it would suit the first, but the return of the second would
- * be noticed only after as long as it was away. The factor therefore follows the sequence 1, 1, 2, 1, 1, 2, 4, 1, which grows
- * without giving up short tries (Luby, Sinclair and Zuckerman, "Optimal speedup of Las Vegas algorithms", 1993).
+ * <p>A timeout cannot tell a slow host from a dead one. Doubling it would suit the first, but the return of the second
+ * would be noticed only after as long as it was away. The factor therefore follows the sequence 1, 1, 2, 1, 1, 2, 4, 1,
+ * which grows without giving up short tries (Luby, Sinclair and Zuckerman, "Optimal speedup of Las Vegas algorithms",
+ * 1993).
  */
 public final class ConnectBackoff {
     /** The time for a TCP handshake at factor 1. It allows for one lost packet. */

@@ -13,8 +13,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Times a small write to a disk once per second, on its own thread. It shows a disk that is slow or hangs, even while the
- * process has nothing else to write. Thread-safe.
+ * Times a small write to a disk once per second, on its own thread. It shows a disk that is slow or hangs, even while
+ * the process has nothing else to write. Thread-safe.
  */
 public final class DiskProbe implements AutoCloseable {
     /** A disk that has finished no write for this long is reported as hanging. */

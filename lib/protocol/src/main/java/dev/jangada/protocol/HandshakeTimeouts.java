@@ -17,11 +17,14 @@ import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the fixed times that Netty gives to the TCP and TLS handshakes of a gRPC connection. It must be the first handler
- * of a new channel. Owned by the channel's event loop.
+ * Replaces the fixed times that Netty gives to the TCP and TLS handshakes of a gRPC connection. It must be the first
+ * handler of a new channel. Owned by the channel's event loop.
  */
 public final class HandshakeTimeouts extends ChannelDuplexHandler {
-    /** Runs the slow steps of a client's handshake, which gRPC also keeps off the event loop. There is one at a time for each connection. */
+    /**
+     * Runs the slow steps of a client's handshake, which gRPC also keeps off the event loop. There is one at a time for
+     * each connection.
+     */
     public static final Executor CLIENT_TASKS = Executors.newCachedThreadPool(DaemonThreads.named("tls-handshake"));
 
     /** Outlives the channels, because a worker opens a new one for each session. */
@@ -46,8 +49,8 @@ public final class HandshakeTimeouts extends ChannelDuplexHandler {
     }
 
     /**
-     * gRPC adds its TLS handler during this event at the latest, and that handler starts a timer of 10 s at once. Nothing has
-     * been read yet, so another handler can take over the engine.
+     * gRPC adds its TLS handler during this event at the latest, and that handler starts a timer of 10 s at once.
+     * Nothing has been read yet, so another handler can take over the engine.
      */
     @Override
     public void channelActive(ChannelHandlerContext context) {

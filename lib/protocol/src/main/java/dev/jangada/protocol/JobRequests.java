@@ -56,8 +56,9 @@ public final class JobRequests {
     }
 
     /**
-     * Returns the request for a job that removes an output or a data set. Its plan task checks the owner, and its publish
-     * task deletes the files. Masters treat it like any other job, so they refuse it while another job writes there.
+     * Returns the request for a job that removes an output or a data set. Its plan task checks the owner, and its
+     * publish task deletes the files. Masters treat it like any other job, so they refuse it while another job writes
+     * there.
      */
     public static JobRequest removal(OutputTarget output) {
         return JobRequest.newBuilder()
@@ -68,7 +69,9 @@ public final class JobRequests {
                 .build();
     }
 
-    /** Returns the fingerprint of a request: a hash of everything but its submitter, labels and priority. It is never 0. */
+    /**
+     * Returns the fingerprint of a request: a hash of everything but its submitter, labels and priority. It is never 0.
+     */
     public static long fingerprint(JobRequest request) {
         // A command that is repeated from another shell may have another locale.
         return fingerprint(changeWorkerOptions(request.toBuilder(), WorkerOptions.Builder::clearDefaults)
@@ -174,7 +177,9 @@ public final class JobRequests {
                 : location(output);
     }
 
-    /** Describes a program, as in {@code com.example.TopUsers} or {@code builtin:wordcount}. Manifests record this text. */
+    /**
+     * Describes a program, as in {@code com.example.TopUsers} or {@code builtin:wordcount}. Manifests record this text.
+     */
     public static String describe(JobProgram program) {
         return switch (program.getProgramCase()) {
             case CLASS_NAME, PROGRAM_NOT_SET -> program.getClassName();

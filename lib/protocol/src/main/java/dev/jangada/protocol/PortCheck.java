@@ -27,7 +27,8 @@ public final class PortCheck {
     private PortCheck() {}
 
     /**
-     * Opens a TCP connection to {@code address}, which is {@code host:port}, and closes it. Each call uses a daemon thread.
+     * Opens a TCP connection to {@code address}, which is {@code host:port}, and closes it. Each call uses a daemon
+     * thread.
      *
      * @return a future that completes within 8 s, and never fails
      */

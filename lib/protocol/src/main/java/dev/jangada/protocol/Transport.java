@@ -55,8 +55,9 @@ public final class Transport {
     public static final int LINK_SAMPLE_BYTES = 256 << 10;
 
     /**
-     * The time after which any port closes a connection that is silent, or has not finished its handshakes. It is the longest
-     * time that a TCP segment is assumed to live (RFC 9293, section 3.4.2), so a slow connection is not mistaken for a dead one.
+     * The time after which any port closes a connection that is silent, or has not finished its handshakes. It is the
+     * longest time that a TCP segment is assumed to live (RFC 9293, section 3.4.2), so a slow connection is not
+     * mistaken for a dead one.
      */
     public static final int MAX_SILENCE_SECONDS = 120;
 
@@ -66,15 +67,17 @@ public final class Transport {
     private Transport() {}
 
     /**
-     * Builds a channel on the shared event loops of gRPC. With certificates, it connects only to masters of this cluster. It
-     * replaces a connection on which calls time out and no data arrives.
+     * Builds a channel on the shared event loops of gRPC. With certificates, it connects only to masters of this
+     * cluster. It replaces a connection on which calls time out and no data arrives.
      */
     public static ManagedChannel open(NettyChannelBuilder builder, Security security) {
         InternalNettyChannelBuilder.useNioTransport(builder); // gRPC accepts a channel factory only with event loops
         return build(builder, security);
     }
 
-    /** Builds a channel as {@link #open(NettyChannelBuilder, Security)} does, on NIO event loops that the caller owns. */
+    /**
+     * Builds a channel as {@link #open(NettyChannelBuilder, Security)} does, on NIO event loops that the caller owns.
+     */
     public static ManagedChannel open(NettyChannelBuilder builder, Security security, EventLoopGroup network) {
         return build(builder.eventLoopGroup(network), security);
     }

@@ -211,7 +211,8 @@ public final class Credentials {
 
     /**
      * Records the current date of the cluster. The certificates of peers are then valid by that date as well as by this
-     * host's clock. Otherwise a leader with a wrong clock would refuse every call, and a worker could exchange no map output.
+     * host's clock. Otherwise a leader with a wrong clock would refuse every call, and a worker could exchange no map
+     * output.
      */
     public void setClusterDate(Instant date) {
         long nanos = System.nanoTime();

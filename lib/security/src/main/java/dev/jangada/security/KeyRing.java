@@ -103,7 +103,8 @@ final class KeyRing {
         } catch (GeneralSecurityException e) {
             throw new CertificateException(
                     "the certificate of " + claimed + " is from a CA that " + identity
-                            + " does not trust: both need their files from the same CA, and the latest ones after a 'rotate'",
+                            + " does not trust: both need their files from the same CA, and the latest ones"
+                            + " after a 'rotate'",
                     e);
         }
     }

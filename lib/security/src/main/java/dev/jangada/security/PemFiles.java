@@ -33,7 +33,10 @@ public record PemFiles(String authorities, String chain, String key) {
         }
     }
 
-    /** Atomically and durably replaces {@code file}. The file and any new directories are accessible only to their owner. */
+    /**
+     * Atomically and durably replaces {@code file}. The file and any new directories are accessible only to their
+     * owner.
+     */
     public static void write(Path file, String text) {
         Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
         // Windows has no such permissions, and cannot sync a directory.

@@ -27,7 +27,9 @@ public final class Tls {
     /** The cipher for data ports. It is the fastest once the C2 compiler uses the CPU's AES instructions. */
     public static final String BULK_CIPHER = "TLS_AES_128_GCM_SHA256";
 
-    /** The ciphers for masters and commands. They run without C2, where ChaCha20 reached 46 MB/s and AES-GCM 10 MB/s. */
+    /**
+     * The ciphers for masters and commands. They run without C2, where ChaCha20 reached 46 MB/s and AES-GCM 10 MB/s.
+     */
     public static final List<String> CIPHERS = List.of("TLS_CHACHA20_POLY1305_SHA256", BULK_CIPHER);
 
     /**

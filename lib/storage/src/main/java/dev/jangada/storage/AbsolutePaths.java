@@ -31,7 +31,8 @@ public final class AbsolutePaths {
         if (!path.startsWith("/") && Files.notExists(Path.of("").toAbsolutePath())) {
             throw new InvalidPathException(
                     path,
-                    "the working directory's name is not valid in this locale, so a relative path needs LC_ALL=C.UTF-8");
+                    "the working directory's name is not valid in this locale, so a relative path needs"
+                            + " LC_ALL=C.UTF-8");
         }
         Path absolute = Path.of(path).toAbsolutePath();
         Path cleaned = absolute.getRoot();

@@ -52,8 +52,8 @@ public record JobIdentity(String cluster, String incarnation, String job, Princi
     }
 
     /**
-     * Returns whether the job with this {@linkplain #tag tag} was submitted after this one. That is known only for jobs of
-     * one cluster, with any number of recoveries between them.
+     * Returns whether the job with this {@linkplain #tag tag} was submitted after this one. That is known only for jobs
+     * of one cluster, with any number of recoveries between them.
      */
     public boolean isBeforeJobWithTag(String tag) {
         return ofTag(tag)
@@ -63,8 +63,8 @@ public record JobIdentity(String cluster, String incarnation, String job, Princi
     }
 
     /**
-     * Returns the {@linkplain #tag tag} {@code next} if it is that of a job, unless that job was submitted before the one with
-     * the tag {@code known}. Otherwise returns {@code known}, which may be empty.
+     * Returns the {@linkplain #tag tag} {@code next} if it is that of a job, unless that job was submitted before the
+     * one with the tag {@code known}. Otherwise returns {@code known}, which may be empty.
      */
     public static String laterJobTag(String known, String next) {
         return ofTag(next).filter(job -> !job.isBeforeJobWithTag(known)).isPresent() ? next : known;

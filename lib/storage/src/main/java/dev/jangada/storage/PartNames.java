@@ -123,7 +123,10 @@ public final class PartNames {
         return output.isEmpty() ? partName : output + "/" + partName;
     }
 
-    /** Returns a file's name with a tag, which goes before the extension because other programs recognize a file by that. */
+    /**
+     * Returns a file's name with a tag, which goes before the extension because other programs recognize a file by
+     * that.
+     */
     public static String tagged(String fileName, String tag) {
         int dot = fileName.indexOf('.', fileName.lastIndexOf('/') + 1);
         return dot < 0 ? fileName + tag : fileName.substring(0, dot) + tag + fileName.substring(dot);

@@ -110,7 +110,8 @@ public interface Storage {
     }
 
     /**
-     * What the code of a job may do in the storages. Each location stands for itself and everything below it. Immutable.
+     * What the code of a job may do in the storages. Each location stands for itself and everything below it.
+     * Immutable.
      *
      * @param reads the files, directories and globs that it may read
      * @param writes the locations that it may read, write and delete

@@ -18,7 +18,10 @@ record InputRecord(InputLocation location, Supplier<Object> value, boolean isVie
     /** The number of poison bytes on each side of a view. Code that ignores the view's offset reads them. */
     private static final int PADDING = 3;
 
-    /** Gives the record to the job's functions. A view gets a buffer of its own, which is poisoned when the view expires. */
+    /**
+     * Gives the record to the job's functions. A view gets a buffer of its own, which is poisoned when the view
+     * expires.
+     */
     Lease lease(byte poison) {
         if (!isView) {
             return new Lease(value, () -> {});

@@ -287,7 +287,9 @@ final class Interpreter {
         return stops;
     }
 
-    /** Decodes stored elements into a pipeline; {@code failed} starts the error message for an element and its number. */
+    /**
+     * Decodes stored elements into a pipeline; {@code failed} starts the error message for an element and its number.
+     */
     private void decoded(
             List<MaterializedResults.Element> all,
             ElementTypes types,

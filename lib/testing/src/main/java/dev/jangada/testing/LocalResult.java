@@ -54,7 +54,8 @@ public final class LocalResult {
      * Returns the lines of the output. They are sorted by key if the job ends with a grouping. For binary output, use
      * {@link #bytes()}.
      *
-     * @return the lines without their terminators; named outputs other than {@code _rejects} are concatenated in name order
+     * @return the lines without their terminators; named outputs other than {@code _rejects} are concatenated in name
+     *     order
      */
     public List<String> output() {
         return lines(bytes);

@@ -164,8 +164,8 @@ public final class LocalRun {
     }
 
     /**
-     * Ships a file or directory to the job's {@linkplain dev.jangada.api.DataSet#pipe(dev.jangada.api.Command) commands},
-     * like {@code --file}. The commands really run, on this machine.
+     * Ships a file or directory to the job's {@linkplain dev.jangada.api.DataSet#pipe(dev.jangada.api.Command)
+     * commands}, like {@code --file}. The commands really run, on this machine.
      *
      * @param path a local file or directory; commands find it under its last name
      * @return this run

@@ -30,9 +30,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the stages of a staged operator in memory, and checks its contract. In the run that varies the tasks, each attempt gets a new instance of
- * the operator, as on a cluster. Every plan and every task is then also repeated, and must give the same result. The other run has
- * one instance, so the outputs differ if a field carries a value between attempts. Owned by one thread.
+ * Runs the stages of a staged operator in memory, and checks its contract. In the run that varies the tasks, each
+ * attempt gets a new instance of the operator, as on a cluster. Every plan and every task is then also repeated, and
+ * must give the same result. The other run has one instance, so the outputs differ if a field carries a value between
+ * attempts. Owned by one thread.
  */
 final class LocalStages {
     /** The masters' limit on the steps of a job. */

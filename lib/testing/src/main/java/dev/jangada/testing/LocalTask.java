@@ -261,9 +261,9 @@ final class LocalTask implements TaskContext {
     private InputLocation currentLocation(String method) {
         checkUse();
         if (currentLocation == null) {
-            throw new IllegalStateException(
-                    method
-                            + " is not available after a grouping, a join or a transform: read it earlier and keep it in the record");
+            throw new IllegalStateException(method
+                    + " is not available after a grouping, a join or a transform: read it earlier and keep"
+                    + " it in the record");
         }
         return currentLocation;
     }

@@ -26,9 +26,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the elements of one sink to the job's output format. It adds an {@link OutputRecord} for each element, by which
- * runs are compared. For a user-defined format that record is the element's text form, because the bytes of such a file
- * cannot be attributed to single records.
+ * Passes the elements of one sink to the job's output format. It adds an {@link OutputRecord} for each element, by
+ * which runs are compared. For a user-defined format that record is the element's text form, because the bytes of such
+ * a file cannot be attributed to single records.
  */
 final class OutputWriter {
 
@@ -125,7 +125,9 @@ final class OutputWriter {
         }
     }
 
-    /** Shows an entry of a saved data set as key, tab and value. A data set can hold any text, so nothing is rejected. */
+    /**
+     * Shows an entry of a saved data set as key, tab and value. A data set can hold any text, so nothing is rejected.
+     */
     private void renderSaved(ElementTypes elementTypes, Pair pair, ByteSink text) {
         Type<Object> keyType = elementTypes.keyType().orElseThrow();
         appendUnchecked(keyType, pair.key(), text);

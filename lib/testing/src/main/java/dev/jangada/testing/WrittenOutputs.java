@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The objects that one run has written, and its files in user-defined formats. Both are kept by the path of their output. */
+/**
+ * The objects that one run has written, and its files in user-defined formats. Both are kept by the path of their
+ * output.
+ */
 final class WrittenOutputs {
 
     private final Map<String, ByteArrayOutputStream> files = new TreeMap<>();

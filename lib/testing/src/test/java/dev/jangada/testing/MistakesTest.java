@@ -39,7 +39,9 @@ class MistakesTest {
         return StreamSupport.stream(values.spliterator(), false).toList().toString();
     }
 
-    /** Halves the distance to each further value. The engine's own check passes a function that depends on the order. */
+    /**
+     * Halves the distance to each further value. The engine's own check passes a function that depends on the order.
+     */
     private static double mean(Iterable<? extends Number> values) {
         return StreamSupport.stream(values.spliterator(), false)
                 .mapToDouble(Number::doubleValue)

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailedStartIT {
     /** Daemon threads that the JDK and the libraries share among all their users. They end when they are idle. */
     private static final String SHARED =
-            "(grpc-(default|nio|timer|shared)|CompletableFutureDelay|globalEventExecutor|ForkJoinPool|Timer-|ratis-Timeout|TimeoutTimer|process reaper|awaitility|junit).*";
+            "(grpc-(default|nio|timer|shared)|CompletableFutureDelay|globalEventExecutor|ForkJoinPool|Timer-|"
+                    + "ratis-Timeout|TimeoutTimer|process reaper|awaitility|junit).*";
 
     @ParameterizedTest
     @ValueSource(

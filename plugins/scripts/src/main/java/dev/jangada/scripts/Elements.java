@@ -7,9 +7,9 @@ import dev.jangada.api.type.Type;
 import java.util.Optional;
 
 /**
- * A data set of a script job. Records, keys and values are bytes that only the language package understands. Equal keys have
- * equal bytes, and keys sort by their bytes. A script sees a pair as a {@link Frames#pair}. Use it only while the job is being
- * defined.
+ * A data set of a script job. Records, keys and values are bytes that only the language package understands. Equal keys
+ * have equal bytes, and keys sort by their bytes. A script sees a pair as a {@link Frames#pair}. Use it only while the
+ * job is being defined.
  */
 sealed interface Elements {
     /** Stands for the side of a join that has no match. */

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and splits the frames that a task exchanges with the process of a language package. A frame is a letter, a length of
- * four bytes and a payload; see docs/internals/formats/scripts.md. An instance is owned by the task's thread.
+ * Writes and splits the frames that a task exchanges with the process of a language package. A frame is a letter, a
+ * length of four bytes and a payload; see docs/internals/formats/scripts.md. An instance is owned by the task's thread.
  */
 final class Frames {
     private static final int HEAD_BYTES = 1 + Integer.BYTES;
@@ -23,7 +23,10 @@ final class Frames {
     private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
     private @Nullable ByteBuffer payload;
 
-    /** Creates a splitter that passes the letter and the payload of each frame to a receiver, which may keep the payload. */
+    /**
+     * Creates a splitter that passes the letter and the payload of each frame to a receiver, which may keep the
+     * payload.
+     */
     Frames(BiConsumer<Character, byte[]> receiver) {
         this.receiver = receiver;
     }

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the records of a task through functions of a language package, which run in one child process. Owned by the task's
- * thread.
+ * Passes the records of a task through functions of a language package, which run in one child process. Owned by the
+ * task's thread.
  *
  * <p>The output counts only if it ends with a frame that has the right number of records. A process that exits early or
  * loses buffered output therefore fails the attempt, whatever its exit code.
@@ -34,7 +34,10 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
     private static final int MAX_BATCH_RECORDS = 1_000;
     private static final int MAX_BATCH_BYTES = 64 << 10;
 
-    /** A process must read past the batches that precede an answer of the store. This bounds the memory that it needs for them. */
+    /**
+     * A process must read past the batches that precede an answer of the store. This bounds the memory that it needs
+     * for them.
+     */
     private static final int MAX_BATCHES_AHEAD = 4;
 
     private final Call call;

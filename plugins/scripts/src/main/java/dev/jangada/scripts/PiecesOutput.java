@@ -14,9 +14,9 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Stores Parquet files that a language package has encoded. A record is a {@link Frames#pair} of a heading and the next bytes
- * of a file. The heading has the position of these bytes, the number of rows that they add, and the directory, separated by
- * spaces.
+ * Stores Parquet files that a language package has encoded. A record is a {@link Frames#pair} of a heading and the next
+ * bytes of a file. The heading has the position of these bytes, the number of rows that they add, and the directory,
+ * separated by spaces.
  *
  * @param empty the file for a part without records, in Base64
  * @param hasDirectories whether the files belong into subdirectories

@@ -77,7 +77,10 @@ record PlanNode(int id, Map<String, JsonValue> members) {
         return references("inputs");
     }
 
-    /** Describes what the node computes, for the check of a resume. It leaves out its position and the needs of its tasks. */
+    /**
+     * Describes what the node computes, for the check of a resume. It leaves out its position and the needs of its
+     * tasks.
+     */
     String code() {
         return members.entrySet().stream()
                 .filter(member -> !NOT_CODE.contains(member.getKey()))

@@ -34,7 +34,8 @@ import java.util.TreeMap;
  * <pre>{@code
  * record Total(String country, long sales) {}
  *
- * DataSet<Total> totals = Sql.query(job, "SELECT country, count(*) AS sales FROM sales JOIN users USING (name) GROUP BY ALL")
+ * DataSet<Total> totals = Sql.query(
+ *                 job, "SELECT country, count(*) AS sales FROM sales JOIN users USING (name) GROUP BY ALL")
  *         .table("sales", sales)
  *         .input("users")
  *         .as(Total.class);
@@ -111,7 +112,8 @@ public final class Sql {
     /**
      * Sets an option, as the command {@code jangada sql} does.
      *
-     * @param name {@code memory}, {@code broadcast-limit}, {@code time-zone}, or an option of an input such as {@code users.delim}
+     * @param name {@code memory}, {@code broadcast-limit}, {@code time-zone}, or an option of an input such as
+     *     {@code users.delim}
      * @param value its value, such as {@code 2GiB}
      * @return this query
      */

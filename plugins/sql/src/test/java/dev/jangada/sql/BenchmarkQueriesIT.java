@@ -26,7 +26,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TPC-H, TPC-DS and ClickBench give DuckDB's answers, with hashed joins and with broadcasts, and without a fallback. */
+/**
+ * TPC-H, TPC-DS and ClickBench give DuckDB's answers, with hashed joins and with broadcasts, and without a fallback.
+ */
 class BenchmarkQueriesIT {
     private static final Pattern LAST_LIMIT = Pattern.compile("(?is)\\bLIMIT\\s+\\d+(\\s+OFFSET\\s+\\d+)?\\s*;?\\s*$");
 
@@ -34,8 +36,8 @@ class BenchmarkQueriesIT {
     private Path directory;
 
     /**
-     * Ties make the rows at a limit arbitrary. All rows must then agree, and the limit must cut our own order. The order must be
-     * DuckDB's once further sort keys break the ties.
+     * Ties make the rows at a limit arbitrary. All rows must then agree, and the limit must cut our own order. The
+     * order must be DuckDB's once further sort keys break the ties.
      */
     private static void check(Oracle oracle, String query, long splitBytes) throws Exception {
         for (QueryRun run : List.of(QueryRun.hashing(splitBytes), QueryRun.broadcasting(splitBytes))) {
@@ -149,10 +151,12 @@ class BenchmarkQueriesIT {
                 column -> "CAST("
                         + (switch (column.get(1)) {
                                     case "VARCHAR" ->
-                                        "['', 'http://www.google.com/' || H % 3000, 'https://example.org/Google' || H % 50000, 'https://example.org/'][1 + H // 7 % 4]";
+                                        "['', 'http://www.google.com/' || H % 3000, 'https://example.org/Google' ||"
+                                                + " H % 50000, 'https://example.org/'][1 + H // 7 % 4]";
                                     case "DATE", "TIMESTAMP" -> "TIMESTAMP '2013-07-13' + to_seconds(H % 300000)";
                                     case "BIGINT" ->
-                                        "[435090932899640449, 3594120000172545465, 2868770270353813622, -H % 5000][1 + H // 7 % 4]";
+                                        "[435090932899640449, 3594120000172545465, 2868770270353813622, -H %"
+                                                + " 5000][1 + H // 7 % 4]";
                                     case "INTEGER" -> "if(H % 3 > 0, 62, H % 200)";
                                     default -> "[0, 0, 0, -1, H % 900][1 + H // 7 % 5]";
                                 })

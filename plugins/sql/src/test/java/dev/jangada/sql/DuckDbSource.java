@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 
-/** Finds the source tree of DuckDB, which has the TPC-DS and ClickBench queries and the sqllogictest files. No Maven artifact has them. */
+/**
+ * Finds the source tree of DuckDB, which has the TPC-DS and ClickBench queries and the sqllogictest files. No Maven
+ * artifact has them.
+ */
 final class DuckDbSource {
     private DuckDbSource() {}
 

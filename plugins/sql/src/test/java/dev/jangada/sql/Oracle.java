@@ -33,9 +33,9 @@ final class Oracle implements AutoCloseable {
 
     Oracle(Path directory) throws SQLException {
         this.directory = directory;
-        execute(
-                "SET threads = 1; SET autoinstall_known_extensions = false; SET memory_limit = '4GiB'; SET temp_directory = "
-                        + literal(directory.resolve("spill")));
+        execute("SET threads = 1; SET autoinstall_known_extensions = false; SET memory_limit = '4GiB'; SET"
+                + " temp_directory = "
+                + literal(directory.resolve("spill")));
     }
 
     Path directory() {

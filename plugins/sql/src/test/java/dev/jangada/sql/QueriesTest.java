@@ -102,16 +102,22 @@ class QueriesTest {
     @ValueSource(
             strings = {
                 "SELECT unnest(list(n ORDER BY n DESC)) FROM t WHERE k = 1 GROUP BY k",
-                "SELECT k, list(e) FROM (SELECT k, unnest([max(n), 0, 7]) AS e FROM t GROUP BY k) GROUP BY k ORDER BY k",
-                "SELECT n, list(e) FROM (SELECT DISTINCT n, [n, 0, 7] AS l FROM t), unnest(l) u(e) GROUP BY n ORDER BY n",
-                "SELECT (SELECT first(n) FROM (FROM t WHERE k = g ORDER BY n DESC LIMIT 3)) FROM range(4) r(g) ORDER BY g",
-                "SELECT (SELECT list(n) FROM (FROM t WHERE k = g ORDER BY n DESC OFFSET 1)) FROM range(4) r(g) ORDER BY g",
-                "SELECT (SELECT n FROM (FROM t WHERE k = g ORDER BY n DESC LIMIT 3) LIMIT 1) FROM range(4) r(g) ORDER BY g",
+                "SELECT k, list(e) FROM (SELECT k, unnest([max(n), 0, 7]) AS e FROM t GROUP BY k) GROUP BY"
+                        + " k ORDER BY k",
+                "SELECT n, list(e) FROM (SELECT DISTINCT n, [n, 0, 7] AS l FROM t), unnest(l) u(e) GROUP BY"
+                        + " n ORDER BY n",
+                "SELECT (SELECT first(n) FROM (FROM t WHERE k = g ORDER BY n DESC LIMIT 3)) FROM range(4)"
+                        + " r(g) ORDER BY g",
+                "SELECT (SELECT list(n) FROM (FROM t WHERE k = g ORDER BY n DESC OFFSET 1)) FROM range(4)"
+                        + " r(g) ORDER BY g",
+                "SELECT (SELECT n FROM (FROM t WHERE k = g ORDER BY n DESC LIMIT 3) LIMIT 1) FROM range(4)"
+                        + " r(g) ORDER BY g",
                 "SELECT string_agg(e) FROM t, unnest(['z', 'a', 'm']) u(e) WHERE n = 1",
                 "SELECT n, rank() OVER (ORDER BY n DESC) FROM t LIMIT 3",
                 "SELECT k, sum(n) OVER (ORDER BY nullif(-n, -5) NULLS FIRST) FROM t",
                 "SELECT n, lag(n) OVER (PARTITION BY k ORDER BY n DESC) FROM t WHERE k = 1",
-                "SELECT k, list(n) FROM (FROM t QUALIFY lag(n) OVER (PARTITION BY k ORDER BY -n) > 9) GROUP BY k ORDER BY k"
+                "SELECT k, list(n) FROM (FROM t QUALIFY lag(n) OVER (PARTITION BY k ORDER BY -n) > 9) GROUP BY"
+                        + " k ORDER BY k"
             })
     void listsAndWindowsGiveRowsTheirOrder(String query) throws Exception {
         rowsHaveTheOrderThatDuckDbGivesThem(query);
@@ -121,7 +127,8 @@ class QueriesTest {
     @Test
     void aggregatesSeeTheOrderOfALateralSubquery() throws Exception {
         String query =
-                "SELECT g, list(%s) FROM range(4) r(g), LATERAL (FROM t WHERE k = g ORDER BY n DESC LIMIT 3) GROUP BY g ORDER BY g";
+                "SELECT g, list(%s) FROM range(4) r(g), LATERAL (FROM t WHERE k = g ORDER BY n DESC LIMIT 3) GROUP"
+                        + " BY g ORDER BY g";
         for (QueryRun run : List.of(SPLIT, QueryRun.DEFAULTS)) {
             assertThat(run.run(query.formatted("n"), oracle).rows())
                     .isEqualTo(oracle.answer(query.formatted("n ORDER BY n DESC")));
@@ -167,27 +174,38 @@ class QueriesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "SELECT p, lag(n) OVER w, lead(n, 2) OVER w, ntile(7) OVER w FROM e WINDOW w AS (PARTITION BY k <ORDER BY p>) <ORDER BY p>",
+                "SELECT p, lag(n) OVER w, lead(n, 2) OVER w, ntile(7) OVER w FROM e WINDOW w AS (PARTITION BY k"
+                        + " <ORDER BY p>) <ORDER BY p>",
                 "SELECT p FROM e QUALIFY row_number() OVER (PARTITION BY k <ORDER BY p>) = 2 <ORDER BY p>",
                 "SELECT p FROM e QUALIFY row_number() OVER (PARTITION BY k <ORDER BY p>) = 1 <ORDER BY p>",
-                "SELECT sum(n) OVER (PARTITION BY k <ORDER BY p> ROWS 2 PRECEDING), rank() OVER (PARTITION BY k ROWS 2 PRECEDING) FROM e <ORDER BY p>",
-                "SELECT last_value(n <ORDER BY p>) OVER w, hash(list(n <ORDER BY p>) OVER w), sum(n) OVER w FROM e WINDOW w AS (PARTITION BY k) <ORDER BY p>",
-                "SELECT list(n) OVER w, sum(DISTINCT n) OVER w, list(n ORDER BY n) OVER w, rank(ORDER BY n) OVER w, any_value(n) OVER w FROM e WINDOW w AS (PARTITION BY k <ORDER BY p> ROWS 3 PRECEDING) <ORDER BY p>",
-                "SELECT x, y FROM e, unnest([l, [k, 0]]) WITH ORDINALITY a(x, i) LEFT JOIN unnest(x) WITH ORDINALITY b(y, j) ON true <ORDER BY p, i, j>",
-                "SELECT list(d.k <ORDER BY e.p, i>) FROM e, unnest([n + 9, 3, n]) WITH ORDINALITY u(x, i) JOIN e d ON d.p = x",
-                "SELECT x, list(p <ORDER BY p>) FROM e JOIN (SELECT x, y FROM range(2) a(x), range(x, 7, 2) b(y)) ON k = y GROUP BY x ORDER BY x",
+                "SELECT sum(n) OVER (PARTITION BY k <ORDER BY p> ROWS 2 PRECEDING), rank() OVER (PARTITION BY k"
+                        + " ROWS 2 PRECEDING) FROM e <ORDER BY p>",
+                "SELECT last_value(n <ORDER BY p>) OVER w, hash(list(n <ORDER BY p>) OVER w), sum(n) OVER w FROM e"
+                        + " WINDOW w AS (PARTITION BY k) <ORDER BY p>",
+                "SELECT list(n) OVER w, sum(DISTINCT n) OVER w, list(n ORDER BY n) OVER w, rank(ORDER BY n) OVER w,"
+                        + " any_value(n) OVER w FROM e WINDOW w AS (PARTITION BY k <ORDER BY p> ROWS 3 PRECEDING) <ORDER BY p>",
+                "SELECT x, y FROM e, unnest([l, [k, 0]]) WITH ORDINALITY a(x, i) LEFT JOIN unnest(x) WITH"
+                        + " ORDINALITY b(y, j) ON true <ORDER BY p, i, j>",
+                "SELECT list(d.k <ORDER BY e.p, i>) FROM e, unnest([n + 9, 3, n]) WITH ORDINALITY u(x, i) JOIN e"
+                        + " d ON d.p = x",
+                "SELECT x, list(p <ORDER BY p>) FROM e JOIN (SELECT x, y FROM range(2) a(x), range(x, 7, 2) b(y))"
+                        + " ON k = y GROUP BY x ORDER BY x",
                 "(SELECT n FROM e ORDER BY n DESC) UNION SELECT -1 <ORDER BY n DESC>",
                 "SELECT count(*) OVER (PARTITION BY k ROWS 2 PRECEDING EXCLUDE TIES) FROM e",
-                "SELECT rank() OVER (ORDER BY n), lag(n) OVER (PARTITION BY k <ORDER BY p>), lag(k) OVER (PARTITION BY n <ORDER BY p>) FROM e ORDER BY p",
+                "SELECT rank() OVER (ORDER BY n), lag(n) OVER (PARTITION BY k <ORDER BY p>), lag(k) OVER (PARTITION"
+                        + " BY n <ORDER BY p>) FROM e ORDER BY p",
                 "SELECT list(n <ORDER BY p>) FROM (FROM e QUALIFY n = max(n) OVER (PARTITION BY k))",
                 "SELECT list(x <ORDER BY p, i>) FROM e, unnest(l) WITH ORDINALITY u(x, i)",
                 "SELECT x, i FROM e LEFT JOIN unnest(l) WITH ORDINALITY u(x, i) ON true <ORDER BY p, i>",
                 "SELECT x FROM e, unnest(split(n || ' a ' || k, ' ')) <WITH ORDINALITY> u(x) <ORDER BY p, ordinality>",
                 "SELECT x FROM e, unnest([{a: n, b: l}, NULL]) <WITH ORDINALITY> u(x) <ORDER BY p, ordinality>",
-                "SELECT x, y FROM e, unnest(l) WITH ORDINALITY u(x, i), range(x % 3, 0, -1) r(y) <ORDER BY p, i, y DESC>",
-                "SELECT (SELECT list(x <ORDER BY i>) FROM unnest(l) WITH ORDINALITY u(x, i) WHERE x != 3) FROM e <ORDER BY p>",
+                "SELECT x, y FROM e, unnest(l) WITH ORDINALITY u(x, i), range(x % 3, 0, -1) r(y) <ORDER BY"
+                        + " p, i, y DESC>",
+                "SELECT (SELECT list(x <ORDER BY i>) FROM unnest(l) WITH ORDINALITY u(x, i) WHERE x != 3) FROM e"
+                        + " <ORDER BY p>",
                 "SELECT j.key, j.value FROM e, json_each(json_object('z', n, 'a', k)) j <ORDER BY p, j.id>",
-                "SELECT k, max(d) FROM e, range(DATE '2024-01-01', DATE '2024-04-01', if(k = 1, INTERVAL 1 MONTH, INTERVAL 30 DAY)) r(d) GROUP BY k ORDER BY k",
+                "SELECT k, max(d) FROM e, range(DATE '2024-01-01', DATE '2024-04-01', if(k = 1, INTERVAL 1 MONTH,"
+                        + " INTERVAL 30 DAY)) r(d) GROUP BY k ORDER BY k",
                 "SELECT DISTINCT n FROM (FROM e ORDER BY p DESC) <ORDER BY p DESC> LIMIT 5",
                 "SELECT DISTINCT ON (n) n, k FROM e <ORDER BY p>",
                 "SELECT list(n) FROM (SELECT DISTINCT n FROM e <ORDER BY p>)"
@@ -196,7 +214,8 @@ class QueriesTest {
         // DuckDB's sorts are stable for a few rows.
         oracle.table(
                 "e",
-                "SELECT range AS p, (hash(p) % 50)::INTEGER AS n, p % 7 AS k, if(p % 9 = 0, NULL, [n, 3, NULL, 1][:p % 5]) AS l FROM range(3000)",
+                "SELECT range AS p, (hash(p) % 50)::INTEGER AS n, p % 7 AS k, if(p % 9 = 0, NULL, [n, 3, NULL,"
+                        + " 1][:p % 5]) AS l FROM range(3000)",
                 3);
         checkAgainst(query.replaceAll("<.*?>", ""), query.replaceAll("[<>]", ""), 30_000);
     }
@@ -211,8 +230,8 @@ class QueriesTest {
                 600);
         checkAgainst(
                 query.formatted("sum(n), list(DISTINCT n // 9), string_agg(DISTINCT n // 7) FILTER (n % 3 = 0)"),
-                query.formatted(
-                        "sum(n), list_reverse_sort(list(DISTINCT n // 9)), array_to_string(list_reverse_sort(list(DISTINCT n // 7) FILTER (n % 3 = 0)), ',')"),
+                query.formatted("sum(n), list_reverse_sort(list(DISTINCT n // 9)),"
+                        + " array_to_string(list_reverse_sort(list(DISTINCT n // 7) FILTER (n % 3 = 0)), ',')"),
                 600);
     }
 
@@ -321,7 +340,8 @@ class QueriesTest {
     void randomValuesAreDrawnOnceAndAllTasksHaveTheSameTime() throws Exception {
         oracle.check(
                 SPLIT,
-                "WITH r AS MATERIALIZED (SELECT n, random() AS x, now() AS moment FROM t) SELECT count(*), count(DISTINCT a.moment) FROM r a JOIN r b USING (x)",
+                "WITH r AS MATERIALIZED (SELECT n, random() AS x, now() AS moment FROM t) SELECT count(*),"
+                        + " count(DISTINCT a.moment) FROM r a JOIN r b USING (x)",
                 true);
         assertThat(SPLIT.run("SELECT random() AS x FROM t ORDER BY x", oracle).rows().stream()
                         .map(row -> Double.valueOf(row.get(0)))
@@ -367,7 +387,8 @@ class QueriesTest {
                 .containsExactly(List.of("5499999"));
         assertThat(run.run(
                                 wide
-                                        + "SELECT count(*), count_if(text < before) FROM (SELECT text, lag(text) OVER () AS before FROM (FROM w ORDER BY text))",
+                                        + "SELECT count(*), count_if(text < before) FROM (SELECT text, lag(text)"
+                                        + " OVER () AS before FROM (FROM w ORDER BY text))",
                                 oracle)
                         .rows())
                 .containsExactly(List.of("5500000", "0"));
@@ -384,7 +405,8 @@ class QueriesTest {
     @Test
     void longRowsPassThroughAnExchangeThatIsLargerThanTheMemory() throws Exception {
         String query =
-                "WITH w AS MATERIALIZED (SELECT repeat(md5(range::VARCHAR), 100) AS text FROM range(60000)) SELECT sum(length(text)) FROM w";
+                "WITH w AS MATERIALIZED (SELECT repeat(md5(range::VARCHAR), 100) AS text FROM range(60000)) SELECT"
+                        + " sum(length(text)) FROM w";
         assertThat(SPLIT.with("memory", "128MiB").run(query, oracle).rows()).containsExactly(List.of("192000000"));
     }
 

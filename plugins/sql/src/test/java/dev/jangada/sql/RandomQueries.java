@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Generates queries that have exactly one right answer. Every table and subquery has the same columns: an INTEGER {@code i}, a
- * BIGINT {@code b}, a text {@code s}, a DOUBLE {@code d} whose sums are exact, a list {@code l} and a struct {@code r}.
+ * Generates queries that have exactly one right answer. Every table and subquery has the same columns: an INTEGER
+ * {@code i}, a BIGINT {@code b}, a text {@code s}, a DOUBLE {@code d} whose sums are exact, a list {@code l} and a
+ * struct {@code r}.
  */
 record RandomQueries(Random random) {
     private static final List<String> COLUMNS = List.of("i", "b", "s", "d", "l", "r");
     private static final String ALL = String.join(", ", COLUMNS);
 
-    /** Returns a query for the rows of a table, with nulls, negative numbers, and texts that differ in case or accents. */
+    /**
+     * Returns a query for the rows of a table, with nulls, negative numbers, and texts that differ in case or accents.
+     */
     static String table(int rows, int seed) {
         return """
                 SELECT CAST(nullif(h % 9 - 4, 4) AS INTEGER) AS i, nullif(h // 9 % 11 - 6, 2) AS b,

@@ -24,15 +24,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the queries of DuckDB's own test files, with each table in several Parquet files. The statements of a file build its tables
- * in another database. A query counts if it reads a table, and DuckDB answers it on the files. {@code -Dsql.tests} selects other directories.
+ * Runs the queries of DuckDB's own test files, with each table in several Parquet files. The statements of a file build
+ * its tables in another database. A query counts if it reads a table, and DuckDB answers it on the files.
+ * {@code -Dsql.tests} selects other directories.
  */
 @LongForm
 class SqlLogicIT {
     private static final String DIRECTORIES =
             "aggregate,collate,cte,filter,join,limit,order,pivot,projection,setops,subquery,topn,types,window";
-    private static final Pattern UNSUITABLE_FILE = Pattern.compile(
-            "(?im)^(load|mode skip|require (?!json|icu|parquet|vector|no))|\\d{6,}\\s*[,)]\\s*(as )?\\w*\\(|range\\([^)]*[\\d_]{6}|series\\([^)]*[\\d_]{6}");
+    private static final Pattern UNSUITABLE_FILE =
+            Pattern.compile("(?im)^(load|mode skip|require (?!json|icu|parquet|vector|no))|\\d{6,}\\s*[,)]\\s*(as"
+                    + " )?\\w*\\(|range\\([^)]*[\\d_]{6}|series\\([^)]*[\\d_]{6}");
     private static final Pattern RANDOM =
             Pattern.compile("(?i)random|uuid|sample|now\\(|current_|reservoir|explain|stats\\(");
 

@@ -517,7 +517,10 @@ class TableFilesTest {
                 .containsExactly(List.of("1"));
     }
 
-    /** A query is refused if its answer could depend on a field that only a late file has. The first value names that field. */
+    /**
+     * A query is refused if its answer could depend on a field that only a late file has. The first value names that
+     * field.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             s.n.late | SELECT s FROM t

@@ -6,8 +6,8 @@ import dev.jangada.tables.detect.DetectedFormat;
 
 /**
  * Reads each file in the format that it has. Parquet and Avro are recognized by their first bytes. Text must end with
- * {@code .csv}, {@code .tsv}, {@code .json}, {@code .jsonl} or {@code .ndjson}, and may be compressed. Any other file fails
- * the job.
+ * {@code .csv}, {@code .tsv}, {@code .json}, {@code .jsonl} or {@code .ndjson}, and may be compressed. Any other file
+ * fails the job.
  *
  * <pre>{@code
  * DataSet<Visit> visits = job.read(AnyTable.of(Visit.class));

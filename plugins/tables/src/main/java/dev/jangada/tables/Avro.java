@@ -10,8 +10,8 @@ import dev.jangada.tables.avro.AvroFormat;
  * job.read(Avro.of(Event.class)).write(Avro.output());
  * }</pre>
  *
- * <p>Files are written with Snappy, which has checksums in Avro, and times are written in microseconds. A union with null is
- * read as an {@code Optional}. Default values and aliases in a schema are not used.
+ * <p>Files are written with Snappy, which has checksums in Avro, and times are written in microseconds. A union with
+ * null is read as an {@code Optional}. Default values and aliases in a schema are not used.
  *
  * @param <R> {@link Row} or the record class
  */

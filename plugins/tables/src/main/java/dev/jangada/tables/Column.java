@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Names the column of a record component, for reading and for writing. Only exactly this name matches. Without it, a component matches the column with the
- * same name, or else the one whose name differs only in case, underscores, hyphens and spaces.
+ * Names the column of a record component, for reading and for writing. Only exactly this name matches. Without it, a
+ * component matches the column with the same name, or else the one whose name differs only in case, underscores,
+ * hyphens and spaces.
  *
  * <pre>{@code
  * record Sale(@Column("Price (EUR)") BigDecimal price) {}

@@ -16,12 +16,12 @@ import java.util.function.UnaryOperator;
  * job.read(Csv.of(Visit.class).separator(';').nulls("NA")).write(Csv.output());
  * }</pre>
  *
- * <p>Lines end with LF or CRLF, or with CR if the first one does. A quoted field may contain line breaks, and several tasks can still share the file. An empty
- * field is a missing value, except that a {@code String} that is not optional reads it as the empty text. Blank lines are
- * skipped, unless the file has only one column.
+ * <p>Lines end with LF or CRLF, or with CR if the first one does. A quoted field may contain line breaks, and several
+ * tasks can still share the file. An empty field is a missing value, except that a {@code String} that is not optional
+ * reads it as the empty text. Blank lines are skipped, unless the file has only one column.
  *
- * <p>A column without a name is named by its position, as in {@code column3}. Columns with the same name {@code a} are named
- * {@code a_1}, {@code a_2} and so on.
+ * <p>A column without a name is named by its position, as in {@code column3}. Columns with the same name {@code a} are
+ * named {@code a_1}, {@code a_2} and so on.
  *
  * @param <R> {@link Row} or the record class, whose components are single values
  */
@@ -134,8 +134,8 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
     }
 
     /**
-     * Sets the pattern of the dates or times in one column. Names of months and days are English. A value is bad if it does
-     * not exist, or if it has a part that the component cannot hold, such as a time zone.
+     * Sets the pattern of the dates or times in one column. Names of months and days are English. A value is bad if it
+     * does not exist, or if it has a part that the component cannot hold, such as a time zone.
      *
      * @param column the name of a column or of a component; the job fails if there is none
      * @param pattern a pattern of {@link java.time.format.DateTimeFormatter}, such as {@code M/d/yyyy}
@@ -187,8 +187,8 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
     }
 
     /**
-     * Lets a row lack its last fields, which then count as empty, or end with further empty fields. By default such a row is
-     * bad, because it may be truncated.
+     * Lets a row lack its last fields, which then count as empty, or end with further empty fields. By default such a
+     * row is bad, because it may be truncated.
      *
      * @return the changed format
      */
@@ -215,8 +215,8 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
     }
 
     /**
-     * Reads {@code byte[]} components from Base64, which {@link #output()} writes. Without this option they are refused,
-     * because a field such as {@code abcd} could also be hexadecimal or plain text.
+     * Reads {@code byte[]} components from Base64, which {@link #output()} writes. Without this option they are
+     * refused, because a field such as {@code abcd} could also be hexadecimal or plain text.
      *
      * @return the changed format
      */
@@ -237,8 +237,8 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
     }
 
     /**
-     * Sets the limit on the length of a row, which is 1 MiB by default. It keeps a quote that is never closed from consuming
-     * the file. Each task may read this many bytes more to find its first row.
+     * Sets the limit on the length of a row, which is 1 MiB by default. It keeps a quote that is never closed from
+     * consuming the file. Each task may read this many bytes more to find its first row.
      *
      * @param bytes the limit, from 1 to 256 MiB
      * @return the changed format

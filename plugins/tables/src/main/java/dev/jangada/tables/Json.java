@@ -10,12 +10,12 @@ import dev.jangada.tables.json.JsonFormat;
  * job.read(Json.of(Event.class)).write(Json.output());
  * }</pre>
  *
- * <p>An object is read as a record or a {@code Map}, and an array as a {@code List}. A member that is null or absent is a
- * missing value. Dates and times are ISO 8601 strings, and a {@code byte[]} is a Base64 string. A
+ * <p>An object is read as a record or a {@code Map}, and an array as a {@code List}. A member that is null or absent is
+ * a missing value. Dates and times are ISO 8601 strings, and a {@code byte[]} is a Base64 string. A
  * {@link dev.jangada.api.type.JsonValue} takes any value.
  *
- * <p>A file may have one object on each line, an array of objects, or objects that are indented or follow each other directly.
- * Only a file with one object on each line is shared by several tasks.
+ * <p>A file may have one object on each line, an array of objects, or objects that are indented or follow each other
+ * directly. Only a file with one object on each line is shared by several tasks.
  *
  * @param <R> {@link Row} or the record class
  */

@@ -17,7 +17,9 @@ import java.util.Map;
  */
 record OutputColumns(Kind kind, Map<String, Shape.Scalar> decimals, boolean hasArrowSchema) {
 
-    /** Returns the shape to write. {@code column} is the column of the table that contains it, or empty for the table. */
+    /**
+     * Returns the shape to write. {@code column} is the column of the table that contains it, or empty for the table.
+     */
     Shape stored(String column, Shape shape) {
         if (shape instanceof Shape.Maybe maybe) {
             return new Shape.Maybe(stored(column, maybe.content()));
@@ -46,12 +48,14 @@ record OutputColumns(Kind kind, Map<String, Shape.Scalar> decimals, boolean hasA
         if (scalar.form().startsWith(Times.DURATION) && !hasArrowSchema) {
             throw refusal(
                     column,
-                    "has a duration, whose unit this output would lose: declare it with types(...) as a long with @Nanoseconds, or drop it");
+                    "has a duration, whose unit this output would lose: declare it with types(...) as a long with"
+                            + " @Nanoseconds, or drop it");
         } else if (scalar.form().startsWith(Shape.Scalar.ARROW)) {
             if (kind == Kind.PARQUET && !hasArrowSchema) {
                 throw refusal(
                         column,
-                        "has a time zone or ordered categories, which only an unchanged copy keeps: declare it with types(...) as an Instant or a String, or drop it");
+                        "has a time zone or ordered categories, which only an unchanged copy keeps: declare it with"
+                                + " types(...) as an Instant or a String, or drop it");
             }
             return stored(column, scalar.withForm(scalar.form().substring(Shape.Scalar.ARROW.length())));
         } else if (scalar.kind() == Primitive.DECIMAL && decimals.containsKey(column)) {
@@ -61,7 +65,8 @@ record OutputColumns(Kind kind, Map<String, Shape.Scalar> decimals, boolean hasA
                 && (kind == Kind.PARQUET || kind == Kind.AVRO)) {
             throw refusal(
                     column,
-                    "has decimals, which Parquet and Avro store with a fixed size: add @Decimal(precision = 18, scale = 2)"
+                    "has decimals, which Parquet and Avro store with a fixed size: add @Decimal(precision ="
+                            + " 18, scale = 2)"
                             + " to the component, or call decimal(\"" + column
                             + "\", 18, 2) on the output. The scale is the number of digits after the point");
         }

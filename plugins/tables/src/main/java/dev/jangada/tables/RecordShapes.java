@@ -196,7 +196,9 @@ final class RecordShapes {
                 + component.getDeclaringRecord().getSimpleName() + " " + problem);
     }
 
-    /** Returns the index of the component with a name, which must hold single values. {@code method} is the user's call. */
+    /**
+     * Returns the index of the component with a name, which must hold single values. {@code method} is the user's call.
+     */
     static int scalarField(Shape.Struct record, String name, String method) {
         for (int i = 0; i < record.fields().size(); i++) {
             Shape.Field field = record.fields().get(i);

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * key=value} directories are strings. A getter converts a value as reading it into a record component would. Names must
  * match exactly. Methods throw {@link IllegalArgumentException} for an unknown name, or if a value cannot be converted.
  *
- * <p>Rows are equal if they have the same values under the same names, apart from missing values. A row cannot be a key or
- * a record component. It is immutable and thread-safe.
+ * <p>Rows are equal if they have the same values under the same names, apart from missing values. A row cannot be a key
+ * or a record component. It is immutable and thread-safe.
  */
 @EncodedBy(RowType.class)
 public final class Row {
@@ -66,7 +66,8 @@ public final class Row {
     }
 
     /**
-     * {@return a value, or empty if it is missing} After {@link TableFormat#allowMissingColumns()}, the column may be absent.
+     * {@return a value, or empty if it is missing} After {@link TableFormat#allowMissingColumns()}, the column may be
+     * absent.
      *
      * @param <T> the class of the value
      * @param column the name

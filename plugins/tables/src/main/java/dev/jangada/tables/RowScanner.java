@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 /**
  * Reads the rows of a range as {@link Row}s, with the format's reader and a shape for all columns of the file.
  *
- * <p>To its {@link TableSource}, a row looks like a record. Its first field is the row, and has the shape of the declared
- * columns. Each further field is a column that a condition tests. Owned by one thread.
+ * <p>To its {@link TableSource}, a row looks like a record. Its first field is the row, and has the shape of the
+ * declared columns. Each further field is a column that a condition tests. Owned by one thread.
  */
 final class RowScanner extends RowReader {
 
@@ -90,9 +90,9 @@ final class RowScanner extends RowReader {
                         .allMatch(field -> field.shape().content() instanceof Shape.Scalar scalar
                                 && scalar.constants().isEmpty()
                                 && scalar.kind() != Primitive.TEXT)) {
-            throw new JobDefinitionException(
-                    "types(" + declared.typeName() + ".class) needs a format from rows(), and"
-                            + " components that are single values: use a String for a Utf8 or an enum, and leave out nested values");
+            throw new JobDefinitionException("types(" + declared.typeName() + ".class) needs a format from rows(), and"
+                    + " components that are single values: use a String for a Utf8 or an enum, and leave"
+                    + " out nested values");
         }
         List<Shape.Field> fields = new ArrayList<>(rows.fields());
         fields.set(0, Shape.Field.of("", declared));
@@ -176,7 +176,9 @@ final class RowScanner extends RowReader {
         return true;
     }
 
-    /** Returns all members of the current object. {@code known} has those that are declared or come from directories. */
+    /**
+     * Returns all members of the current object. {@code known} has those that are declared or come from directories.
+     */
     private Row withMembers(Row known) throws IOException {
         Map<String, Object> values = new LinkedHashMap<>();
         try (JsonParser parser = JsonFormat.FACTORY.createParser(rows.text())) {

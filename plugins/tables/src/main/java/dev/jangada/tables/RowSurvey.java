@@ -189,11 +189,11 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
                                 + describe(right) + " in " + rows(second)
                                 + ": declare one type with types(...), or convert the column with Row.with"));
             } else if ((left == null ? first : second).isComplete()) {
-                throw new JobDefinitionException(
-                        "column " + PrintableText.quoted(name) + " of an output is in "
-                                + rows(left == null ? second : first) + ", but not in "
-                                + rows(left == null ? first : second)
-                                + ": give all rows the same columns, or call allowMissingColumns() on the formats that read them");
+                throw new JobDefinitionException("column " + PrintableText.quoted(name) + " of an output is in "
+                        + rows(left == null ? second : first) + ", but not in "
+                        + rows(left == null ? first : second)
+                        + ": give all rows the same columns, or call allowMissingColumns() on the formats"
+                        + " that read them");
             }
             return new Found(any.position(), true, any.type());
         });

@@ -28,8 +28,8 @@ import java.util.regex.PatternSyntaxException;
  * DataSet<Visit> recent = job.read(Parquet.of(Visit.class).where("day", Where.atLeast(LocalDate.of(2026, 1, 1))));
  * }</pre>
  *
- * <p>A directory named {@code key=value} in the path of a file provides the component {@code key} for all of its rows. It
- * must agree with the column of that name, if the file has one.
+ * <p>A directory named {@code key=value} in the path of a file provides the component {@code key} for all of its rows.
+ * It must agree with the column of that name, if the file has one.
  *
  * <p>A format is immutable and thread-safe. Each option returns a changed copy.
  *
@@ -50,8 +50,8 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     abstract F with(TableSource other);
 
     /**
-     * Reads only the rows in which a component satisfies a condition. Unlike {@code DataSet.filter}, this lets the job skip
-     * directories and Parquet row groups without reading them. Several conditions must all hold.
+     * Reads only the rows in which a component satisfies a condition. Unlike {@code DataSet.filter}, this lets the job
+     * skip directories and Parquet row groups without reading them. Several conditions must all hold.
      *
      * @param component the name of a component that holds single values; for {@link Row}s, the name of a column, whose
      *     values are converted to the class of the constants
@@ -72,7 +72,8 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     }
 
     /**
-     * {@return a format that converts some columns of its {@link Row}s} They are read as the components of a record are.
+     * {@return a format that converts some columns of its {@link Row}s} They are read as the components of a record
+     * are.
      *
      * @param types a record class whose components are single values
      * @throws JobDefinitionException if this format does not read rows, or a component is nested, an enum or a Utf8
@@ -87,9 +88,10 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     }
 
     /**
-     * Writes bad rows to a named output instead of failing the job. They are {@link RejectedRow}s in JSON lines, and the
-     * counter {@code rejected.OUTPUT} counts them. The job's other outputs must then have names too, unless this one is
-     * {@code _rejects}. The input is read twice. A corrupt file, or a file without a required column, still fails the job.
+     * Writes bad rows to a named output instead of failing the job. They are {@link RejectedRow}s in JSON lines, and
+     * the counter {@code rejected.OUTPUT} counts them. The job's other outputs must then have names too, unless this
+     * one is {@code _rejects}. The input is read twice. A corrupt file, or a file without a required column, still
+     * fails the job.
      *
      * @param output the name of the output
      * @return the changed format
@@ -99,10 +101,10 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     }
 
     /**
-     * Lets a file lack the column of an {@code Optional} component, which is then empty. Use it if a column was added to a
-     * table later. Without this option such a file fails the job, so that a misspelled name is noticed. In JSON, any row may
-     * lack a member, and this option lets all rows lack it. For {@link Row}s, it lets the files of an output have different
-     * columns, and lets {@link Row#find} ask for a column that a row lacks.
+     * Lets a file lack the column of an {@code Optional} component, which is then empty. Use it if a column was added
+     * to a table later. Without this option such a file fails the job, so that a misspelled name is noticed. In JSON,
+     * any row may lack a member, and this option lets all rows lack it. For {@link Row}s, it lets the files of an
+     * output have different columns, and lets {@link Row#find} ask for a column that a row lacks.
      *
      * @return the changed format
      */
@@ -115,8 +117,8 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     }
 
     /**
-     * Sets the time zone in which a stored local time becomes an {@code Instant}, and a stored instant of Parquet or Avro a
-     * {@code LocalDateTime}. Without it, neither is converted.
+     * Sets the time zone in which a stored local time becomes an {@code Instant}, and a stored instant of Parquet or
+     * Avro a {@code LocalDateTime}. Without it, neither is converted.
      *
      * @param zone the time zone
      * @return the changed format
@@ -130,7 +132,8 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     }
 
     /**
-     * Reads only some files of the input. Use it if one directory holds several tables. The job fails if no file matches.
+     * Reads only some files of the input. Use it if one directory holds several tables. The job fails if no file
+     * matches.
      *
      * @param regex a regular expression that is searched for in the path of each file
      * @return the changed format

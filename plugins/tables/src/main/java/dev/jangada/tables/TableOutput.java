@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
  * visits.write(Parquet.output().partitionedBy("country", "day"));
  * }</pre>
  *
- * <p>Each component of a record, or each column of a {@link Row}, is a column. A data set of single values has one column, named {@code value}. A value that
- * the format cannot store exactly fails the job. An output is immutable and thread-safe.
+ * <p>Each component of a record, or each column of a {@link Row}, is a column. A data set of single values has one
+ * column, named {@code value}. A value that the format cannot store exactly fails the job. An output is immutable and
+ * thread-safe.
  */
 public final class TableOutput implements WriteFormat<Object> {
 
@@ -79,8 +80,9 @@ public final class TableOutput implements WriteFormat<Object> {
     }
 
     /**
-     * Writes the records into directories such as {@code country=BR/day=2026-01-31}, and leaves these columns out of the
-     * files. This adds a shuffle, after which one task writes each directory as one file. A task can write at most 10,000.
+     * Writes the records into directories such as {@code country=BR/day=2026-01-31}, and leaves these columns out of
+     * the files. This adds a shuffle, after which one task writes each directory as one file. A task can write at most
+     * 10,000.
      *
      * @param components the names of components that hold single values, the outermost directory first
      * @return the changed output
@@ -90,7 +92,8 @@ public final class TableOutput implements WriteFormat<Object> {
     }
 
     /**
-     * Declares the size of the decimals in a column of Parquet or Avro, as {@link Decimal} does. Use it for pairs, single values and rows.
+     * Declares the size of the decimals in a column of Parquet or Avro, as {@link Decimal} does. Use it for pairs,
+     * single values and rows.
      *
      * @param column the name of the column in the files
      * @param precision the total number of digits, from 1 to 500

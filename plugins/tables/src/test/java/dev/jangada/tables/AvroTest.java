@@ -28,7 +28,9 @@ class AvroTest {
     /** The offsets at which a file is a complete, shorter one. */
     private final Set<Integer> blockEnds = new HashSet<>();
 
-    /** Writes blocks of three records with the Avro library. The field {@code other} is a union that the record skips. */
+    /**
+     * Writes blocks of three records with the Avro library. The field {@code other} is a union that the record skips.
+     */
     private byte[] libraryFile() throws IOException {
         Schema schema = new Schema.Parser().parse("""
                 {"type": "record", "name": "R", "fields": [

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Reads files that other systems wrote: parquet-testing, the Avro test data, JSONTestSuite and csv-spectrum. They are not
- * ours to commit, so the property {@code jangada.corpora} names their directory.
+ * Reads files that other systems wrote: parquet-testing, the Avro test data, JSONTestSuite and csv-spectrum. They are
+ * not ours to commit, so the property {@code jangada.corpora} names their directory.
  */
 class CorpusIT {
 
@@ -172,7 +172,9 @@ class CorpusIT {
         }
     }
 
-    /** Each text becomes the value of a member, on one line. We accept the bare infinities and NaN of DuckDB on purpose. */
+    /**
+     * Each text becomes the value of a member, on one line. We accept the bare infinities and NaN of DuckDB on purpose.
+     */
     @Test
     void validJsonIsReadAndInvalidJsonIsRefused() throws IOException {
         Set<String> accepted = new TreeSet<>();

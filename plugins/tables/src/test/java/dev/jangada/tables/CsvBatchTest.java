@@ -22,7 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Compares batches of rows with reading one row at a time, which is how files in other encodings than UTF-8 are read. */
+/**
+ * Compares batches of rows with reading one row at a time, which is how files in other encodings than UTF-8 are read.
+ */
 class CsvBatchTest {
     private static final List<List<String>> USUAL = List.of(
             List.of("1", "9999", "007", "123456789012", "\"5\"", "2.0", "-3"),

@@ -281,7 +281,9 @@ class CsvTest {
                 .collect(Collectors.joining());
     }
 
-    /** Random bytes have every kind of syntax error. Ranges must still agree with one reader, on good and on bad rows. */
+    /**
+     * Random bytes have every kind of syntax error. Ranges must still agree with one reader, on good and on bad rows.
+     */
     @Test
     @Slow
     void everySplitSizeAgreesOnMalformedFiles() throws IOException {

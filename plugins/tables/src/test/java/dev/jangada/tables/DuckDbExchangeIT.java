@@ -26,13 +26,16 @@ class DuckDbExchangeIT {
     /** Text has no types, so DuckDB is told them, as its user would. */
     private static final Map<Class<?>, String> COLUMNS = Map.of(
             Flat.class,
-            "{id: 'BIGINT', text: 'VARCHAR', note: 'VARCHAR', number: 'INTEGER', small: 'SMALLINT', tiny: 'TINYINT', ratio: 'DOUBLE',"
-                    + " single: 'FLOAT', flag: 'BOOLEAN', price: 'DECIMAL(9,2)', amount: 'DECIMAL(18,4)', huge: 'DECIMAL(38,10)',"
+            "{id: 'BIGINT', text: 'VARCHAR', note: 'VARCHAR', number: 'INTEGER', small: 'SMALLINT', tiny:"
+                    + " 'TINYINT', ratio: 'DOUBLE',"
+                    + " single: 'FLOAT', flag: 'BOOLEAN', price: 'DECIMAL(9,2)', amount: 'DECIMAL(18,4)', huge:"
+                    + " 'DECIMAL(38,10)',"
                     + " day: 'DATE', local: 'TIMESTAMP', moment: 'TIMESTAMPTZ', uuid: 'UUID', color: 'VARCHAR'}",
             Clock.class,
             "{id: 'BIGINT', time: 'TIME'}",
             Nested.class,
-            "{id: 'BIGINT', numbers: 'BIGINT[]', path: 'STRUCT(x INTEGER, label VARCHAR)[]', tags: 'MAP(VARCHAR, VARCHAR[])',"
+            "{id: 'BIGINT', numbers: 'BIGINT[]', path: 'STRUCT(x INTEGER, label VARCHAR)[]', tags: 'MAP(VARCHAR,"
+                    + " VARCHAR[])',"
                     + " home: 'STRUCT(x INTEGER, label VARCHAR)'}");
 
     @TempDir

@@ -25,10 +25,10 @@ class JsonTest {
 
     @Test
     void absentMembersAreMissingAndOthersAreSkipped() throws IOException {
-        assertThat(
-                        TableFiles.read(
-                                ROWS,
-                                "{\"id\":1,\"x\":[{\"id\":2}],\"price\":0.10}\r\n\n {\"user_name\":\"ana\",\"id\":2e1,\"price\":null}"))
+        assertThat(TableFiles.read(
+                        ROWS,
+                        "{\"id\":1,\"x\":[{\"id\":2}],\"price\":0.10}\r\n\n"
+                                + " {\"user_name\":\"ana\",\"id\":2e1,\"price\":null}"))
                 .containsExactly(
                         new Row(1, Optional.empty(), Optional.of(new BigDecimal("0.10"))),
                         new Row(20, Optional.of("ana"), Optional.empty()));

@@ -23,8 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Spark reads a published output in each format that we write, and converts each into all others. We then read those. A value that either side
- * misreads would differ in a format that the other wrote. Spark runs in its own JVM, from {@code tests/spark}.
+ * Spark reads a published output in each format that we write, and converts each into all others. We then read those. A
+ * value that either side misreads would differ in a format that the other wrote. Spark runs in its own JVM, from
+ * {@code tests/spark}.
  */
 @LongForm
 class SparkExchangeIT {

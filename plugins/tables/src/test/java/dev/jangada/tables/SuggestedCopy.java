@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 
-/** Does what a newcomer does: pastes the output of {@code jangada schema} into a program that copies a file to Parquet. */
+/**
+ * Does what a newcomer does: pastes the output of {@code jangada schema} into a program that copies a file to Parquet.
+ */
 final class SuggestedCopy {
 
     private SuggestedCopy() {}

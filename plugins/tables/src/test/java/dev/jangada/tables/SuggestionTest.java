@@ -85,17 +85,19 @@ class SuggestionTest {
 
     @Test
     void numbersKeepTheirDigits() throws Exception {
-        assertThat(
-                        csv(
-                                "wei,id,price,zip,x\n1234567.123456789012345678,12345678901234567890123,10.50,007,1.25e-7\n",
-                                "{'wei':1234567.123456789012345678,'id':12345678901234567890123,'price':10.50,'zip':'007','x':1.25E-7}"))
+        assertThat(csv(
+                        "wei,id,price,zip,x\n1234567.123456789012345678,12345678901234567890123,10.50,"
+                                + "007,1.25e-7\n",
+                        "{'wei':1234567.123456789012345678,'id':12345678901234567890123,'price':10.50,"
+                                + "'zip':'007','x':1.25E-7}"))
                 .contains("BigDecimal wei", "String zip", "double x");
     }
 
     @Test
     void findsNullMarkersAndPatterns() throws Exception {
         assertThat(csv(
-                        "land,x,us,iso,unclear\nNA,2.5,1/31/2026,2026-1-5,1/2/2026\nBR,NA,2/1/2026,2026-01-06,3/4/2026\n",
+                        "land,x,us,iso,unclear\nNA,2.5,1/31/2026,2026-1-5,1/2/2026\nBR,NA,2/1/2026,"
+                                + "2026-01-06,3/4/2026\n",
                         "{'land':'NA','x':2.5,'us':'2026-01-31','iso':'2026-01-05','unclear':'1/2/2026'}",
                         "{'land':'BR','x':null,'us':'2026-02-01','iso':'2026-01-06','unclear':'3/4/2026'}"))
                 .contains("Optional<BigDecimal> x", ".nullsIn(\"x\", \"NA\")", "M/d/yyyy or d/M/yyyy");
@@ -119,7 +121,8 @@ class SuggestionTest {
         copy(
                 "c:\\users/day=2026-01-31/f.csv",
                 "order_id,Unit Price,class,hashCode,orderId,\u57ce,\\u000a,1st\n1,2,3,4,5,6,7,8\n".getBytes(UTF_8),
-                "{'order_id':1,'Unit Price':2,'class':3,'hashCode':4,'orderId':5,'\u57ce':6,'\\\\u000a':7,'1st':8,'day':'2026-01-31'}");
+                "{'order_id':1,'Unit"
+                        + " Price':2,'class':3,'hashCode':4,'orderId':5,'\u57ce':6,'\\\\u000a':7,'1st':8,'day':'2026-01-31'}");
         String row = "{'string':{'list':[{'item':{'a':1}}]},'big decimal':{'a':1.5},'json':{'':true},'_id':'k','id':7}";
         json(row, row);
     }
@@ -127,7 +130,8 @@ class SuggestionTest {
     @Test
     void jsonKeepsEveryMember() throws Exception {
         assertThat(json(
-                        "[{'id':1,'tags':'a','n':'1','e':{},'l':[]},\n{'id':'2','tags':['a','b'],'n':'2','e':{},'l':[],'p':[1.50]}]",
+                        "[{'id':1,'tags':'a','n':'1','e':{},'l':[]},\n{'id':'2','tags':['a','b'],'n':'2','e':{},"
+                                + "'l':[],'p':[1.50]}]",
                         "{'id':1,'tags':'a','n':'1','e':{},'l':[],'p':null}",
                         "{'id':'2','tags':['a','b'],'n':'2','e':{},'l':[],'p':[1.50]}"))
                 .contains("JsonValue tags", "JsonValue id", "String n");

@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Times, durations and decimals keep their values. The files in {@code arrow} have a duration of one second, from the
- * program and in the unit that their names show. {@code plain-times} has integers that only its Arrow schema calls times.
+ * program and in the unit that their names show. {@code plain-times} has integers that only its Arrow schema calls
+ * times.
  */
 class UnitsTest {
 

@@ -16,8 +16,8 @@ public record ArtifactLimits(long totalBytes, long userBytes, long logBytes) {
     }
 
     /**
-     * Returns the disk space that artifacts must leave free. It is what the master needs to start, and a margin in which
-     * the log and the snapshots can grow: 5% of the disk, but at most four times the first amount.
+     * Returns the disk space that artifacts must leave free. It is what the master needs to start, and a margin in
+     * which the log and the snapshots can grow: 5% of the disk, but at most four times the first amount.
      */
     long reserveBytes(Resources disk) {
         return logBytes + Math.min(4 * logBytes, disk.getDiskBytes() / 20);

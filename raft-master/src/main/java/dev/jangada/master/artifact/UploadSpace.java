@@ -35,9 +35,9 @@ import org.slf4j.LoggerFactory;
  * Decides which artifacts one master stores. It keeps them out of the space of the log, enforces each user's quota, and
  * evicts unused ones. A follower applies the same rules to its own disk.
  *
- * <p>An artifact is <em>in use</em> by the submitters of the live jobs that name it, and by a user who is about to submit
- * such a job. Only those artifacts count against a quota. The others are a cache. Owners thus follow from the replicated
- * state, and need no storage of their own.
+ * <p>An artifact is <em>in use</em> by the submitters of the live jobs that name it, and by a user who is about to
+ * submit such a job. Only those artifacts count against a quota. The others are a cache. Owners thus follow from the
+ * replicated state, and need no storage of their own.
  *
  * <p>Thread-safe. This object's lock is taken before those of the state and of the store. Refusals are thrown as
  * {@link StatusRuntimeException}.
@@ -46,7 +46,9 @@ public final class UploadSpace {
     /** How long an artifact is kept for a submission that does not come. */
     static final Duration CLAIM_TIME = Duration.ofMinutes(10);
 
-    /** A submission commits within this time of its last check. Not even the owner can delete its artifacts meanwhile. */
+    /**
+     * A submission commits within this time of its last check. Not even the owner can delete its artifacts meanwhile.
+     */
     static final Duration COMMIT_TIME = Duration.ofSeconds(5);
 
     /** Each artifact counts as at least this size, which bounds the number of files. */
@@ -166,8 +168,8 @@ public final class UploadSpace {
     }
 
     /**
-     * Returns why a user may not keep {@code added} more bytes, of which {@code fresh} are not in use by anyone yet. A user
-     * always leaves a quarter of what the others leave, so that a small disk is shared too.
+     * Returns why a user may not keep {@code added} more bytes, of which {@code fresh} are not in use by anyone yet. A
+     * user always leaves a quarter of what the others leave, so that a small disk is shared too.
      */
     private Optional<ErrorDetail> quotaProblem(Collection<Upload> uploads, String user, long added, long fresh) {
         long own = sum(uploads, upload -> upload.holders.contains(user))
@@ -187,7 +189,8 @@ public final class UploadSpace {
                         "the uploads of " + user + " would take " + megabytes(own + added) + " on " + name()
                                 + ", but the quota is " + megabytes(allowed)
                                 + (allowed < limits.userBytes() ? " while space is short" : "")
-                                + ": put large inputs in shared storage, wait for or cancel the jobs that jangada uploads list"
+                                + ": put large inputs in shared storage, wait for or cancel the jobs that jangada"
+                                + " uploads list"
                                 + " shows, or run jangada uploads remove --unused"));
     }
 

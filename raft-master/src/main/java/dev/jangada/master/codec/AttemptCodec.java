@@ -1,11 +1,11 @@
 package dev.jangada.master.codec;
 
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.plan.ShuffleSize;
 import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.report.FetchErrorKind;
 import dev.jangada.core.report.PartMetadata;
-import dev.jangada.core.plan.ShuffleSize;
 import dev.jangada.core.report.TaskUsage;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.HotKey;

@@ -153,7 +153,8 @@ public final class RequestGuard {
             return Errors.detail(
                             ErrorCode.NOT_READY,
                             "master " + here.self()
-                                    + " is not a member of the cluster: add it with 'jangada masters add' or 'jangada masters replace'")
+                                    + " is not a member of the cluster: add it with 'jangada masters add' or"
+                                    + " 'jangada masters replace'")
                     .toBuilder()
                     .setLeaderAddress(core.contact().orElse(""))
                     .build();

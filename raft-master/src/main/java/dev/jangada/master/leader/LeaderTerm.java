@@ -187,8 +187,9 @@ public final class LeaderTerm {
     }
 
     /**
-     * A closed stream shortens the lease only if it suggests that the process has ended. It does not if a keep-alive has closed
-     * the stream of a silent worker. Nor does it before the first report, because a worker that searches abandons Hellos.
+     * A closed stream shortens the lease only if it suggests that the process has ended. It does not if a keep-alive
+     * has closed the stream of a silent worker. Nor does it before the first report, because a worker that searches
+     * abandons Hellos.
      */
     private long graceBegins(WorkerSession closed) {
         WorkerId worker = closed.worker();

@@ -9,7 +9,6 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.report.LogTail;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
@@ -25,6 +24,7 @@ import dev.jangada.core.policy.SlowLinkRecovery;
 import dev.jangada.core.policy.Speculation;
 import dev.jangada.core.policy.StallDetector;
 import dev.jangada.core.policy.Timeouts;
+import dev.jangada.core.report.LogTail;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -73,7 +73,9 @@ final class Scheduler implements WorkerReports.Listener {
     private final Liveness liveness;
     private final Retention retention;
     private final OutputWait outputWait;
-    /** The workers that have joined or returned in the grace period of the election. They had no earlier leader to lose. */
+    /**
+     * The workers that have joined or returned in the grace period of the election. They had no earlier leader to lose.
+     */
     private final Set<WorkerRef> newcomers = new HashSet<>();
 
     private final long electionGraceUntil;

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bounds the large directives that wait in the buffers of all streams together. A thousand workers may need the same key
- * ranges or map outputs at the same moment, and each stream gets its own encoded copy. Owned by the leader loop.
+ * Bounds the large directives that wait in the buffers of all streams together. A thousand workers may need the same
+ * key ranges or map outputs at the same moment, and each stream gets its own encoded copy. Owned by the leader loop.
  */
 final class SendBudget {
     static final long MAX_BYTES = 32 << 20;

@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Asks one worker for the uploads that {@link Uploads} selects, and tracks those in flight. Owned by the leader loop. */
+/**
+ * Asks one worker for the uploads that {@link Uploads} selects, and tracks those in flight. Owned by the leader loop.
+ */
 final class UploadRequests {
     /** More than a worker runs at once, so that it does not wait for the leader between uploads. */
     private static final int MAX_IN_FLIGHT = 16;
@@ -37,7 +39,10 @@ final class UploadRequests {
         }
     }
 
-    /** Records that the report of an upload was decided. If the output is still due, it is requested again after a pause. */
+    /**
+     * Records that the report of an upload was decided. If the output is still due, it is requested again after a
+     * pause.
+     */
     void ended(AttemptId output) {
         stoppedAt.remove(output);
         if (inFlight.remove(output)) {

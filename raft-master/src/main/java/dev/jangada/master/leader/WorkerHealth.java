@@ -4,7 +4,6 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.cause.Unavailability;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.spec.JobOrigin.Directory;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.DirectoryTable;
 import dev.jangada.core.policy.DiskSpace;
@@ -12,6 +11,7 @@ import dev.jangada.core.policy.StorageOutage;
 import dev.jangada.core.policy.link.Endpoint;
 import dev.jangada.core.policy.link.LinkSpeeds;
 import dev.jangada.core.policy.link.LinkTable;
+import dev.jangada.core.spec.JobOrigin.Directory;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.codec.Codecs;
@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the inputs of {@link Availability}: it asks workers to probe their network links and shared directories, and tracks their disk space. The
- * result is published in the {@link SoftState}. Owned by the leader loop.
+ * Collects the inputs of {@link Availability}: it asks workers to probe their network links and shared directories, and
+ * tracks their disk space. The result is published in the {@link SoftState}. Owned by the leader loop.
  */
 final class WorkerHealth {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerHealth.class);

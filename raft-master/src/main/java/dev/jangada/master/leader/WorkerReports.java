@@ -7,13 +7,13 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.report.Failure;
-import dev.jangada.core.report.FetchErrorKind;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
-import dev.jangada.core.report.UploadResult;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.plan.StoredSplit;
+import dev.jangada.core.report.Failure;
+import dev.jangada.core.report.FetchErrorKind;
+import dev.jangada.core.report.UploadResult;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
@@ -51,8 +51,8 @@ final class WorkerReports {
     private final WorkerHealth health;
 
     /**
-     * The first refusal of each attempt whose outcome is in flight. If splits are refused, the commit that follows them is
-     * refused too, but only the first message names the limit.
+     * The first refusal of each attempt whose outcome is in flight. If splits are refused, the commit that follows them
+     * is refused too, but only the first message names the limit.
      */
     private final Map<AttemptId, String> firstRefusals = new HashMap<>();
 

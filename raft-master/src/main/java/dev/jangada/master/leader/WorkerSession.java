@@ -7,9 +7,9 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -446,7 +446,9 @@ final class WorkerSession {
         }
     }
 
-    /** Tells the readers of a step which workers are suspected now, so that they wait for all others and for no longer. */
+    /**
+     * Tells the readers of a step which workers are suspected now, so that they wait for all others and for no longer.
+     */
     private void addSuspicions(StepId step, MapOutputLists outputs, DirectiveBuilder out) {
         KnownStep known = steps.get(step);
         if (known != null && !outputs.suspected().equals(known.suspected)) {

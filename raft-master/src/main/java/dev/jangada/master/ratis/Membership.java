@@ -149,7 +149,8 @@ final class Membership {
         Throwable cause = JavaUtils.unwrapCompletionException(failure);
         if (cause instanceof ReconfigurationTimeoutException || cause instanceof TimeoutException) {
             return new NotLeadingException(
-                    "a master did not catch up in time (check that it runs, and that the leader can reach its Raft port)");
+                    "a master did not catch up in time (check that it runs, and that the leader can reach"
+                            + " its Raft port)");
         }
         if (cause instanceof ReconfigurationInProgressException || cause instanceof SetConfigurationException) {
             return new NotLeadingException("another membership change came first");

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures whether this master's disk and leader loop finish their work, and ends the term of a leader that holds up the
- * cluster. Owned by the thread of the {@link ReplicaWatchdog}, except where a method says otherwise.
+ * Measures whether this master's disk and leader loop finish their work, and ends the term of a leader that holds up
+ * the cluster. Owned by the thread of the {@link ReplicaWatchdog}, except where a method says otherwise.
  */
 final class ProgressMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProgressMonitor.class);
@@ -29,7 +29,9 @@ final class ProgressMonitor implements AutoCloseable {
     /** A leader's disk is tolerated below this wait. A failover costs about as much as two such commits. */
     private static final Duration SLOW_DISK = Duration.ofMillis(500);
 
-    /** How many times faster the followers must be. Masters that share a slow disk must not pass the leadership around. */
+    /**
+     * How many times faster the followers must be. Masters that share a slow disk must not pass the leadership around.
+     */
     private static final int FASTER = 4;
 
     private static final Duration HAND_OVER_INTERVAL = Duration.ofSeconds(10);
@@ -86,7 +88,9 @@ final class ProgressMonitor implements AutoCloseable {
         followerLag.sample(last, writtenByFollowers().orElse(last), nowNanos);
     }
 
-    /** Returns the last entry that a majority has without this master, or empty if it has too few followers for that. */
+    /**
+     * Returns the last entry that a majority has without this master, or empty if it has too few followers for that.
+     */
     private OptionalLong writtenByFollowers() {
         long[] matched = Objects.requireNonNullElse(division.getInfo().getFollowerMatchIndices(), new long[0]);
         int majority = division.getRaftConf().getCurrentPeers().size() / 2 + 1;

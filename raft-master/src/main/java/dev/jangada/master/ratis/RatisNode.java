@@ -507,7 +507,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     /**
      * Makes this master hand over if its leader loop is stuck.
      *
-     * @param rounds supplies the number of rounds that the loop has run, or empty if there is no loop; it must not block
+     * @param rounds supplies the number of rounds that the loop has run, or empty if there is no loop; it must not
+     *     block
      */
     public void watchLeaderLoop(Supplier<OptionalLong> rounds) {
         watchdog.progress().watchLoop(rounds);

@@ -23,9 +23,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Monitors the local Ratis replica from its own thread, and handles failures that Ratis does not report.
  *
- * <p>It samples the time of the last leader contact, and detects leadership that was lost without a notification. It drives
- * the {@link ElectionTimeout}, the {@link PeerConnections} and the {@link ProgressMonitor}, and warns about a nearly full
- * disk or a stalled apply thread. Its clock stands still while the process is paused, so a pause expires no timer here.
+ * <p>It samples the time of the last leader contact, and detects leadership that was lost without a notification. It
+ * drives the {@link ElectionTimeout}, the {@link PeerConnections} and the {@link ProgressMonitor}, and warns about a
+ * nearly full disk or a stalled apply thread. Its clock stands still while the process is paused, so a pause expires no
+ * timer here.
  *
  * <p>It also ends the process when Ratis has closed the replica. Ratis does that on a disk failure, and would leave the
  * rest of the process running.

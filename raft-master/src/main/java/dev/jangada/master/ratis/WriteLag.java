@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Deque;
 
 /**
- * Measures how long log entries wait to be written, from regular samples of two indexes. The caller supplies the time. Not
- * thread-safe.
+ * Measures how long log entries wait to be written, from regular samples of two indexes. The caller supplies the time.
+ * Not thread-safe.
  */
 final class WriteLag {
     /** The number of samples that count as recent. They cover ten seconds at the watchdog's rate. */

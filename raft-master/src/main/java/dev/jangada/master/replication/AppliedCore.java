@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies log entries to the coordinator core, and guards the core and its log position with its monitor. Only the apply
- * thread changes it; any thread may read it. It is independent of how entries are replicated.
+ * Applies log entries to the coordinator core, and guards the core and its log position with its monitor. Only the
+ * apply thread changes it; any thread may read it. It is independent of how entries are replicated.
  */
 public final class AppliedCore {
     private final String clusterId;

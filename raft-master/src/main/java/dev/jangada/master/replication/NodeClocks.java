@@ -100,8 +100,8 @@ public final class NodeClocks {
     }
 
     /**
-     * Returns by how many milliseconds the clock of each of {@code nodes} is ahead of their median. If a majority of the
-     * clocks agree, the median is among them. This master is always included, and silent nodes are omitted.
+     * Returns by how many milliseconds the clock of each of {@code nodes} is ahead of their median. If a majority of
+     * the clocks agree, the median is among them. This master is always included, and silent nodes are omitted.
      */
     public Map<String, Long> errors(Collection<String> nodes) {
         Map<String, Long> offsets = offsets(nodes);

@@ -1,7 +1,7 @@
 package dev.jangada.master.view;
 
-import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.cluster.TermRecord;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.protocol.v1.FailoverInfo;
 import java.util.List;
 import java.util.Optional;

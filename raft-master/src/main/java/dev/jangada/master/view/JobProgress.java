@@ -19,9 +19,9 @@ import java.util.OptionalLong;
 /**
  * The progress of a whole job, and the remaining time of its loop or stage.
  *
- * <p>Progress counts steps, and each expected step has the same share. Time is estimated only for work like that which was
- * measured: further iterations of a loop, or further tasks of a stage. Nothing tells how long a later stage or step takes, or
- * when a stop condition will hold.
+ * <p>Progress counts steps, and each expected step has the same share. Time is estimated only for work like that which
+ * was measured: further iterations of a loop, or further tasks of a stage. Nothing tells how long a later stage or step
+ * takes, or when a stop condition will hold.
  */
 final class JobProgress {
     /** Only a job that has succeeded is complete. */
@@ -92,7 +92,9 @@ final class JobProgress {
         return runsOnce ? 0 : Math.max(0L, (long) loop.getMaxIterations() - iteration);
     }
 
-    /** Estimates from the median time between the latest iterations of one step, which one disturbance does not change. */
+    /**
+     * Estimates from the median time between the latest iterations of one step, which one disturbance does not change.
+     */
     private static OptionalLong ofLoop(StepGraph.Node node, long nowMillis) {
         List<Long> periods = new ArrayList<>();
         for (int i = Math.max(1, node.ended.size() - MAX_ITERATIONS); i < node.ended.size(); i++) {
@@ -112,8 +114,9 @@ final class JobProgress {
     }
 
     /**
-     * Estimates from the number of tasks that finished lately. The window is twice as long as a task, so that tasks which
-     * finish in waves give a steady rate. Once all tasks have started, no rate predicts how long the slowest one takes.
+     * Estimates from the number of tasks that finished lately. The window is twice as long as a task, so that tasks
+     * which finish in waves give a steady rate. Once all tasks have started, no rate predicts how long the slowest one
+     * takes.
      */
     private static OptionalLong ofStage(Stage stage, long nowMillis) {
         if (stage.count(TaskState.READY) == 0 || stage.count(TaskState.RUNNING) == 0) {

@@ -4,18 +4,18 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.core.Blob;
 import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.cause.StopReason;
-import dev.jangada.core.spec.JobOrigin;
-import dev.jangada.core.spec.JobSpec;
-import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.plan.PlanSummary;
+import dev.jangada.core.progress.JobCounts;
+import dev.jangada.core.progress.ResumeState;
+import dev.jangada.core.spec.JobOrigin;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.StoredOutputs;
-import dev.jangada.core.progress.JobCounts;
-import dev.jangada.core.progress.ResumeState;
 import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
@@ -262,8 +262,8 @@ public final class JobView {
     }
 
     /**
-     * Returns the progress of a step from 0 to 1. Each stage has a fixed weight regardless of its number of tasks; planning has
-     * none.
+     * Returns the progress of a step from 0 to 1. Each stage has a fixed weight regardless of its number of tasks;
+     * planning has none.
      */
     private static double progress(Job job, List<StageInfo> stages) {
         if (job.state() == JobState.SUCCEEDED) {

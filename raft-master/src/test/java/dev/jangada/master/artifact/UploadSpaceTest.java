@@ -25,7 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sizes are in units of the smallest upload. There are 16 in total, 4 for each user, and 10 are reserved for the log. */
+/**
+ * Sizes are in units of the smallest upload. There are 16 in total, 4 for each user, and 10 are reserved for the log.
+ */
 class UploadSpaceTest {
     private static final int UNIT = (int) UploadSpace.MIN_BYTES;
 

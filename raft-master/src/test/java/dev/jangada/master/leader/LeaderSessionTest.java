@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.core.JobId;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import dev.jangada.master.replication.Leadership.MasterAddress;

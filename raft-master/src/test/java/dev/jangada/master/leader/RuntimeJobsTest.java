@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.core.command.Command;
-import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;

@@ -3,13 +3,13 @@ package dev.jangada.master.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.command.Command;
+import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.core.spec.HoldPolicy;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
-import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import dev.jangada.master.text.CauseText;

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Builds the projects in {@code projects} against a repository directory, and runs each on JDK 17 and JDK 25. Each program
- * runs its jobs first on an embedded cluster, and then on a cluster with certificates.
+ * Builds the projects in {@code projects} against a repository directory, and runs each on JDK 17 and JDK 25. Each
+ * program runs its jobs first on an embedded cluster, and then on a cluster with certificates.
  *
  * <p>The builds download from Maven Central into {@code target/downloads}. They do not use the user's local repository.
  */

@@ -1,2 +1,4 @@
-/** Tests the published artifacts as an application gets them: from a repository, and not from this build's class path. */
+/**
+ * Tests the published artifacts as an application gets them: from a repository, and not from this build's class path.
+ */
 package dev.jangada.applications;

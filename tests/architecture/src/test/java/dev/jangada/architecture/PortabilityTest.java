@@ -27,11 +27,13 @@ class PortabilityTest {
         LINUX_FILE_SYSTEMS(
                 "\"/(proc|sys|dev)[/\"]",
                 "Path.of(\"/proc/uptime\")",
-                "FileVersion HostId HostMemory HostName HostUsage MemoryWatch MountNamespace StartedProcesses Terminal Worker"),
+                "FileVersion HostId HostMemory HostName HostUsage MemoryWatch MountNamespace StartedProcesses"
+                        + " Terminal Worker"),
         POSIX_ATTRIBUTES(
                 "PosixFile|\"(unix|posix):",
                 "Files.getPosixFilePermissions(file)",
-                "DirectoryFingerprint FileVersion HostId InputFingerprint LocalOutputArea LocalPublication PemFiles Platform ShippedFiles"),
+                "DirectoryFingerprint FileVersion HostId InputFingerprint LocalOutputArea LocalPublication PemFiles"
+                        + " Platform ShippedFiles"),
         // A channel that cannot write is synced only for a directory.
         SYNC_OF_A_DIRECTORY(
                 "(?s)\\.open\\(\\s*\\w+(,\\s*(StandardOpenOption\\.)?READ)?\\)\\) \\{\\s*\\w+\\.force\\(",

@@ -8,7 +8,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The table of scenarios in {@code docs/internals/verification.md}: one line for each, with the tests that cover it. */
+/**
+ * The table of scenarios in {@code docs/internals/verification.md}: one line for each, with the tests that cover it.
+ */
 record ScenarioTable(List<Scenario> scenarios, List<CoveringTest> tests) {
     /** Returns the scenarios that only the long forms cover. CI would accept a change that breaks them. */
     List<String> coveredByLongFormsOnly() {

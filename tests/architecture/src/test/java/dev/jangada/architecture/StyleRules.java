@@ -71,9 +71,9 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
         }
         for (int i = 0; i < text.length; i++) {
             if (text[i].length() > COLUMNS && COMMENT.matcher(text[i]).matches()) {
-report(i + 1, "a comment is wider than %d columns: wrap it".formatted(COLUMNS));
-}
-Matcher later = LEFT_FOR_LATER.matcher(text[i]);
+                report(i + 1, "a comment is wider than %d columns: wrap it".formatted(COLUMNS));
+            }
+            Matcher later = LEFT_FOR_LATER.matcher(text[i]);
             if (later.find()) {
                 report(
                         i + 1,

@@ -31,14 +31,17 @@ class StyleTest {
     }
 
     @Test
- void wideCommentIsReported() {
- String comment = "// a " + "b".repeat(StyleRules.COLUMNS - 5);
- assertThat(violations("T", comment + "\nclass T {}")).isEmpty();
- assertThat(violations("T", comment + "b\nclass T {}")).singleElement().asString().contains("wrap it");
- }
+    void wideCommentIsReported() {
+        String comment = "// a " + "b".repeat(StyleRules.COLUMNS - 5);
+        assertThat(violations("T", comment + "\nclass T {}")).isEmpty();
+        assertThat(violations("T", comment + "b\nclass T {}"))
+                .singleElement()
+                .asString()
+                .contains("wrap it");
+    }
 
- @Test
- void longMethodIsReported() {
+    @Test
+    void longMethodIsReported() {
         assertThat(violations("T", methodOf(StyleRules.METHOD_LINES + 1)))
                 .singleElement()
                 .asString()

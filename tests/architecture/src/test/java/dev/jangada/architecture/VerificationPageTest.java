@@ -38,9 +38,9 @@ class VerificationPageTest {
             end = indexOf(lines, END);
         }
         assertThat(withoutResults(lines.subList(begin + 1, end)))
-                .as(
-                        "the scenarios in docs/internals/verification.md are stale; after a full test run, regenerate them with"
-                                + " tests/run VerificationPageTest -Dverification.update=true")
+                .as("the scenarios in docs/internals/verification.md are stale; after a full test run,"
+                        + " regenerate them with"
+                        + " tests/run VerificationPageTest -Dverification.update=true")
                 .isEqualTo(withoutResults(table.lines(test -> "")));
     }
 

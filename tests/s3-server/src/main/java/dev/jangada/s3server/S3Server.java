@@ -48,8 +48,10 @@ public final class S3Server implements Closeable {
                         "jclouds.filesystem.basedir=" + data));
         Path logging = Files.writeString(
                 directory.resolve("logback.xml"),
-                "<configuration><appender name='out' class='ch.qos.logback.core.ConsoleAppender'><encoder><pattern>%d %p"
-                        + " %m%n</pattern></encoder></appender><root level='WARN'><appender-ref ref='out'/></root></configuration>");
+                "<configuration><appender name='out'"
+                        + " class='ch.qos.logback.core.ConsoleAppender'><encoder><pattern>%d %p"
+                        + " %m%n</pattern></encoder></appender><root level='WARN'><appender-ref"
+                        + " ref='out'/></root></configuration>");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",

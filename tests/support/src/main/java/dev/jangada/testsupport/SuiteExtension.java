@@ -31,7 +31,8 @@ public final class SuiteExtension implements AfterAllCallback {
         List<String> killed = TestProcesses.killSurvivors(Timeouts.MEDIUM);
         if (!killed.isEmpty()) {
             throw new AssertionError(context.getRequiredTestClass().getName()
-                    + " left processes behind, which have now been killed. Stop them in the test, also when it fails:\n  "
+                    + " left processes behind, which have now been killed. Stop them in the test, also when"
+                    + " it fails:\n  "
                     + String.join("\n  ", killed));
         }
     }

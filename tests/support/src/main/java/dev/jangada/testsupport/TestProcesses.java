@@ -21,9 +21,9 @@ import org.awaitility.core.ConditionTimeoutException;
 /**
  * Finds and kills the processes that the tests in this JVM have started. Thread-safe.
  *
- * <p>A node of a cluster outlives the command that started it, and is then no longer a descendant of the test. The build
- * therefore gives each test JVM its own value of the variable {@code TEST_JVM_ID}, which its processes inherit. Without
- * that variable or without {@code /proc}, only descendants are found.
+ * <p>A node of a cluster outlives the command that started it, and is then no longer a descendant of the test. The
+ * build therefore gives each test JVM its own value of the variable {@code TEST_JVM_ID}, which its processes inherit.
+ * Without that variable or without {@code /proc}, only descendants are found.
  */
 public final class TestProcesses {
     private static final String VARIABLE = "TEST_JVM_ID";
@@ -37,7 +37,9 @@ public final class TestProcesses {
     private static final Optional<ProcessHandle> PARENT =
             ProcessHandle.current().parent();
 
-    /** Waits until process $1 has exited, and kills all with the mark $2 except $3. It repeats, because they may fork. */
+    /**
+     * Waits until process $1 has exited, and kills all with the mark $2 except $3. It repeats, because they may fork.
+     */
     private static final String WATCHDOG = """
             while grep -qzxF "$2" "/proc/$1/environ"; do sleep 1; done
             for pass in 1 2 3 4 5; do

@@ -61,8 +61,8 @@ public final class AttemptControl implements CancellationCheck {
     }
 
     /**
-     * Blocks until the attempt holds the right to commit. Call {@link AttemptListener#requestsCommit} first. The attempt
-     * counts as alive while it waits.
+     * Blocks until the attempt holds the right to commit. Call {@link AttemptListener#requestsCommit} first. The
+     * attempt counts as alive while it waits.
      *
      * @throws TaskCancelledException if the attempt is stopped, even if it was granted the right before
      */

@@ -66,7 +66,9 @@ public final class Outcomes {
                 .build();
     }
 
-    /** Returns a copy of a failure that describes an exception. Of a long chain, it keeps the start and the root cause. */
+    /**
+     * Returns a copy of a failure that describes an exception. Of a long chain, it keeps the start and the root cause.
+     */
     public static Outcome withException(Outcome failed, Throwable thrown) {
         List<Throwable> chain = new ArrayList<>(Causes.of(thrown).distinct().toList());
         if (chain.size() > MAX_EXCEPTIONS) {

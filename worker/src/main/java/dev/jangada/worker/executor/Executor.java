@@ -40,8 +40,8 @@ public interface Executor extends AutoCloseable {
     void grantCommit(AttemptRef attempt);
 
     /**
-     * Takes a thread dump of a running attempt, or answers a query for data. Refusals are reported in the answer. The future
-     * may never complete if the executor is hung.
+     * Takes a thread dump of a running attempt, or answers a query for data. Refusals are reported in the answer. The
+     * future may never complete if the executor is hung.
      */
     CompletableFuture<InspectionAnswer> inspect(Inspection query);
 

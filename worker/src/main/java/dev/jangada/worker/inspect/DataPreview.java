@@ -45,8 +45,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Lists data sets and reads the first records of outputs. It parses files that jobs have written, so it runs where the code
- * of jobs runs: in an executor, and in the sandbox if there is one.
+ * Lists data sets and reads the first records of outputs. It parses files that jobs have written, so it runs where the
+ * code of jobs runs: in an executor, and in the sandbox if there is one.
  */
 public final class DataPreview {
     private static final int MAX_DATA_SETS = 1_000;

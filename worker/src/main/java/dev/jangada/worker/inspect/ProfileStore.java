@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The profiles of the steps that ran on this worker, in memory. When it is full, it drops the profile that has not changed
- * for the longest time. Thread-safe.
+ * The profiles of the steps that ran on this worker, in memory. When it is full, it drops the profile that has not
+ * changed for the longest time. Thread-safe.
  */
 public final class ProfileStore {
     /** About 12 MiB of heap with typical names. */

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Profiles the running attempts of an executor. Thread-safe.
  *
  * <p>It reads the stack of each attempt's thread 20 times a second. That costs almost nothing and also sees waiting
- * threads, but the JVM can stop a running thread only at certain points. Java Flight Recorder has no such bias, but takes a
- * second of CPU time to start. It is therefore started once a job has used a minute of CPU time here, or if the job asks
- * for it. Its samples then replace those of running code. See decision 123.
+ * threads, but the JVM can stop a running thread only at certain points. Java Flight Recorder has no such bias, but
+ * takes a second of CPU time to start. It is therefore started once a job has used a minute of CPU time here, or if the
+ * job asks for it. Its samples then replace those of running code. See decision 123.
  */
 public final class Profiler implements AutoCloseable {
     /** Whether this JVM stops all threads to read the stack of one. */
@@ -67,7 +67,9 @@ public final class Profiler implements AutoCloseable {
     private boolean isStarted; // Guarded by wakeUp.
     private volatile boolean isClosed;
 
-    /** Creates a profiler that passes the samples of each attempt to {@code reports}, before the attempt's watch closes. */
+    /**
+     * Creates a profiler that passes the samples of each attempt to {@code reports}, before the attempt's watch closes.
+     */
     public Profiler(Consumer<AttemptProfile> reports) {
         this(reports, Duration.ofMinutes(1));
     }

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Provides one attempt's directories, identity and timeout to the commands that it runs. Owned by the attempt's thread. */
+/**
+ * Provides one attempt's directories, identity and timeout to the commands that it runs. Owned by the attempt's thread.
+ */
 public final class AttemptCommands extends CommandScope {
     private final JobRuntime job;
     private final Map<String, String> variables;

@@ -158,7 +158,8 @@ public final class JobInputs {
     public void checkUnchanged(PlanCursor at) throws StorageException {
         if (!InputFile.isSameState(at.inputFingerprint(), InputFile.state(files(new TreeMap<>())))) {
             throw StorageException.permanent(
-                    "The inputs have changed since the job began, and a step of it reads them again: run it again when no other program is writing there.");
+                    "The inputs have changed since the job began, and a step of it reads them again: run it again"
+                            + " when no other program is writing there.");
         }
     }
 }

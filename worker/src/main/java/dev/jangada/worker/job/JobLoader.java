@@ -90,7 +90,8 @@ public final class JobLoader {
         WorkerOptions options = JobRequests.workerOptions(request);
         if (!options.getUnknownFields().asMap().isEmpty() || options.getCompression() == Compression.UNRECOGNIZED) {
             throw new JobDefinitionException(
-                    "the job has an option that this worker does not know: upgrade the workers to the client's release");
+                    "the job has an option that this worker does not know: upgrade the workers to the"
+                            + " client's release");
         }
     }
 

@@ -134,8 +134,8 @@ public final class JobOutput {
     }
 
     /**
-     * Prepares the directory, unless it holds what a later job has published. The masters run the jobs of one path in order,
-     * so only a job that a recovery has brought back can find that.
+     * Prepares the directory, unless it holds what a later job has published. The masters run the jobs of one path in
+     * order, so only a job that a recovery has brought back can find that.
      */
     private void prepareArea(boolean overwrite) throws StorageException {
         Optional<String> newer = overwrite ? publisher().flatMap(this::refusalIfLater) : Optional.empty();
@@ -165,10 +165,10 @@ public final class JobOutput {
         try {
             Optional<JobIdentity> publisher = request.getOutput().hasFiles() ? publisher() : Optional.empty();
             return publisher.filter(job::equals).isPresent()
-                    ? Optional.of(
-                            "The output " + displayName()
-                                    + " names this job, so it may have been published before the masters"
-                                    + " were recovered. Check it with jangada output verify: if it is complete, nothing is left to do.")
+                    ? Optional.of("The output " + displayName()
+                            + " names this job, so it may have been published before the masters"
+                            + " were recovered. Check it with jangada output verify: if it is complete,"
+                            + " nothing is left to do.")
                     : publisher.flatMap(this::refusalIfLater);
         } catch (StorageException e) {
             return Optional.empty(); // The caller then reports the missing directory.
@@ -236,9 +236,9 @@ public final class JobOutput {
     public void remove(boolean isRetry) throws StorageException {
         boolean wasPrepared = dataSet().isPresent() ? transaction().remove() : area().remove();
         if (!wasPrepared && !isRetry) {
-            throw StorageException.permanent(
-                    "Cannot remove " + displayName()
-                            + ": this worker does not see the same files as the worker that planned the removal; the path must be on storage that all workers share.");
+            throw StorageException.permanent("Cannot remove " + displayName()
+                    + ": this worker does not see the same files as the worker that planned the removal;"
+                    + " the path must be on storage that all workers share.");
         }
     }
 

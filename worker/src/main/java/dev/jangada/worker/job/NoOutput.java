@@ -42,7 +42,8 @@ public final class NoOutput implements OutputArea {
 
     private static StorageException noWriteOnceStore() {
         return StorageException.permanent(
-                "the job uses a write-once store, which is kept with its output, but it has no output: make it write one");
+                "the job uses a write-once store, which is kept with its output, but it has no output: make"
+                        + " it write one");
     }
 
     @Override

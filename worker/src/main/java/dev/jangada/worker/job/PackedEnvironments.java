@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The unpacked environments of a worker. An executor unpacks one, because that runs the user's code. Each user therefore
- * has a separate copy. The worker's session thread owns the instance, which evicts them.
+ * The unpacked environments of a worker. An executor unpacks one, because that runs the user's code. Each user
+ * therefore has a separate copy. The worker's session thread owns the instance, which evicts them.
  */
 public final class PackedEnvironments {
     /** The worker follows no links below a directory of this name. */
@@ -35,8 +35,9 @@ public final class PackedEnvironments {
     private static final int MAX_UNUSED = 3;
 
     /**
-     * A waiting attempt prints lines, which count as progress. The files get their final path at once, because conda-unpack
-     * writes it into them. tar refuses to write outside that path. The file $2 proves that the input was whole and unchanged.
+     * A waiting attempt prints lines, which count as progress. The files get their final path at once, because
+     * conda-unpack writes it into them. tar refuses to write outside that path. The file $2 proves that the input was
+     * whole and unchanged.
      */
     private static final String UNPACK = """
             mkdir -p "$0" && cd "$0" && exec 9>lock || exit; while flock -n 9; s=$?; [ $s = 1 ]; do echo; sleep 1; done
@@ -94,7 +95,9 @@ public final class PackedEnvironments {
         return own.filter(path -> Files.exists(path.resolve("ready"))).map(path -> path.resolve("files"));
     }
 
-    /** Unpacks a job's environment unless that has been done, or waits for that. A built-in job must run no user code. */
+    /**
+     * Unpacks a job's environment unless that has been done, or waits for that. A built-in job must run no user code.
+     */
     public static void prepare(JobRuntime job, CommandScope scope) throws IOException, InterruptedException {
         Path own = directory(job.context().directory(), job.request()).orElse(null);
         if (own == null || job.isBuiltIn() || files(job).isPresent()) {

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.TimeZone;
 
 /**
- * Gives a job the default time zone and locale of its submitter, which it would also have in an embedded run. Calls such
- * as {@code String.format} and {@code toLowerCase} are too common to refuse.
+ * Gives a job the default time zone and locale of its submitter, which it would also have in an embedded run. Calls
+ * such as {@code String.format} and {@code toLowerCase} are too common to refuse.
  */
 public final class SubmitterDefaults {
     /** The defaults with which this JVM started. */

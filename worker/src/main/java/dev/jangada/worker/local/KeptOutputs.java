@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The finished outputs that earlier processes have left in a worker's directory. They are kept outside all sandboxes, at
- * the paths that a worker without a sandbox uses. The caller must hold the lock on the directory.
+ * The finished outputs that earlier processes have left in a worker's directory. They are kept outside all sandboxes,
+ * at the paths that a worker without a sandbox uses. The caller must hold the lock on the directory.
  *
  * @param epoch the epoch in which they were written; 0 if there are none
  * @param outputs the attempts that wrote them
@@ -35,7 +35,9 @@ public record KeptOutputs(long epoch, List<AttemptRef> outputs) {
     /** The masters accept no more than this. */
     private static final int MAX_OUTPUTS = 50_000;
 
-    /** After this time only indexes are verified, so that jobs do not stop waiting. Readers verify every byte anyway. */
+    /**
+     * After this time only indexes are verified, so that jobs do not stop waiting. Readers verify every byte anyway.
+     */
     private static final Duration MAX_READING = Duration.ofSeconds(10);
 
     /** A job can create any name in its sandbox, and the masters would refuse a worker that offers a malformed one. */

@@ -89,8 +89,8 @@ public final class LogDirectory {
     }
 
     /**
-     * Records that a job runs on this worker. Job ids are used again in a new incarnation of the cluster, so this deletes
-     * the logs that another job with the same id wrote before {@code began}.
+     * Records that a job runs on this worker. Job ids are used again in a new incarnation of the cluster, so this
+     * deletes the logs that another job with the same id wrote before {@code began}.
      */
     public void begin(String job, String incarnation, Instant began) throws IOException {
         if (isOfAnotherIncarnation(job, incarnation)) {

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * clusters use one on disk. Thread-safe.
  *
  * <p>The process holds a lock on a sibling file. If the process is killed, the lock is released. Any other process that
- * finds the file unlocked then deletes both the file and the directory, unless the file names an owner that still exists.
+ * finds the file unlocked then deletes both the file and the directory, unless the file names an owner that still
+ * exists.
  */
 public final class ProcessDirectory implements Closeable {
 

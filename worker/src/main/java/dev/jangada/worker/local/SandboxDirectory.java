@@ -127,8 +127,8 @@ public final class SandboxDirectory {
     }
 
     /**
-     * Saves the outputs, and the logs of attempts that were running when the worker died. Then deletes all sandboxes. Called when a
-     * worker starts.
+     * Saves the outputs, and the logs of attempts that were running when the worker died. Then deletes all sandboxes.
+     * Called when a worker starts.
      */
     static void deleteAll(Path worker) throws IOException {
         rescueOutputs(worker);
@@ -191,7 +191,9 @@ public final class SandboxDirectory {
         return Stream.concat(writableMemory().stream(), disks.stream()).toList();
     }
 
-    /** Returns the directories, in memory and on additional disks, that all workers of this operating system user share. */
+    /**
+     * Returns the directories, in memory and on additional disks, that all workers of this operating system user share.
+     */
     public List<Path> directoriesOfAllWorkers() {
         return ofAllWorkers;
     }

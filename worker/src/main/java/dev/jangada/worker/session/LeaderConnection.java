@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a {@link WorkerCore} attached to the leader: finds it, sends it reports, and detects when it stops answering.
  *
- * <p>A healthy worker must reach a new leader before that leader's grace period of two leases ends. A failed host closes
- * no connection, so the worker sets {@code ping} in its reports and looks for another leader when no {@code pong} comes
- * within a second. Decision 74 has the arithmetic.
+ * <p>A healthy worker must reach a new leader before that leader's grace period of two leases ends. A failed host
+ * closes no connection, so the worker sets {@code ping} in its reports and looks for another leader when no
+ * {@code pong} comes within a second. Decision 74 has the arithmetic.
  *
- * <p>The class has no clock, threads or I/O, and the simulator runs it unchanged. Times are nanoseconds since the worker
- * started. Not thread-safe.
+ * <p>The class has no clock, threads or I/O, and the simulator runs it unchanged. Times are nanoseconds since the
+ * worker started. Not thread-safe.
  */
 public final class LeaderConnection {
     /** A deadline that is never reached. */

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends Hellos to the masters until one of them welcomes the worker.
  *
- * <p>Each round asks each master at most once, so redirects cannot loop. A master that does not answer delays the search
- * by one second: its Hello stays open while the others are asked. The first Welcome wins. Concurrent Hellos are safe
- * because their content changes only while the worker is attached.
+ * <p>Each round asks each master at most once, so redirects cannot loop. A master that does not answer delays the
+ * search by one second: its Hello stays open while the others are asked. The first Welcome wins. Concurrent Hellos are
+ * safe because their content changes only while the worker is attached.
  *
  * <p>Times are in nanoseconds of the caller's clock. Not thread-safe.
  */
@@ -31,7 +31,9 @@ final class LeaderSearch {
     /** Shorter than the lease, so that a stranded connection to the leader is replaced before the worker is fenced. */
     private static final long HELLO_TIMEOUT = MILLISECONDS.toNanos(4_000);
 
-    /** Gives more time to the first search, whose TLS handshakes are slow, and to a master whose last Hello has failed. */
+    /**
+     * Gives more time to the first search, whose TLS handshakes are slow, and to a master whose last Hello has failed.
+     */
     private static final int SLOW_FACTOR = 3;
 
     /** Limits the timeout of a Hello to about an hour. */
@@ -66,7 +68,9 @@ final class LeaderSearch {
     private String lastError = "no master has been contacted yet";
 
     private record Hello(MasterStream stream, long sentAt, long timeout, boolean isConnected) {
-        /** The master gets the Hello only after the handshake, which on a busy machine can use up most of the timeout. */
+        /**
+         * The master gets the Hello only after the handshake, which on a busy machine can use up most of the timeout.
+         */
         Hello at(long now) {
             return isConnected || !stream.isReady()
                     ? this
@@ -149,8 +153,8 @@ final class LeaderSearch {
     }
 
     /**
-     * Returns the time that the next Hello gets. It doubles from the third unanswered one on, because the connection or the
-     * commit of the registration may take any time. A master that is down fails at once, and so causes no backoff.
+     * Returns the time that the next Hello gets. It doubles from the third unanswered one on, because the connection or
+     * the commit of the registration may take any time. A master that is down fails at once, and so causes no backoff.
      */
     private long timeout(String address) {
         int doublings = Math.min(Math.max(0, timeouts.getOrDefault(address, 0) - 1), MAX_DOUBLINGS);

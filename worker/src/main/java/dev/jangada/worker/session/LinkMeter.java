@@ -41,7 +41,9 @@ final class LinkMeter {
     private final Security security;
     private final Semaphore idle = new Semaphore(1);
 
-    /** Masters take turns, so that one master with a slow link cannot make this one seem slow. Guarded by {@link #idle}. */
+    /**
+     * Masters take turns, so that one master with a slow link cannot make this one seem slow. Guarded by {@link #idle}.
+     */
     private int turn;
 
     LinkMeter(Security security) {

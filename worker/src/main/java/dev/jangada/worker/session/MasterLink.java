@@ -53,7 +53,10 @@ final class MasterLink implements MasterStream {
         return link;
     }
 
-    /** Creates a channel to a master. Its keep-alive only frees a dead connection. {@link LeaderConnection} notices one sooner. */
+    /**
+     * Creates a channel to a master. Its keep-alive only frees a dead connection. {@link LeaderConnection} notices one
+     * sooner.
+     */
     static ManagedChannel channel(String address, Security security) {
         return Transport.open(
                 NettyChannelBuilder.forTarget("dns:///" + address)

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a worker that lacks a mount from deciding the outcome of a job. Owned by the session's thread.
  *
- * <p>Most attempts need the job's staging directory, and fail without it. The first plan, a cleanup and a removal cannot
- * rely on it, so the job's shared directories are checked before and after them. Otherwise:
+ * <p>Most attempts need the job's staging directory, and fail without it. The first plan, a cleanup and a removal
+ * cannot rely on it, so the job's shared directories are checked before and after them. Otherwise:
  *
  * <ol>
  *   <li>w1 restarts without its mount, and plans a job. It creates the staging directory on its own disk.

@@ -110,7 +110,10 @@ public final class WorkerCore {
         return clusterId;
     }
 
-    /** Returns the worker's id and current epoch. Before the first Welcome, the epoch is that of the offered outputs, or 0. */
+    /**
+     * Returns the worker's id and current epoch. Before the first Welcome, the epoch is that of the offered outputs,
+     * or 0.
+     */
     public WorkerToken token() {
         return WorkerToken.newBuilder().setWorker(self.worker()).setEpoch(epoch).build();
     }

@@ -68,7 +68,8 @@ public final class DataPortAuthorizer {
                     refusals.refused(
                             "unauthenticated",
                             from.getHostAddress()
-                                    + " failed the TLS handshake at the data port: it does not use TLS, or replays recorded traffic");
+                                    + " failed the TLS handshake at the data port: it does not use TLS, or replays"
+                                    + " recorded traffic");
                 }
             });
             connection.pipeline().addLast(handler);

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Tests whether this worker reaches the data ports of other workers and the API ports of masters. A data port must answer
- * and must belong to the expected worker. A master's port only has to accept a connection. Thread-safe.
+ * Tests whether this worker reaches the data ports of other workers and the API ports of masters. A data port must
+ * answer and must belong to the expected worker. A master's port only has to accept a connection. Thread-safe.
  */
 public final class LinkProber implements AutoCloseable {
     private static final int CONNECT_MILLIS = 2_000;
@@ -45,8 +45,8 @@ public final class LinkProber implements AutoCloseable {
     }
 
     /**
-     * Probes all targets in parallel, without blocking. Calls {@code reply} on any thread within 8 seconds. Does not call it
-     * if too many earlier probes still run; the leader then asks again.
+     * Probes all targets in parallel, without blocking. Calls {@code reply} on any thread within 8 seconds. Does not
+     * call it if too many earlier probes still run; the leader then asks again.
      */
     public void probe(ProbeRequest request, Consumer<ProbeResults> reply) {
         List<CompletableFuture<String>> errors;

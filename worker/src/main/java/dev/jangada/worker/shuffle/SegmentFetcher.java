@@ -195,7 +195,9 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
                 && !stored.has(Objects.requireNonNull(consumed.get(output.getIndex())));
     }
 
-    /** Keeps the attempt from timing out while a fetch waits, which has its own limit. Returns false if it is cancelled. */
+    /**
+     * Keeps the attempt from timing out while a fetch waits, which has its own limit. Returns false if it is cancelled.
+     */
     private boolean showAlive() {
         try {
             cancellation.check();
@@ -294,7 +296,10 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         }
     }
 
-    /** Returns the rest of a failed worker's current segment from the storage, and looks there for its other segments too. */
+    /**
+     * Returns the rest of a failed worker's current segment from the storage, and looks there for its other segments
+     * too.
+     */
     private Segment.Streamed failOver(WorkerLocation holder, long delivered, FetchException failure)
             throws FetchException {
         ShuffleClient reader = Objects.requireNonNull(readers.get(holder));

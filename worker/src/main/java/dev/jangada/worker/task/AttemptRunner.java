@@ -365,7 +365,8 @@ public final class AttemptRunner {
         if (thrown instanceof TaskCancelledException) {
             return failed(
                     FailureKind.USER_CODE,
-                    "user code interrupted its own thread, which closes the files that the attempt reads and writes: make it"
+                    "user code interrupted its own thread, which closes the files that the attempt reads and"
+                            + " writes: make it"
                             + " call Thread.interrupted() before it continues, or throw an exception");
         }
         if (thrown instanceof OutputMissingException) {
@@ -388,7 +389,9 @@ public final class AttemptRunner {
             log.write(trace, 0, trace.length);
         }
         String message = thrown instanceof InputException ? logDetails(failureCause.message()) : failureCause.message();
-        Outcome outcome = !(thrown instanceof StorageException) && mayBeOutOfScope(message) ? Outcomes.failed(attempt, failureCause.kind(), withScope(message), log.tail()) : failed(failureCause.kind(), message);
+        Outcome outcome = !(thrown instanceof StorageException) && mayBeOutOfScope(message)
+                ? Outcomes.failed(attempt, failureCause.kind(), withScope(message), log.tail())
+                : failed(failureCause.kind(), message);
         outcome = Outcomes.withException(outcome, Throwables.readable(reported));
         return thrown instanceof UserCodeException user && user.position().isPresent()
                 ? Outcomes.at(
@@ -447,20 +450,20 @@ public final class AttemptRunner {
     }
 
     /** Returns whether the sandbox may have caused an error. To user code, other paths do not exist. */
- private static boolean mayBeOutOfScope(String message) {
- return Boolean.getBoolean(MountNamespace.CONFINED_PROPERTY) && DENIAL.matcher(message).find();
- }
+    private static boolean mayBeOutOfScope(String message) {
+        return Boolean.getBoolean(MountNamespace.CONFINED_PROPERTY)
+                && DENIAL.matcher(message).find();
+    }
 
- /** Adds the rules of the sandbox to a message. */
- private static String withScope(String message) {
-return Outcomes.head(message, Outcomes.MESSAGE_LENGTH - 2 * SCOPE.length())
+    /** Adds the rules of the sandbox to a message. */
+    private static String withScope(String message) {
+        return Outcomes.head(message, Outcomes.MESSAGE_LENGTH - 2 * SCOPE.length())
                         .replaceFirst("\\.$", "")
                 + SCOPE;
     }
 
     private Outcome failed(FailureKind kind, String message) {
         boolean mayBeHidden = System.getProperty(MountNamespace.PROPERTY) != null
-                
                 && message.matches("(?s).*(Read-only file|[Pp]ermission denied|AccessDenied|broken symbolic link).*");
         String hint = " (the job sandbox also blocks access to the cluster's own files)";
         return Outcomes.failed(attempt, kind, mayBeHidden ? message.replaceFirst("\\.?$", hint) : message, log.tail());

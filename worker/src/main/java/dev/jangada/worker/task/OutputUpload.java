@@ -25,7 +25,9 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies the outputs of committed attempts to the job's staging area, and deletes obsolete copies. Runs no user code. */
+/**
+ * Copies the outputs of committed attempts to the job's staging area, and deletes obsolete copies. Runs no user code.
+ */
 public final class OutputUpload {
     /** An upload that makes no progress for this long is stopped. */
     public static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -25,8 +25,8 @@ import dev.jangada.worker.task.report.UsageMeter;
 import java.io.IOException;
 
 /**
- * Runs a reduce task. It turns a range of partitions of every map output into a part of the job's output, or into a result for
- * later steps.
+ * Runs a reduce task. It turns a range of partitions of every map output into a part of the job's output, or into a
+ * result for later steps.
  */
 final class ReduceAttempt {
     private final JobRuntime job;

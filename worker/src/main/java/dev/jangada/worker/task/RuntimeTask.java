@@ -45,8 +45,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an attempt of a job whose tasks a plugin runs. It connects the plugin to the shuffle, the output and the masters.
- * Owned by the attempt's thread.
+ * Runs an attempt of a job whose tasks a plugin runs. It connects the plugin to the shuffle, the output and the
+ * masters. Owned by the attempt's thread.
  */
 final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
     private final JobRuntime job;

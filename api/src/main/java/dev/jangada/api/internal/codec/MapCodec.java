@@ -17,7 +17,10 @@ public final class MapCodec extends ListCodec {
 
     private record Entry(Object key, Object value) {}
 
-    /** Creates a codec that compares and sorts keys by their encodings with {@code key}, and stores them with {@code stored}. */
+    /**
+     * Creates a codec that compares and sorts keys by their encodings with {@code key}, and stores them with
+     * {@code stored}.
+     */
     public MapCodec(
             String component, FieldCodec key, FieldCodec stored, FieldCodec value, boolean equalsFollowsEncoding) {
         super(

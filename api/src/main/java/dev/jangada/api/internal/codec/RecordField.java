@@ -47,7 +47,8 @@ record RecordField(String name, MethodHandle getter, FieldCodec codec) {
             throw new JobDefinitionException("record " + record.getClass().getSimpleName() + " changes its component "
                     + name + " from " + PrintableText.quoted(given.toString()) + " to "
                     + PrintableText.quoted(String.valueOf(actual))
-                    + " when it is decoded, which calls its constructor and accessors again: move the conversion into a static"
+                    + " when it is decoded, which calls its constructor and accessors again: move the conversion"
+                    + " into a static"
                     + " factory method");
         }
     }

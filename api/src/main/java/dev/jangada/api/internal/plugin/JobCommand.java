@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A subcommand of {@code jangada} that runs a job of a plugin. It is found with {@link java.util.ServiceLoader}. An instance
- * is a picocli mixin, which adds its own options to the general ones of {@code run} and {@code plan}.
+ * A subcommand of {@code jangada} that runs a job of a plugin. It is found with {@link java.util.ServiceLoader}. An
+ * instance is a picocli mixin, which adds its own options to the general ones of {@code run} and {@code plan}.
  */
 public interface JobCommand {
     /** Returns the name of the subcommand. */

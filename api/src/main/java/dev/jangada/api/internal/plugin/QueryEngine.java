@@ -15,7 +15,8 @@ public interface QueryEngine {
      * Adds a query to a job.
      *
      * @param inputs the name of the job's input for each table of files
-     * @param dataSets the other tables, as pieces of Parquet files; a piece has the prefix byte 1 if it starts a file, and otherwise 0
+     * @param dataSets the other tables, as pieces of Parquet files; a piece has the prefix byte 1 if it starts a file,
+     *     and otherwise 0
      * @param result reads the Parquet file with the rows of each task
      */
     <R> DataSet<R> query(

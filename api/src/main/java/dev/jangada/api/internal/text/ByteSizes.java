@@ -27,8 +27,8 @@ public final class ByteSizes {
     }
 
     /**
-     * Returns the number of bytes in a size. The units kB to TB are powers of 1000. The units KiB to TiB, and their first
-     * letters alone, are powers of 1024. Case is ignored.
+     * Returns the number of bytes in a size. The units kB to TB are powers of 1000. The units KiB to TiB, and their
+     * first letters alone, are powers of 1024. Case is ignored.
      *
      * @param option the name of the option, for the error message
      * @throws IllegalArgumentException if the text is not a positive size that fits into a long

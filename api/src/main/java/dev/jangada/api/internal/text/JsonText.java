@@ -129,7 +129,9 @@ public final class JsonText {
         }
     }
 
-    /** Appends a string, and returns {@code out}. An unpaired surrogate is escaped, so that the result has a UTF-8 form. */
+    /**
+     * Appends a string, and returns {@code out}. An unpaired surrogate is escaped, so that the result has a UTF-8 form.
+     */
     public static StringBuilder quote(String content, StringBuilder out) {
         out.append('"');
         for (int i = 0; i < content.length(); i += Character.charCount(content.codePointAt(i))) {

@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses unsigned numbers of up to 16 characters as one or two words. A loop over the digits would end at a different point for
- * each number, and the mispredicted branch would cost more than the arithmetic. Callers parse all other text themselves.
- * Thread-safe.
+ * Parses unsigned numbers of up to 16 characters as one or two words. A loop over the digits would end at a different
+ * point for each number, and the mispredicted branch would cost more than the arithmetic. Callers parse all other text
+ * themselves. Thread-safe.
  */
 public final class ShortNumbers {
     private static final long EACH = 0x0101010101010101L;
@@ -34,8 +34,8 @@ public final class ShortNumbers {
     }
 
     /**
-     * Returns the value of up to 16 characters that are digits and at most one point, or null for any other text. The point
-     * must be among the last eight characters.
+     * Returns the value of up to 16 characters that are digits and at most one point, or null for any other text. The
+     * point must be among the last eight characters.
      */
     public static @Nullable BigDecimal decimal(byte[] bytes, int offset, int length) {
         int head = Math.max(0, length - Long.BYTES);

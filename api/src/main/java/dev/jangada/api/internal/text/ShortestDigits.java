@@ -6,8 +6,8 @@ import java.math.RoundingMode;
 import java.util.function.Predicate;
 
 /**
- * Formats numbers as {@code toString} does since Java 19, so that all workers write the same bytes. Older versions choose
- * other digits only for large numbers, subnormal numbers and powers of two, and only in scientific notation.
+ * Formats numbers as {@code toString} does since Java 19, so that all workers write the same bytes. Older versions
+ * choose other digits only for large numbers, subnormal numbers and powers of two, and only in scientific notation.
  */
 public final class ShortestDigits {
     private static final boolean IS_OLD_JAVA = Runtime.version().feature() < 19;

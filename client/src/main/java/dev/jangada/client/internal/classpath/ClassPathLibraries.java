@@ -29,10 +29,12 @@ public final class ClassPathLibraries {
     }
 
     /**
-     * Returns the entries of a class path as jars, in order, with those that their manifests name. Directories are packed into
-     * temporary jars. The framework is left out, and so are its dependencies if all of them are there, as with {@code lib/*}.
+     * Returns the entries of a class path as jars, in order, with those that their manifests name. Directories are
+     * packed into temporary jars. The framework is left out, and so are its dependencies if all of them are there, as
+     * with {@code lib/*}.
      *
-     * @return no jars if there are more than a job can have; a missing class then fails the job with advice on {@code --library}
+     * @return no jars if there are more than a job can have; a missing class then fails the job with advice on
+     *     {@code --library}
      * @throws InvalidJobException if a directory cannot be packed
      */
     static List<Path> of(String classPath) {

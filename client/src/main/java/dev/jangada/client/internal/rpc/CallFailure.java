@@ -32,7 +32,8 @@ record CallFailure(
 
     /** The errors that have no class of their own: a missing route, or another protocol on the port. */
     private static final Pattern NO_MASTER = Pattern.compile(
-            "Network is unreachable|Unable to resolve host|Failed ALPN negotiation|First received frame was not SETTINGS");
+            "Network is unreachable|Unable to resolve host|Failed ALPN negotiation|First received frame was"
+                    + " not SETTINGS");
 
     /** What a failed call reached. */
     enum Contact {

@@ -302,7 +302,9 @@ final class LeaderSearch {
         return new InterruptedCallException("a leader");
     }
 
-    /** Validates the credentials only when a call fails or is slow, because it adds a tenth of a second to a command. */
+    /**
+     * Validates the credentials only when a call fails or is slow, because it adds a tenth of a second to a command.
+     */
     private void checkCredentials() {
         try {
             view.security().credentials().ifPresent(Credentials::checked);

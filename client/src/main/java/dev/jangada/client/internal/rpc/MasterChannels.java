@@ -30,8 +30,9 @@ final class MasterChannels implements AutoCloseable {
     private static final long CLOSE_SECONDS = 2;
 
     /**
-     * A small window makes the client acknowledge a download often, and gRPC enlarges it on a fast link. With the default
-     * of 1 MiB, the client would be silent for so long on a slow link that the master's keep-alive closes the connection.
+     * A small window makes the client acknowledge a download often, and gRPC enlarges it on a fast link. With the
+     * default of 1 MiB, the client would be silent for so long on a slow link that the master's keep-alive closes the
+     * connection.
      */
     private static final int FIRST_WINDOW_BYTES = 64 << 10;
 

@@ -123,8 +123,8 @@ public final class MasterClient implements AutoCloseable {
     }
 
     /**
-     * Uploads any missing artifacts and submits a job. Repeating the call with the same token and retry does not create a
-     * second job.
+     * Uploads any missing artifacts and submits a job. Repeating the call with the same token and retry does not create
+     * a second job.
      *
      * @param retry the number of earlier jobs of the token that this job replaces
      * @param artifacts the content of the request's artifacts, by digest

@@ -48,7 +48,9 @@ record HostViews<V>(V here, Map<String, V> workers, BiPredicate<V, V> isSame, bo
         return new HostViews<>(here, rest, isSame, isStable);
     }
 
-    /** Keeps the workers with the greatest view, and among equals the commonest. Keeps all of them if there is a tie. */
+    /**
+     * Keeps the workers with the greatest view, and among equals the commonest. Keeps all of them if there is a tie.
+     */
     HostViews<V> best(Comparator<V> preference) {
         Comparator<V> order = preference.thenComparingLong(view -> workers.values().stream()
                 .filter(other -> isSame.test(view, other))

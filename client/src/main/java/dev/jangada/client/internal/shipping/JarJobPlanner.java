@@ -118,15 +118,18 @@ final class JarJobPlanner {
         if (names.stream().anyMatch(name -> name.startsWith(BOOT_CLASSES))) {
             throw new JobDefinitionException(
                     jar + " is a Spring Boot executable jar, whose classes only its own launcher can"
-                            + " load: use the plain jar of the same build (NAME.jar.original with Maven, NAME-plain.jar with Gradle)"
-                            + " and add its libraries with --library, or build one jar with the Shade or Shadow plugin");
+                            + " load: use the plain jar of the same build (NAME.jar.original with Maven,"
+                            + " NAME-plain.jar with Gradle)"
+                            + " and add its libraries with --library, or build one jar with the Shade or"
+                            + " Shadow plugin");
         }
         for (String name : names) {
             boolean isBelow = name.endsWith("/classes/" + entry);
             if (isBelow || name.startsWith(WAR_CLASSES)) {
                 String directory = isBelow ? name.substring(0, name.length() - entry.length()) : WAR_CLASSES;
                 throw new JobDefinitionException(jar + " has its classes under " + directory
-                        + ", where a class path does not find them: pack the contents of that directory, with jar --create"
+                        + ", where a class path does not find them: pack the contents of that directory, with"
+                        + " jar --create"
                         + " --file job.jar -C " + directory + " .");
             }
         }

@@ -114,7 +114,8 @@ public final class JobResumption {
     /** Says how to resume a job with new code, if its program runs scripts. */
     public static Optional<String> scriptAdvice(String job, String program) {
         String advice = "To change a script, repeat the command that submitted the job with --resume " + job
-                + ". To skip bad records, catch the error in the script; in Python, on_error=\"skip\" also lists them, but"
+                + ". To skip bad records, catch the error in the script; in Python, on_error=\"skip\" also"
+                + " lists them, but"
                 + " adding it repeats the finished work.";
         return program.startsWith("dev.jangada.scripts.") ? Optional.of(advice) : Optional.empty();
     }
@@ -166,7 +167,10 @@ public final class JobResumption {
         return jars.isEmpty() ? old : List.copyOf(contents.keySet());
     }
 
-    /** Returns the new artifacts of a job: its jar, its libraries, its shipped files, and its uploaded inputs. Adds the new jars to {@code uploads}. */
+    /**
+     * Returns the new artifacts of a job: its jar, its libraries, its shipped files, and its uploaded inputs. Adds the
+     * new jars to {@code uploads}.
+     */
     private List<String> artifacts(JobInfo job, Map<String, byte[]> uploads) {
         List<String> old = job.getSuspension().getArtifactsList();
         int jars = JobRequests.jarCount(

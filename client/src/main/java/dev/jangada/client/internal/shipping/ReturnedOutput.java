@@ -42,9 +42,10 @@ import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the output of a job back to the client. The job writes an ordinary output in {@link ResultFormat}, so it survives
- * the same failures as any other. That output is in a temporary directory for an embedded cluster, and otherwise in the
- * warehouse, from where workers serve it. It is deleted after use, unless the user gave a token. Not thread-safe.
+ * Brings the output of a job back to the client. The job writes an ordinary output in {@link ResultFormat}, so it
+ * survives the same failures as any other. That output is in a temporary directory for an embedded cluster, and
+ * otherwise in the warehouse, from where workers serve it. It is deleted after use, unless the user gave a token. Not
+ * thread-safe.
  */
 public final class ReturnedOutput implements AutoCloseable {
 
@@ -63,8 +64,8 @@ public final class ReturnedOutput implements AutoCloseable {
     }
 
     /**
-     * Chooses the place of the output. On a cluster it follows from the token, so that a repeated call finds the records.
-     * It also depends on the user's key, because others can guess a token.
+     * Chooses the place of the output. On a cluster it follows from the token, so that a repeated call finds the
+     * records. It also depends on the user's key, because others can guess a token.
      *
      * @param cluster empty for an embedded cluster
      * @param warehouse called only for a remote cluster
@@ -101,15 +102,16 @@ public final class ReturnedOutput implements AutoCloseable {
     }
 
     /**
-     * Reads the parts of a successful job until it has enough encodings: one for each record, or two for each pair. It then
-     * starts the removal of a remote output. If the leader is lost, the output stays for a retry with the token.
+     * Reads the parts of a successful job until it has enough encodings: one for each record, or two for each pair. It
+     * then starts the removal of a remote output. If the leader is lost, the output stays for a retry with the token.
      */
     public List<Utf8> fetch(MasterClient masters, JobStatus end, long enough) {
         try {
             if (end.summarized().isPresent()) {
                 throw new ResultUnavailableException(
                         end.id()
-                                + " has succeeded, but the masters no longer keep the list of its parts: run it again with a new token",
+                                + " has succeeded, but the masters no longer keep the list of its parts: run it"
+                                + " again with a new token",
                         false,
                         null);
             }
@@ -160,7 +162,9 @@ public final class ReturnedOutput implements AutoCloseable {
         return bytes;
     }
 
-    /** Submits the removal without waiting for it. A failure leaves a directory behind, and does not affect the result. */
+    /**
+     * Submits the removal without waiting for it. A failure leaves a directory behind, and does not affect the result.
+     */
     private void removeRemote(MasterClient masters) {
         if (isEmbedded || isKept) {
             return;
@@ -181,7 +185,8 @@ public final class ReturnedOutput implements AutoCloseable {
     }
 
     /**
-     * Returns the function that creates a client's objects from the encodings. A pair becomes a record with two components.
+     * Returns the function that creates a client's objects from the encodings. A pair becomes a record with two
+     * components.
      *
      * @throws InvalidJobException if the class does not fit the job's output
      */

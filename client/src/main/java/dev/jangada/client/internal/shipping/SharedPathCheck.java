@@ -101,8 +101,8 @@ public final class SharedPathCheck {
     }
 
     /**
-     * Adds the directories that identify the file systems of a request's local paths. A path is identified by its parent,
-     * which outlasts a replacement of the path itself. An input that is a mount point identifies itself.
+     * Adds the directories that identify the file systems of a request's local paths. A path is identified by its
+     * parent, which outlasts a replacement of the path itself. An input that is a mount point identifies itself.
      *
      * @param isOutputHere whether the client's directory is meant if no worker answers
      */
@@ -294,7 +294,8 @@ public final class SharedPathCheck {
             throw new PathMismatchException(
                     "The output " + given + " is not on shared storage: " + describe(all, !isRemote, parent) + ". "
                             + (all.workersAgree()
-                                    ? "Choose an output on a file system that this host shares with the workers, or write"
+                                    ? "Choose an output on a file system that this host shares with the"
+                                            + " workers, or write"
                                             + " to data:NAME and read it with jangada data get, or " + REMOTE
                                     : MOUNT + ", or choose an output on storage that they share")
                             + ".",
@@ -324,7 +325,8 @@ public final class SharedPathCheck {
         if (views.workers().isEmpty() ? !views.here().exists() : views.isStable() && !views.allAgree()) {
             throw new PathMismatchException(
                     "The job has published its output, but not on this host: " + describe(views, true, output.path)
-                            + ". Copy it from the worker's host. Next time choose an output on a shared file system, or "
+                            + ". Copy it from the worker's host. Next time choose an output on a shared file"
+                            + " system, or "
                             + REMOTE + ".",
                     null);
         }

@@ -43,7 +43,8 @@ class CompileHintsTest {
     void habitGetsAdvice(String statement, String advice, @TempDir Path directory) throws Exception {
         Path source = Files.writeString(
                 directory.resolve("A.java"),
-                "class A { record R(long n) {} void f(dev.jangada.api.JobBuilder job) { var lines = job.readText(); var pairs = lines.countByValue(); "
+                "class A { record R(long n) {} void f(dev.jangada.api.JobBuilder job) { var lines = job.readText();"
+                        + " var pairs = lines.countByValue(); "
                         + statement + "; } }");
 
         assertThatThrownBy(() -> SourceFileCompiler.compile(source)).hasMessageContainingAll("Hint: ", advice);

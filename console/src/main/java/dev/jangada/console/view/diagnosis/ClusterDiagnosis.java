@@ -1,11 +1,11 @@
 package dev.jangada.console.view.diagnosis;
 
 import dev.jangada.console.view.Problems;
-import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
@@ -39,8 +39,8 @@ public final class ClusterDiagnosis {
     private ClusterDiagnosis() {}
 
     /**
-     * Returns the status at the log time {@code nowMillis}. {@code header} names the responding master and says whether its state
-     * may be stale.
+     * Returns the status at the log time {@code nowMillis}. {@code header} names the responding master and says whether
+     * its state may be stale.
      */
     public static StatusResponse of(
             ResponseHeader header, ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {

@@ -11,9 +11,9 @@ import dev.jangada.core.policy.DirectoryTable;
 import dev.jangada.core.policy.StallDetector;
 import dev.jangada.core.policy.StorageOutage;
 import dev.jangada.core.policy.link.FailedLink;
+import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.text.CauseText;
 import dev.jangada.master.text.Phrases;
@@ -114,7 +114,8 @@ public final class ConnectivityProblems {
                                 "Worker " + worker.id() + " advertises " + host
                                         + ", which no longer leads to its host.",
                                 "Update the DNS record, or restart the worker with a new --advertised-host and"
-                                        + " --listen-host. Without these options, a worker follows changes of its address.",
+                                        + " --listen-host. Without these options, a worker follows changes of"
+                                        + " its address.",
                                 "")))
                 .limit(MAX_SUBJECTS)
                 .toList();
@@ -128,10 +129,12 @@ public final class ConnectivityProblems {
                         link.getKey(),
                         String.format(
                                 Locale.ROOT,
-                                "The network link of worker %s is slow: about %.1f Mbit/s. Tasks that read from it wait.",
+                                "The network link of worker %s is slow: about %.1f Mbit/s. Tasks that read"
+                                        + " from it wait.",
                                 link.getKey(),
                                 link.getValue() / 1_000.0),
-                        "Check the interface, the cable and any traffic limits of its host. Until the link recovers, jobs"
+                        "Check the interface, the cable and any traffic limits of its host. Until the link"
+                                + " recovers, jobs"
                                 + " run on the other workers.",
                         "To take the worker out of service:"))
                 .toList();
@@ -155,7 +158,8 @@ public final class ConnectivityProblems {
                                         .limit(MAX_LINKS_NAMED)
                                         .collect(Collectors.joining(", "))
                                 + ", which other workers can.",
-                        "Mount the shared file system there as on the other hosts. Until then, jobs with these paths run"
+                        "Mount the shared file system there as on the other hosts. Until then, jobs with"
+                                + " these paths run"
                                 + " on the other workers.",
                         "To take the worker out of service:"))
                 .toList();

@@ -111,7 +111,8 @@ public final class JobDiagnosis {
                     "job/" + job,
                     Phrases.job(job) + " failed: " + Phrases.sentence(CauseText.PLAIN.of(cause.brief())),
                     (isAtRecord
-                                    ? "Fix the code or the record, or run the job with --skip-records N to skip such records. "
+                                    ? "Fix the code or the record, or run the job with --skip-records N to skip"
+                                            + " such records. "
                                     : "")
                             + (culprit.isPresent() ? "See the attempt's log:" : "For details:"),
                     culprit.map(attempt -> "jangada jobs logs " + job + " " + attempt)

@@ -40,7 +40,8 @@ final class SecurityProblems {
                         EventKind.CERTIFICATE_EXPIRING,
                         subject,
                         certificate.getWarning(),
-                        "Put new files in its --security directory; no restart is needed. On the host that has the CA, run:",
+                        "Put new files in its --security directory; no restart is needed. On the host that has"
+                                + " the CA, run:",
                         "jangada security " + (isOfAuthority ? "rotate add" : "renew") + " --ca DIR")
                 .toBuilder()
                 .setAction(isOfAuthority ? Problem.Action.ROTATE_AUTHORITY : Problem.Action.ACTION_UNSPECIFIED)

@@ -7,8 +7,8 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.journal.EventKind;
+import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
@@ -89,8 +89,8 @@ public final class Skew {
     }
 
     /**
-     * Returns the distributions of the map and reduce stages of the steps that are still in the state, and of the slowest
-     * skewed stages of the other steps.
+     * Returns the distributions of the map and reduce stages of the steps that are still in the state, and of the
+     * slowest skewed stages of the other steps.
      */
     public static List<StageDistribution> of(Job job) {
         Set<String> known = job.steps().stream().map(step -> step.id().value()).collect(Collectors.toSet());
@@ -116,7 +116,10 @@ public final class Skew {
                 .toList();
     }
 
-    /** A skewed stage costs the time by which its longest task exceeds the median. A second slot would halve a single task. */
+    /**
+     * A skewed stage costs the time by which its longest task exceeds the median. A second slot would halve a single
+     * task.
+     */
     public static Finding finding(StageDistribution stage) {
         long expected = stage.getTasks() == 1 ? stage.getLongestMillis() / 2 : stage.getMedianMillis();
         return new Finding(stage.getLongestMillis() - expected, stage.getMessage());
@@ -210,7 +213,8 @@ public final class Skew {
                     + ", although it did not read many more records. "
                     + (outlier.hasWaitedForInput()
                             ? "It was mostly idle, so it has probably waited for the network, other workers or storage."
-                            : "Its worker may be slow, it may have waited for storage or other workers, or some records may be expensive.");
+                            : "Its worker may be slow, it may have waited for storage or other workers, or some"
+                                    + " records may be expensive.");
         } else {
             sentence = "None of " + tasks + (of.step().number() > 1 ? " of " + of.step() : "")
                     + " stands out: the longest took " + Phrases.duration(millis.max()) + ".";

@@ -5,12 +5,12 @@ import dev.jangada.api.Resources;
 import dev.jangada.console.view.AttemptsView;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.decide.FairShares;
+import dev.jangada.core.decide.ResourceLedger;
 import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.DiskSpace;
 import dev.jangada.core.policy.OutputWait;
-import dev.jangada.core.decide.ResourceLedger;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -121,7 +121,8 @@ public final class WaitReasons {
                     EventKind.JOB_WAITING,
                     "job/" + job,
                     Phrases.job(job) + " is waiting for disk space: " + shortage.get() + ".",
-                    "Free some space or add a worker. For smaller tasks, run the job with more --reduce-tasks or a smaller --split-size. To see the free space:",
+                    "Free some space or add a worker. For smaller tasks, run the job with more --reduce-tasks or a"
+                            + " smaller --split-size. To see the free space:",
                     "jangada status"));
         }
         List<Job> others = others(job);

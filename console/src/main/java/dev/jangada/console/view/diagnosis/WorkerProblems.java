@@ -3,14 +3,14 @@ package dev.jangada.console.view.diagnosis;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.cause.Unavailability;
-import dev.jangada.core.report.Failure;
 import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.Exclusion;
+import dev.jangada.core.report.Failure;
+import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.master.leader.HangingWorkers;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.text.CauseText;
@@ -199,8 +199,8 @@ final class WorkerProblems {
                 ? lost
                 : lost.toBuilder()
                         .setMessage(lost.getMessage() + " Its certificate is revoked.")
-                        .setRemedy(
-                                "Its tasks run on the next free slots. To bring the worker back, issue a new certificate:")
+                        .setRemedy("Its tasks run on the next free slots. To bring the worker back, issue a new"
+                                + " certificate:")
                         .setCommand("jangada security issue worker " + worker.id() + " --ca DIR")
                         .build();
     }

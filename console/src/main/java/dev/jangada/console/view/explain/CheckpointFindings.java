@@ -20,7 +20,10 @@ final class CheckpointFindings {
 
     private CheckpointFindings() {}
 
-    /** Describes checkpoints that were slow or abandoned. If a job without checkpoints rolled back, says why it has none. */
+    /**
+     * Describes checkpoints that were slow or abandoned. If a job without checkpoints rolled back, says why it has
+     * none.
+     */
     static List<Finding> of(Job job, List<HistoryEntry> history, StepsView steps) {
         int written = 0;
         long millis = 0;
@@ -96,9 +99,9 @@ final class CheckpointFindings {
         List<String> workers = holders.stream().distinct().toList();
         return holders.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Phrases.count(holders.size(), "finished output") + " must still be uploaded by "
-                                + Phrases.list(workers, workers.size())
-                                + ". An output that is not stored is lost with its worker. If this number grows, the storage is slower than the tasks.");
+                : Optional.of(Phrases.count(holders.size(), "finished output") + " must still be uploaded by "
+                        + Phrases.list(workers, workers.size())
+                        + ". An output that is not stored is lost with its worker. If this number grows,"
+                        + " the storage is slower than the tasks.");
     }
 }

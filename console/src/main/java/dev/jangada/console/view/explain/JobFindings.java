@@ -215,7 +215,8 @@ final class JobFindings {
     }
 
     /**
-     * What tells causes apart in the findings. Workers that were lost in the same way count together, whatever the masters then decided.
+     * What tells causes apart in the findings. Workers that were lost in the same way count together, whatever the
+     * masters then decided.
      *
      * @param ofWorker the way in which a worker was lost; empty for other causes
      * @param error the pattern of the error that a worker reported

@@ -152,9 +152,9 @@ class ClusterDiagnosisTest {
         link(m2, "m3", Reachability.NO_ANSWER, 9_000);
 
         assertThat(status().getSummary().getMessage())
-                .isEqualTo(
-                        "Master m3 cannot be reached: m1 and m2 get no answer at m3:7102. Losing one more master may stop the"
-                                + " cluster.");
+                .isEqualTo("Master m3 cannot be reached: m1 and m2 get no answer at m3:7102. Losing one more master"
+                        + " may stop the"
+                        + " cluster.");
         assertNoRemovalIsAdvised();
 
         m3.setAnswersCaller(true);

@@ -14,16 +14,16 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.WorkerLoss;
-import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.report.Failure;
-import dev.jangada.core.spec.JobSpec;
-import dev.jangada.core.report.PartMetadata;
-import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.command.Reply;
-import dev.jangada.core.plan.ShuffleSize;
-import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.decide.Coordinator;
+import dev.jangada.core.plan.PlanSummary;
+import dev.jangada.core.plan.ShuffleSize;
+import dev.jangada.core.report.AttemptResult;
+import dev.jangada.core.report.Failure;
+import dev.jangada.core.report.PartMetadata;
+import dev.jangada.core.report.WorkerProfile;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.view.FailoverView;
@@ -133,7 +133,8 @@ class JobExplanationTest {
         at(5_000, commitMap(2, 0, FIRST), assign(new TaskId(JOB, TaskKind.REDUCE, 0), SECOND));
         assertThat(explain().getFindingsList())
                 .containsExactly(
-                        "Leader changed from m1 to m3 at 00:00:04: no leader for 0.93 s; no finished task ran again because of it.");
+                        "Leader changed from m1 to m3 at 00:00:04: no leader for 0.93 s; no finished task ran again"
+                                + " because of it.");
         FailoverInfo last = FailoverView.last(coordinator.state()).orElseThrow();
         assertThat(last.getPreviousLeaderId()).isEqualTo("m1");
         assertThat(last.getOutageMillis()).isEqualTo(930);
@@ -147,8 +148,8 @@ class JobExplanationTest {
         List<String> findings = explain().getFindingsList();
         assertThat(findings.get(0)).endsWith("finished work was lost 5.07 s later.");
         assertThat(findings)
-                .contains(
-                        "Worker w1 was lost at 00:00:10 (silent for 5000 ms), with 1 finished task and 1 running attempt.");
+                .contains("Worker w1 was lost at 00:00:10 (silent for 5000 ms), with 1 finished task and 1"
+                        + " running attempt.");
     }
 
     @Test

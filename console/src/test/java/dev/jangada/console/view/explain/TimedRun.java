@@ -9,18 +9,18 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.WorkerLoss;
-import dev.jangada.core.report.AttemptResult;
-import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.report.Failure;
-import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.plan.NextStep;
-import dev.jangada.core.report.PartMetadata;
 import dev.jangada.core.plan.PlanOutline;
 import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.plan.ShuffleSize;
 import dev.jangada.core.plan.StepLabel;
-import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.report.AttemptResult;
+import dev.jangada.core.report.AttemptStatistics;
+import dev.jangada.core.report.Failure;
+import dev.jangada.core.report.PartMetadata;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
@@ -38,8 +38,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Runs a random job through the core in simulated time, and keeps its own account of what happened. A job has one step, three
- * steps, or a loop between two steps. Its attempts wait for JVMs and fail, and its workers and leaders are lost.
+ * Runs a random job through the core in simulated time, and keeps its own account of what happened. A job has one step,
+ * three steps, or a loop between two steps. Its attempts wait for JVMs and fail, and its workers and leaders are lost.
  */
 final class TimedRun {
     private static final long TICK = 100;

@@ -34,7 +34,9 @@ public sealed interface ResumeAnswer {
     /** The request asked to keep results that do not fit the new ones. The job could resume at {@code fromStep}. */
     record Incompatible(ChangeReason change, int fromStep) implements ResumeAnswer {}
 
-    /** The job lost results during the check, and can no longer resume at {@code step}. It could at {@code fromStep}. */
+    /**
+     * The job lost results during the check, and can no longer resume at {@code step}. It could at {@code fromStep}.
+     */
     record StepNotKept(int step, int fromStep) implements ResumeAnswer {}
 
     /** The check would have to be repeated, but the job has had {@link Limits#CHECKS_PER_JOB} checks. */

@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * Converts log time to dates. Every time in the state is log time, which counts only elapsed time. It falls behind the
- * date while no master runs, and it ignores a clock that is set. Dates are only shown, and never end or delete anything.
+ * date while no master runs, and it ignores a clock that is set. Dates are only shown, and never end or delete
+ * anything.
  *
  * @param changes the changes of the difference between date and log time, oldest first
  */

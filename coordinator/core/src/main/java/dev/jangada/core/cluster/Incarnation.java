@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
  * The period from a cluster's bootstrap, or from a recovery with data loss, to the next such recovery.
  *
  * <p>Job ids repeat when a cluster is bootstrapped again, so a job's files outside the masters also carry the
- * incarnation's name. A recovery keeps the first 16 characters of the name, by which storage can tell that the ids go on.
+ * incarnation's name. A recovery keeps the first 16 characters of the name, by which storage can tell that the ids go
+ * on.
  *
  * @param name a random name; empty until the first leader has named the cluster
  * @param term the Raft term in which the incarnation began

@@ -119,7 +119,8 @@ final class AttemptResultValidator {
         if (isChangedTooLate(result)) {
             return Optional.of(
                     "the map task ran again after its output was lost, and gave another output. The job's own"
-                            + " committer cannot take back the reduce tasks that have read the first one: delete what they wrote,"
+                            + " committer cannot take back the reduce tasks that have read the first one: delete"
+                            + " what they wrote,"
                             + " and make the mapper, the partitioner and the combiner deterministic");
         }
         PlanSummary plan = step.plan().orElseThrow();

@@ -63,7 +63,10 @@ final class CheckpointDecisions {
                 : Math.min(configured, checkpoints.sinceMillis() - checkpoints.rollbackMillis());
     }
 
-    /** Records a checkpoint after {@code done}, whose {@code results} are stored. It costs nothing, so it need not be due. */
+    /**
+     * Records a checkpoint after {@code done}, whose {@code results} are stored. It costs nothing, so it need not be
+     * due.
+     */
     static void record(CommandContext context, Step done, Blob from, List<Checkpoint.Result> results) {
         Job job = done.job();
         boolean hasFiles = results.stream().anyMatch(result -> result.parts() > 0);
@@ -118,7 +121,8 @@ final class CheckpointDecisions {
     }
 
     /**
-     * Returns whether the reader's task tries again after it could not reach the storage. Lost workers do not count as tries.
+     * Returns whether the reader's task tries again after it could not reach the storage. Lost workers do not count as
+     * tries.
      */
     static boolean mayReadAgain(Attempt reader) {
         long failed = reader.task().attempts().stream()

@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * Validates the commands that concern the whole cluster, and emits their events. These commands begin a Raft term,
- * raise the log format, name a new incarnation of the cluster, record the time, add an entry to the event journal, or revoke
- * certificates.
+ * raise the log format, name a new incarnation of the cluster, record the time, add an entry to the event journal, or
+ * revoke certificates.
  */
 final class ClusterDecisions {
     private static final int LEADER_LENGTH = 100;
@@ -62,8 +62,8 @@ final class ClusterDecisions {
      *   <li>It takes the manifest for its own, and reports success without publishing.
      * </ol>
      *
-     * <p>Any job that is unfinished by then has survived a recovery, and is paused. It may have finished or been cancelled
-     * in the entries that were lost, so only the operator can tell whether it should run.
+     * <p>Any job that is unfinished by then has survived a recovery, and is paused. It may have finished or been
+     * cancelled in the entries that were lost, so only the operator can tell whether it should run.
      */
     static Reply beginIncarnation(CommandContext context, Command.BeginIncarnation command) {
         if (!Incarnation.isValidName(command.name())) {

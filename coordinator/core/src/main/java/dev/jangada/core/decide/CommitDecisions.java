@@ -35,8 +35,8 @@ final class CommitDecisions {
     private CommitDecisions() {}
 
     /**
-     * Grants the right to commit to a live attempt, and stops the task's other attempt. A live attempt is never refused,
-     * because a holder has no other live attempt beside it, and the right ends with its holder.
+     * Grants the right to commit to a live attempt, and stops the task's other attempt. A live attempt is never
+     * refused, because a holder has no other live attempt beside it, and the right ends with its holder.
      *
      * <p>If the right belonged to the task (see SPARK-39195):
      *

@@ -39,8 +39,8 @@ public final class FairShares {
     }
 
     /**
-     * Returns the priority with which a job is scheduled. A low job publishes and cleans up as a normal one, or it could
-     * not even be cancelled while the cluster is busy.
+     * Returns the priority with which a job is scheduled. A low job publishes and cleans up as a normal one, or it
+     * could not even be cancelled while the cluster is busy.
      */
     public static Priority priority(Job job) {
         Priority given = job.spec().origin().priority();

@@ -79,8 +79,8 @@ final class JobTermination {
     }
 
     /**
-     * Returns whether no worker is left that may see the files of a task. A silent worker may still return. The task gets
-     * as many tries as after other errors, because a file server may be down briefly for all workers.
+     * Returns whether no worker is left that may see the files of a task. A silent worker may still return. The task
+     * gets as many tries as after other errors, because a file server may be down briefly for all workers.
      */
     private static boolean isUnsharedEverywhere(CommandContext context, Job job, Task task) {
         return !task.hasLiveAttempt()

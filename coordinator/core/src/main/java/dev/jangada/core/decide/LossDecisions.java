@@ -188,8 +188,8 @@ final class LossDecisions {
     }
 
     /**
-     * {@linkplain #resetReduces Restarts the reduces} if a map is about to commit another output than it did before. Its
-     * job has not declared that it is nondeterministic, or the reduces would have been restarted at the loss.
+     * {@linkplain #resetReduces Restarts the reduces} if a map is about to commit another output than it did before.
+     * Its job has not declared that it is nondeterministic, or the reduces would have been restarted at the loss.
      *
      * <p>If all reduces of the last step are committed, they have all read the earlier output, and none runs again.
      */

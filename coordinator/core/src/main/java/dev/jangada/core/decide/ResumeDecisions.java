@@ -29,9 +29,9 @@ import java.util.Optional;
 /**
  * Decides how a suspended job resumes.
  *
- * <p>Masters neither run user code nor see the inputs. If either may have changed, a CHECK task first compares them with
- * the finished work. The request changes nothing until that task commits. {@link ResumeChoice} then decides which work
- * is kept.
+ * <p>Masters neither run user code nor see the inputs. If either may have changed, a CHECK task first compares them
+ * with the finished work. The request changes nothing until that task commits. {@link ResumeChoice} then decides which
+ * work is kept.
  *
  * <p>If the request took effect at once:
  *

@@ -56,11 +56,11 @@ final class StateQuota {
         long live = liveOfSubmitter(context, spec).count();
 
         return hasSubmitterQuota(spec) && live >= Limits.LIVE_JOBS_PER_SUBMITTER
-                ? Optional.of(
-                        CommandContext.refused(
-                                Refusal.LIMIT,
-                                spec.origin().submitter() + " has " + live
-                                        + " live jobs, which is the limit per user: wait until one of them ends, or cancel one"))
+                ? Optional.of(CommandContext.refused(
+                        Refusal.LIMIT,
+                        spec.origin().submitter() + " has " + live
+                                + " live jobs, which is the limit per user: wait until one of them ends,"
+                                + " or cancel one"))
                 : Optional.empty();
     }
 

@@ -55,7 +55,8 @@ final class SuspensionDecisions {
     private static Reply tooLate(Job job, String action) {
         String advice = job.failureCause().isEmpty()
                 ? ""
-                : ": its results are not kept, so run it again; --hold-after and --hold-for determine whether and how long a failed job is held";
+                : ": its results are not kept, so run it again; --hold-after and --hold-for determine whether and"
+                        + " how long a failed job is held";
         return CommandContext.refused(
                 Refusal.WRONG_STATE, job + " is " + job.state() + " and cannot be " + action + advice);
     }

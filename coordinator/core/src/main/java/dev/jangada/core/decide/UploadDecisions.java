@@ -119,7 +119,8 @@ final class UploadDecisions {
     }
 
     /**
-     * The wait must end, because the job's own files may be what fills the storage, and only the next step deletes them.
+     * The wait must end, because the job's own files may be what fills the storage, and only the next step deletes
+     * them.
      *
      * <p>Without a bound:
      *

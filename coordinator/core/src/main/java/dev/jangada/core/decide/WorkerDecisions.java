@@ -29,9 +29,9 @@ final class WorkerDecisions {
     private WorkerDecisions() {}
 
     /**
-     * Registers a worker. A process that is already registered keeps its epoch, and so does a new process with the outputs of that
-     * epoch. Any other gets a higher one, after the old epoch is fenced. A new process never inherits the live
-     * attempts. Otherwise:
+     * Registers a worker. A process that is already registered keeps its epoch, and so does a new process with the
+     * outputs of that epoch. Any other gets a higher one, after the old epoch is fenced. A new process never inherits
+     * the live attempts. Otherwise:
      *
      * <ol>
      *   <li>w1 crashes and restarts before the leader notices.
@@ -148,7 +148,10 @@ final class WorkerDecisions {
         return enroll(context, new WorkerRef(command.worker(), floor + 1), command);
     }
 
-    /** Returns the worker that left first. Drained and suspected workers come last, because their processes may still be running. */
+    /**
+     * Returns the worker that left first. Drained and suspected workers come last, because their processes may still be
+     * running.
+     */
     private static Optional<Worker> firstToForget(ClusterState state) {
         return state.workers().stream()
                 .filter(worker -> !worker.isTrusted())

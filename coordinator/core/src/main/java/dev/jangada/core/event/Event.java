@@ -195,13 +195,17 @@ public sealed interface Event {
     /** An output could not be stored. {@code failures} is its new count of failed uploads. */
     record UploadFailed(AttemptId output, int failures, String error) implements Event {}
 
-    /** All tasks of a step are committed, and the step waits until its result is stored or a suspected worker returns. */
+    /**
+     * All tasks of a step are committed, and the step waits until its result is stored or a suspected worker returns.
+     */
     record ResultAwaited(StepId step) implements Event {}
 
     /** A checkpoint was completed and replaces the previous one. */
     record CheckpointWritten(JobId job, Checkpoint checkpoint) implements Event {}
 
-    /** A checkpoint could not be written, because {@code output} could not be stored. The previous one remains valid. */
+    /**
+     * A checkpoint could not be written, because {@code output} could not be stored. The previous one remains valid.
+     */
     record CheckpointAbandoned(JobId job, AttemptId output, String error) implements Event {}
 
     /** A job's checkpoint could not be read and was discarded. */

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The table of allowed state transitions for jobs, steps, tasks, attempts or workers. Every state change is checked against
- * these tables, and {@code StatesPageTest} generates the documentation from them.
+ * The table of allowed state transitions for jobs, steps, tasks, attempts or workers. Every state change is checked
+ * against these tables, and {@code StatesPageTest} generates the documentation from them.
  */
 public final class Transitions<S extends Enum<S> & DocumentedState> {
     /** The lifecycle of a job. */
@@ -102,11 +102,13 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
             .allow(
                     AttemptState.ASSIGNED,
                     AttemptState.STOPPED,
-                    "its job is stopped, another attempt commits first or gets the right to commit, or it is preempted or released")
+                    "its job is stopped, another attempt commits first or gets the right to commit, or it is"
+                            + " preempted or released")
             .allow(
                     AttemptState.RUNNING,
                     AttemptState.STOPPED,
-                    "its job is stopped, another attempt commits first or gets the right to commit, or it is preempted or released")
+                    "its job is stopped, another attempt commits first or gets the right to commit, or it is"
+                            + " preempted or released")
             .allow(AttemptState.COMMITTED, AttemptState.OUTPUT_LOST, "its output is lost while it is still needed")
             .allow(AttemptState.OUTPUT_LOST, AttemptState.COMMITTED, "its worker returns before its task commits again")
             .allow(

@@ -9,7 +9,8 @@ import java.util.List;
  * @param parallelism the number of tasks to aim for, as long as they do not become too small
  * @param merged the earlier steps whose results the reduce tasks read in addition to the map outputs
  * @param probeOutputs the number of run files on the probe side of a join whose partitions may be split; otherwise 0
- * @param minTasks the number of tasks for any shuffle that is not tiny, if the job's functions are expensive; otherwise 0
+ * @param minTasks the number of tasks for any shuffle that is not tiny, if the job's functions are expensive; otherwise
+ *     0
  */
 public record ReduceSizing(int parallelism, List<StepId> merged, int probeOutputs, int minTasks) {
 

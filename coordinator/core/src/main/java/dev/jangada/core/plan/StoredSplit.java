@@ -8,8 +8,8 @@ import java.util.Optional;
  * The form in which the masters store a split: its affinity, followed by the planner's opaque bytes. A step may have a
  * million splits, so each one is a single array. No other class knows this layout, and workers never see it.
  *
- * <p>The first byte gives the kind of affinity. A cache key follows as 8 big-endian bytes. A part of a result follows as the
- * number of its step and its index, in 4 big-endian bytes each.
+ * <p>The first byte gives the kind of affinity. A cache key follows as 8 big-endian bytes. A part of a result follows
+ * as the number of its step and its index, in 4 big-endian bytes each.
  */
 public final class StoredSplit {
     private static final byte ANYWHERE = 'N';

@@ -24,8 +24,9 @@ import java.util.Optional;
  * Finds the preferred worker of a map task. A task that reads a part of an earlier result prefers the worker that has
  * that part. A task that reads a named data set prefers the worker that caches its partition.
  *
- * <p>For named data sets, it uses rendezvous hashing (Thaler and Ravishankar, 1998) of the split's cache key and the worker id.
- * Workers need not report their cache contents, and adding or removing a worker moves only that worker's share.
+ * <p>For named data sets, it uses rendezvous hashing (Thaler and Ravishankar, 1998) of the split's cache key and the
+ * worker id. Workers need not report their cache contents, and adding or removing a worker moves only that worker's
+ * share.
  */
 final class Affinity {
     /** The maximum number of ready tasks to examine per job. Each one costs a hash per worker. */

@@ -82,7 +82,8 @@ public final class Availability {
      * Computes the availability of the active workers in {@code state}.
      *
      * @param fullDisks the free bytes of each worker whose disk counts as full
-     * @param staleAddresses the workers that advertise an address that they no longer have; a failed link is their fault
+     * @param staleAddresses the workers that advertise an address that they no longer have; a failed link is their
+     *     fault
      * @param hanging the workers that answer but cannot work; they get tasks only if no other worker does
      */
     public static Availability of(

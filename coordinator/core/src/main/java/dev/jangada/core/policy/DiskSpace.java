@@ -36,7 +36,10 @@ public final class DiskSpace {
     /** No worker has reported its free space, so every task fits. */
     public static final DiskSpace UNKNOWN = new DiskSpace(Map.of(), Map.of());
 
-    /** Smaller tasks are not counted. They rarely spill, and the limit for full disks in {@link Availability} covers them. */
+    /**
+     * Smaller tasks are not counted. They rarely spill, and the limit for full disks in {@link Availability} covers
+     * them.
+     */
     static final long MIN_COUNTED_BYTES = 64L << 20;
 
     /** Workers report the sizes. This bound keeps the sums from overflowing. */

@@ -31,8 +31,9 @@ import java.util.stream.Stream;
  * Excludes a worker from new tasks when tasks fail on it and succeed elsewhere.
  *
  * <p>A task is evidence against a worker if it failed there since the worker last joined or returned, and committed
- * on another worker. Two such tasks exclude the worker from their job. Evidence from three jobs within ten minutes excludes it
- * from all jobs, until ten minutes after the last failure. A failure counts for as long as its job retains it.
+ * on another worker. Two such tasks exclude the worker from their job. Evidence from three jobs within ten minutes
+ * excludes it from all jobs, until ten minutes after the last failure. A failure counts for as long as its job retains
+ * it.
  *
  * <p>At most half of the active workers are excluded, those with the most evidence first, because flaky user code fails
  * everywhere. Workers that are unavailable according to {@link Availability} are excluded from all jobs and do not
@@ -192,8 +193,8 @@ public final class Exclusion {
 
     /**
      * Returns commands that take queued attempts back from unavailable workers, and from workers that their storage or
-     * link excludes from the job. A planning attempt is taken back from the latter even if it has started, because it gets
-     * no speculative attempt and the whole job waits for it.
+     * link excludes from the job. A planning attempt is taken back from the latter even if it has started, because it
+     * gets no speculative attempt and the whole job waits for it.
      */
     public List<Command.ReleaseAttempt> releases(ClusterState state) {
         List<Command.ReleaseAttempt> releases = new ArrayList<>(availability.releases(state));

@@ -54,8 +54,8 @@ public record Liveness(long leaseMillis, long reconnectMillis) {
      * Returns whether the leader's own network is the likely cause of the silence: several workers are silent on open
      * connections, and no worker is heard.
      *
-     * <p>Suspecting them would stop their attempts, and no other worker could take those over. The caller therefore extends
-     * the grace period until it hears a worker, or until {@link #maxCutOffMillis} have passed.
+     * <p>Suspecting them would stop their attempts, and no other worker could take those over. The caller therefore
+     * extends the grace period until it hears a worker, or until {@link #maxCutOffMillis} have passed.
      */
     public boolean isLeaderCutOff(ClusterState state, Map<WorkerId, LastContact> seen, long nowMillis) {
         int silent = 0;

@@ -61,8 +61,8 @@ public record Retention(
     static final int MAX_DEPARTED = 1_000;
 
     /**
-     * Keeps jobs for 30 days, up to 3,000 jobs and 16 MiB of summaries. The last 200 jobs and those of the last hour keep
-     * their details, up to 1,000 and fewer if they are large. Fences a worker after 10 minutes of suspicion.
+     * Keeps jobs for 30 days, up to 3,000 jobs and 16 MiB of summaries. The last 200 jobs and those of the last hour
+     * keep their details, up to 1,000 and fewer if they are large. Fences a worker after 10 minutes of suspicion.
      */
     public static final Retention DEFAULT = new Retention(
             new Details(200, 3_600_000, 1_000, Limits.STATE_BYTES / 2),
@@ -77,8 +77,8 @@ public record Retention(
     }
 
     /**
-     * Returns commands that summarize or forget old jobs, that fence long-suspected workers, and that retire drained and
-     * fenced ones.
+     * Returns commands that summarize or forget old jobs, that fence long-suspected workers, and that retire drained
+     * and fenced ones.
      */
     public List<Command> expired(ClusterState state, long nowMillis) {
         List<Command> commands = new ArrayList<>();
@@ -99,7 +99,9 @@ public record Retention(
         return commands;
     }
 
-    /** A fence destroys the worker's outputs, so it waits for up to a day while a job that may have some there is live. */
+    /**
+     * A fence destroys the worker's outputs, so it waits for up to a day while a job that may have some there is live.
+     */
     private boolean hasStayedAway(ClusterState state, Worker worker, long nowMillis) {
         long awayMillis = nowMillis - worker.sinceMillis();
         return awayMillis > suspectedKeptMillis

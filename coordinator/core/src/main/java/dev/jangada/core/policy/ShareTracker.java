@@ -25,8 +25,8 @@ public final class ShareTracker {
     static final long WAIT_MILLIS = 1_000;
 
     /**
-     * A job that has preempted keeps its slots for this long after its attempts end. Otherwise it would lose them at the
-     * end of each stage, and stop the same tasks again for the next one.
+     * A job that has preempted keeps its slots for this long after its attempts end. Otherwise it would lose them at
+     * the end of each stage, and stop the same tasks again for the next one.
      */
     static final long RESERVATION_MILLIS = 2_000;
 

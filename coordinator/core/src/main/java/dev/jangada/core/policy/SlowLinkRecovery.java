@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Keeps a job from waiting for a worker with a slow link. It gives up the outputs there if the other workers can compute
- * them in less than half the time of their transfer, and restarts the reduce attempts that fetch across the link. It
- * never exhausts a budget. An instance serves one job in one call.
+ * Keeps a job from waiting for a worker with a slow link. It gives up the outputs there if the other workers can
+ * compute them in less than half the time of their transfer, and restarts the reduce attempts that fetch across the
+ * link. It never exhausts a budget. An instance serves one job in one call.
  */
 public final class SlowLinkRecovery {
     /** A smaller gain is not worth the repeated work. */

@@ -50,7 +50,9 @@ public record Checkpoint(
         }
     }
 
-    /** Identifies the stored output of a part by the kind of its task, its attempt number, and the epoch of its worker. */
+    /**
+     * Identifies the stored output of a part by the kind of its task, its attempt number, and the epoch of its worker.
+     */
     public record StoredPart(TaskKind kind, int attempt, long epoch) {}
 
     /** Returns the steps whose results are in the checkpoint, oldest first. */

@@ -42,7 +42,9 @@ public record ResumeState(
         return suspension.flatMap(Suspension::pending);
     }
 
-    /** Returns a copy with another suspension. A check runs the requested code, so its start and end change the version. */
+    /**
+     * Returns a copy with another suspension. A check runs the requested code, so its start and end change the version.
+     */
     public ResumeState with(Optional<Suspension> other) {
         boolean isSameCode = pending().equals(other.flatMap(Suspension::pending));
         return new ResumeState(other, isSameCode ? version : version + 1, revision, outcome);

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Identifies who submitted a job, for listings, quotas, scheduling and usage reports. Only its fingerprint matters when two
- * submissions are compared.
+ * Identifies who submitted a job, for listings, quotas, scheduling and usage reports. Only its fingerprint matters when
+ * two submissions are compared.
  *
  * @param submitter the user name; empty if unknown
  * @param labels the job's labels, sorted by key

@@ -59,8 +59,8 @@ public record JobSpec(
     }
 
     /**
-     * Returns the client's fingerprint, or else a hash of everything but the origin. It tells a retried submission from a
-     * conflicting one.
+     * Returns the client's fingerprint, or else a hash of everything but the origin. It tells a retried submission from
+     * a conflicting one.
      */
     public long hash() {
         return origin.fingerprint() != 0 ? origin.fingerprint() : StableHash.of(with(JobOrigin.NONE));

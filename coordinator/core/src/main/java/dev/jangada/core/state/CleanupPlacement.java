@@ -11,8 +11,8 @@ import java.util.Optional;
 /**
  * Determines on which worker a job's ABORT task must run.
  *
- * <p>The first PLAN task creates the staging directory. If the core has stopped the attempt, its worker may not know that
- * yet, and could create the directory after another worker has removed it. The cleanup therefore runs on the same
+ * <p>The first PLAN task creates the staging directory. If the core has stopped the attempt, its worker may not know
+ * that yet, and could create the directory after another worker has removed it. The cleanup therefore runs on the same
  * worker, which starts it only after the PLAN attempt has ended. This does not apply once that worker is fenced.
  */
 public final class CleanupPlacement {

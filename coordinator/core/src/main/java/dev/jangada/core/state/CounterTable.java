@@ -14,7 +14,9 @@ import java.util.TreeMap;
 final class CounterTable {
     private final ArrayList<String> names = new ArrayList<>();
     private final TreeMap<String, Integer> indexes = new TreeMap<>();
-    /** Exact, because the loss of an attempt with a negative value can take a sum out of the range of a {@code long}. */
+    /**
+     * Exact, because the loss of an attempt with a negative value can take a sum out of the range of a {@code long}.
+     */
     private final ArrayList<BigInteger> totals = new ArrayList<>();
 
     /** Registers names that have no values yet. */

@@ -73,8 +73,8 @@ public record ResumePoint(int keptSteps, Blob from, boolean keepsCurrentStep, bo
     }
 
     /**
-     * Returns whether the reduces of a step can run new code on its map outputs. Once all are committed, nothing protects
-     * those outputs. No result of a reduce may wait for its worker to return. Otherwise:
+     * Returns whether the reduces of a step can run new code on its map outputs. Once all are committed, nothing
+     * protects those outputs. No result of a reduce may wait for its worker to return. Otherwise:
      *
      * <ol>
      *   <li>Reduce 0 commits on w1. Its result is given up, because w1 is silent.

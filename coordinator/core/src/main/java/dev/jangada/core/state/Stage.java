@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks of one kind in a step or a job. A task takes one byte until it is first assigned, when it gets a {@link Task} object.
- * Mutable and owned by its {@link Step} or {@link Job}. Only {@link EventApplier} changes it.
+ * The tasks of one kind in a step or a job. A task takes one byte until it is first assigned, when it gets a
+ * {@link Task} object. Mutable and owned by its {@link Step} or {@link Job}. Only {@link EventApplier} changes it.
  */
 @SuppressWarnings("EnumOrdinal") // One byte per task. Ordinals are neither stored nor sent.
 public final class Stage {

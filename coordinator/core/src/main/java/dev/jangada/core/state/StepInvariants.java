@@ -15,8 +15,8 @@ import dev.jangada.core.summary.StepSummary;
 import java.util.Optional;
 
 /**
- * Checks the invariants that relate the steps of a job, for {@link Invariants}. Exactly one step is running, its inputs are
- * complete, no other result is kept, and the job's counters are the sums over its completed steps.
+ * Checks the invariants that relate the steps of a job, for {@link Invariants}. Exactly one step is running, its inputs
+ * are complete, no other result is kept, and the job's counters are the sums over its completed steps.
  */
 record StepInvariants(Report report) {
 

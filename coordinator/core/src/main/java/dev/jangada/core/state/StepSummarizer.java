@@ -137,7 +137,9 @@ public final class StepSummarizer {
         return records;
     }
 
-    /** Returns the time in which at least one attempt ran. An attempt that waits for a slot or for its JVM does not run. */
+    /**
+     * Returns the time in which at least one attempt ran. An attempt that waits for a slot or for its JVM does not run.
+     */
     private static long activeMillis(Step step, long untilMillis) {
         List<Attempt> attempts = step.attempts();
         attempts.removeIf(attempt -> attempt.slotSinceMillis() == 0);
@@ -250,8 +252,8 @@ public final class StepSummarizer {
     }
 
     /**
-     * Reduces spans to {@link #MAX_SPANS}. The committed attempts of each stage are merged by worker first, then the other
-     * attempts are, and finally all workers are merged.
+     * Reduces spans to {@link #MAX_SPANS}. The committed attempts of each stage are merged by worker first, then the
+     * other attempts are, and finally all workers are merged.
      */
     private static List<AttemptSpan> timeline(List<AttemptSpan> spans) {
         List<AttemptSpan> kept = merge(

@@ -203,8 +203,10 @@ public final class Task {
         }
     }
 
-    /** Resets the budgets. The code or the records may have changed, so skipped records are tried again, and outputs that
-     * were given up stay lost. */
+    /**
+     * Resets the budgets. The code or the records may have changed, so skipped records are tried again, and outputs
+     * that were given up stay lost.
+     */
     void forgetFailures() {
         failures = 0;
         losses = 0;

@@ -60,7 +60,9 @@ public record AttemptSpan(
         return BYTES + worker.length() + (key.isEmpty() ? 0 : StepSummaries.bytesOf(key));
     }
 
-    /** Returns whether these are reduce attempts that were mostly idle. Their time says nothing about their own worker. */
+    /**
+     * Returns whether these are reduce attempts that were mostly idle. Their time says nothing about their own worker.
+     */
     public boolean hasWaitedForInput() {
         TaskUsage usage = statistics.usage();
         long busyMillis = usage.cpuMillis() + usage.gcMillis() + usage.diskMillis();

@@ -10,9 +10,9 @@ import java.util.function.ToLongFunction;
 /**
  * The summaries of the steps of one job that have ended.
  *
- * <p>They fit a size limit by losing detail in this order. Three quarters of the limit are for details, and those of the
- * shortest steps are dropped first. One quarter is for totals: consecutive iterations of a loop are merged, and if there are
- * none, the shortest step is dropped.
+ * <p>They fit a size limit by losing detail in this order. Three quarters of the limit are for details, and those of
+ * the shortest steps are dropped first. One quarter is for totals: consecutive iterations of a loop are merged, and if
+ * there are none, the shortest step is dropped.
  *
  * @param steps the totals, in the order in which the steps began
  * @param details the details, in the same order
@@ -71,8 +71,8 @@ public record StepSummaries(List<StepSummary> steps, List<StepDetails> details, 
     }
 
     /**
-     * Merges the two consecutive summaries of one step that cover the fewest iterations, so that the resolution stays even.
-     * Returns the bytes saved, or 0 if there is no such pair.
+     * Merges the two consecutive summaries of one step that cover the fewest iterations, so that the resolution stays
+     * even. Returns the bytes saved, or 0 if there is no such pair.
      */
     private static long mergeIterations(List<StepSummary> totals) {
         Map<Integer, Integer> latestOfEntry = new TreeMap<>();

@@ -64,7 +64,10 @@ public record StepSummary(
         branchRecords = List.copyOf(branchRecords);
     }
 
-    /** Returns whether {@code next} covers the following iterations. The first iteration stays apart, because it reads other steps. */
+    /**
+     * Returns whether {@code next} covers the following iterations. The first iteration stays apart, because it reads
+     * other steps.
+     */
     boolean isContinuedBy(StepSummary next) {
         return entry > 0
                 && iteration > 1

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Runs placement and preemption together on two workers with two slots each. The core must accept all that they propose. */
+/**
+ * Runs placement and preemption together on two workers with two slots each. The core must accept all that they
+ * propose.
+ */
 class PreemptionTest {
     private static final long TICK_MILLIS = 200;
 

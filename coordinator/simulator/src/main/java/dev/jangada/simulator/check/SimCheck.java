@@ -48,7 +48,10 @@ public enum SimCheck {
     NO_MIXED_OUTPUTS,
     /** A job succeeds only if its program can, and is cancelled only on request. */
     OUTCOME_IS_POSSIBLE,
-    /** Every job ends within a bound once a majority of masters and a usable worker exist, even if other hosts stay silent. */
+    /**
+     * Every job ends within a bound once a majority of masters and a usable worker exist, even if other hosts stay
+     * silent.
+     */
     EVERY_JOB_ENDS,
     /** When every job has ended, workers hold no attempt, no slot and no output. */
     NOTHING_LEAKS,
@@ -66,7 +69,9 @@ public enum SimCheck {
     TIMEOUTS_ARE_RESPECTED,
     /** A stopped job ends only after its cleanup has succeeded, has failed permanently or was skipped by force. */
     CLEANUP_IS_TRIED,
-    /** No staging directory is created after a job's cleanup, except by a worker that was suspected, fenced or drained. */
+    /**
+     * No staging directory is created after a job's cleanup, except by a worker that was suspected, fenced or drained.
+     */
     CLEANED_STAYS_CLEAN,
     /** The time in the state never decreases. */
     TIME_IS_MONOTONIC,

@@ -24,7 +24,10 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         ELECT,
         /** A master's wall clock jumps by {@code length} microseconds. */
         JUMP_CLOCK,
-        /** A worker is killed and restarted. Its disk is intact if {@code other} is 0, empty if it is 1, and else loses files. */
+        /**
+         * A worker is killed and restarted. Its disk is intact if {@code other} is 0, empty if it is 1, and else loses
+         * files.
+         */
         CRASH_WORKER,
         /** A worker loses its memory but keeps its incarnation, like a restored virtual machine. */
         FORGET_WORKER,
@@ -33,8 +36,8 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         /** A worker is paused. */
         PAUSE_WORKER,
         /**
-         * A worker with outputs is paused until {@code length} after a job has given them up. If {@code other} is not 0, it
-         * is killed and restarted with its disk instead.
+         * A worker with outputs is paused until {@code length} after a job has given them up. If {@code other} is not
+         * 0, it is killed and restarted with its disk instead.
          */
         OVERSTAY_WORKER,
         /** A worker is paused and fenced, as after ten minutes of suspicion. Only saved schedules have this fault. */
@@ -47,9 +50,14 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         REST_WORKER,
         /** A job is paused, and later resumed from step {@code other}, or with all of its results if that is 0. */
         PAUSE_JOB,
-        /** A job has a bug in its last step. It is held, and resumed from step {@code other} with a wrong and a fixed jar. */
+        /**
+         * A job has a bug in its last step. It is held, and resumed from step {@code other} with a wrong and a fixed
+         * jar.
+         */
         BUG_IN_JOB,
-        /** Each map and reduce attempt of a job takes {@code length}. If {@code other} is 1, so do its other attempts. */
+        /**
+         * Each map and reduce attempt of a job takes {@code length}. If {@code other} is 1, so do its other attempts.
+         */
         LONG_JOB,
         /** A job gets the priority with the ordinal {@code other}. */
         SET_PRIORITY,

@@ -8,7 +8,9 @@ import dev.jangada.protocol.v1.SizingPlan;
 import java.util.List;
 import java.util.Optional;
 
-/** The sizes that simulated tasks report, and the input that they select. Half of the jobs with reduces are adaptive. */
+/**
+ * The sizes that simulated tasks report, and the input that they select. Half of the jobs with reduces are adaptive.
+ */
 public final class SimSizing {
 
     /** Makes a few records worth a task. */

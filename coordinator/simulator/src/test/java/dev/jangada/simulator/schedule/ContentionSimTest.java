@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Runs many jobs with long tasks and changing priorities on few slots. Nothing fails, so the shares must be enforced. */
+/**
+ * Runs many jobs with long tasks and changing priorities on few slots. Nothing fails, so the shares must be enforced.
+ */
 @Slow
 class ContentionSimTest {
     private static final long SEED = Long.getLong("sim.seed", 1L);

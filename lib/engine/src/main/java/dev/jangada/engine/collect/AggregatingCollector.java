@@ -18,11 +18,11 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Aggregates the pairs of a task in a hash table, and spills the table when it exceeds its memory budget. The run file has one
- * partial result for each key, and its content does not depend on the budget.
+ * Aggregates the pairs of a task in a hash table, and spills the table when it exceeds its memory budget. The run file
+ * has one partial result for each key, and its content does not depend on the budget.
  *
- * <p>After a spill, the remaining values are sorted instead if keys rarely repeat. They are also sorted if the aggregation is not
- * {@link Aggregation#isExact exact}, and are then added in their order during the last merge.
+ * <p>After a spill, the remaining values are sorted instead if keys rarely repeat. They are also sorted if the
+ * aggregation is not {@link Aggregation#isExact exact}, and are then added in their order during the last merge.
  */
 public final class AggregatingCollector implements PairCollector {
     /** The table is faster than sorting only if it has {@code size >> MIN_USE_SHIFT} hits, an eighth of its keys. */

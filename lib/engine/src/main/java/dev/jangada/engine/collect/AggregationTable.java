@@ -10,9 +10,10 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * An open-addressing hash table that holds the {@link GroupStates state} of each key, without allocating objects. Short keys
- * are stored in the entry, so a lookup costs one cache miss. They have up to 15 bytes, or up to 39 if the first key suggests that. Longer keys are stored in an arena. Pairs are
- * inserted in batches, so that their cache misses overlap. Owned by one thread.
+ * An open-addressing hash table that holds the {@link GroupStates state} of each key, without allocating objects. Short
+ * keys are stored in the entry, so a lookup costs one cache miss. They have up to 15 bytes, or up to 39 if the first
+ * key suggests that. Longer keys are stored in an arena. Pairs are inserted in batches, so that their cache misses
+ * overlap. Owned by one thread.
  *
  * <p>With keys outside the entries, a pair took 20 ns instead of 10 ns (5 million words, 200,000 distinct). A cache of
  * frequent keys in front of the table gained nothing.
@@ -167,7 +168,10 @@ final class AggregationTable implements SortKeys {
         return waiting;
     }
 
-    /** Adds a key to the batch. Returns whether the batch has room for another key, and need not be {@link #flush flushed}. */
+    /**
+     * Adds a key to the batch. Returns whether the batch has room for another key, and need not be {@link #flush
+     * flushed}.
+     */
     boolean add(byte[] bytes, int offset, int length) {
         int row = waiting++;
         if (length > INLINE || tailLength > 0 || !hasFirstKey) {
@@ -247,8 +251,8 @@ final class AggregationTable implements SortKeys {
     }
 
     /**
-     * Moves the place of each row to its entry. Most keys are in their home slot, but a branch on that is unpredictable. A first
-     * pass without branches therefore queues the others.
+     * Moves the place of each row to its entry. Most keys are in their home slot, but a branch on that is
+     * unpredictable. A first pass without branches therefore queues the others.
      */
     private void findGroups() {
         long[] table = entries;
@@ -296,7 +300,10 @@ final class AggregationTable implements SortKeys {
         }
     }
 
-    /** Returns 0 if an entry has the tail of a row. Like {@link #withTail}, it has no loop, which would be slow for 0 or 1 words. */
+    /**
+     * Returns 0 if an entry has the tail of a row. Like {@link #withTail}, it has no loop, which would be slow for 0 or
+     * 1 words.
+     */
     private long tailDifference(int entry, int row) {
         int at = row * MAX_TAIL;
         return tailLength == 0

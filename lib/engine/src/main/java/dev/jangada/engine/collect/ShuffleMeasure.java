@@ -31,7 +31,9 @@ public record ShuffleMeasure(long bytes, Map<Integer, Long> hotPartitions) {
     /** A smaller partition can exceed twice the mean by chance. */
     private static final long MIN_HOT_BYTES = 16 << 10;
 
-    /** A merge function may build large values, such as lists, so it is assumed to shrink data by at most this factor. */
+    /**
+     * A merge function may build large values, such as lists, so it is assumed to shrink data by at most this factor.
+     */
     private static final int MAX_MERGE_FACTOR = 64;
 
     /** Measures the pairs that {@code function} emitted, after the collector has written them to {@code run}. */

@@ -18,7 +18,10 @@ public final class SortingCollector implements PairCollector {
     private final long[] partitionBytes;
     private final byte[] number = new byte[Long.BYTES];
 
-    /** Creates a collector whose buffer uses about {@code budget} bytes. The combiner is for the run file; spills have their own. */
+    /**
+     * Creates a collector whose buffer uses about {@code budget} bytes. The combiner is for the run file; spills have
+     * their own.
+     */
     public SortingCollector(KeyPartitioner partitioner, long budget, Combiner combiner, Spills spills) {
         this.buffer = pool.takeSortBuffer(partitioner.partitions(), budget);
         this.partitioner = partitioner;

@@ -96,7 +96,10 @@ public final class Spills {
         return Math.min(Math.min(MERGE_WIDTH, left), tooMany + 1);
     }
 
-    /** Merges all spills into one run file and deletes them. There must be at least one spill. The last merge uses {@code last}. */
+    /**
+     * Merges all spills into one run file and deletes them. There must be at least one spill. The last merge uses
+     * {@code last}.
+     */
     public RunFile mergeInto(Path target, Combiner last) throws IOException, TaskException {
         while (runs.size() > MERGE_WIDTH) {
             for (int at = 0; at < runs.size(); at++) {

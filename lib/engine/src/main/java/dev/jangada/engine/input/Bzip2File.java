@@ -12,9 +12,9 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 /**
  * Finds and decompresses single blocks of a bzip2 file. Positions are in bits. Owned by one thread.
  *
- * <p>A file is a sequence of streams. A stream has a 4-byte header, blocks, and a trailer that is padded to a whole byte. A
- * block starts at any bit with a 48-bit marker and the checksum of its content. The trailer has another marker and a
- * combination of those checksums. Both markers can also occur inside a block.
+ * <p>A file is a sequence of streams. A stream has a 4-byte header, blocks, and a trailer that is padded to a whole
+ * byte. A block starts at any bit with a 48-bit marker and the checksum of its content. The trailer has another marker
+ * and a combination of those checksums. Both markers can also occur inside a block.
  */
 final class Bzip2File {
     static final long BLOCK_MARKER = 0x314159265359L;
@@ -151,7 +151,9 @@ final class Bzip2File {
         return Optional.empty();
     }
 
-    /** Returns the block at a position, or empty if the bits there are not a valid block that is followed by a marker. */
+    /**
+     * Returns the block at a position, or empty if the bits there are not a valid block that is followed by a marker.
+     */
     Optional<Block> blockAt(long start, int level) throws IOException {
         if (bits(start, MARKER_BITS) != BLOCK_MARKER) {
             return Optional.empty();
@@ -177,7 +179,10 @@ final class Bzip2File {
         return Optional.empty();
     }
 
-    /** Returns a stream with the given bits as its only block. It is valid only if the block ends exactly at {@code end}. */
+    /**
+     * Returns a stream with the given bits as its only block. It is valid only if the block ends exactly at
+     * {@code end}.
+     */
     private byte[] asStream(long start, long end, int level, int checksum) throws IOException {
         int wholeBytes = (int) ((end - start) / Byte.SIZE);
         int rest = (int) ((end - start) % Byte.SIZE);
@@ -200,8 +205,8 @@ final class Bzip2File {
     }
 
     /**
-     * Combines the checksums of the blocks between the start of a stream and a position, without decompressing them. The
-     * result is wrong if a marker occurs inside one of these blocks.
+     * Combines the checksums of the blocks between the start of a stream and a position, without decompressing them.
+     * The result is wrong if a marker occurs inside one of these blocks.
      */
     int checksumBefore(long position) throws IOException {
         int combined = 0;

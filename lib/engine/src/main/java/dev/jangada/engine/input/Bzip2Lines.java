@@ -10,12 +10,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines of a byte range of a bzip2 file: the content of the blocks that start in the range, continued through the next
- * line feed. The reader of each range but the first skips through the first line feed. Owned by one thread.
+ * The lines of a byte range of a bzip2 file: the content of the blocks that start in the range, continued through the
+ * next line feed. The reader of each range but the first skips through the first line feed. Owned by one thread.
  *
- * <p>A range searches for its first block, and then follows the blocks as a reader of the whole file would. At its end it
- * checks that a search from there finds the block that really follows. The first range starts at the header. By induction, if
- * all ranges succeed, they have read each block exactly once.
+ * <p>A range searches for its first block, and then follows the blocks as a reader of the whole file would. At its end
+ * it checks that a search from there finds the block that really follows. The first range starts at the header. By
+ * induction, if all ranges succeed, they have read each block exactly once.
  */
 final class Bzip2Lines extends BulkInputStream {
     private final Bzip2File file;
@@ -78,10 +78,9 @@ final class Bzip2Lines extends BulkInputStream {
         block = cursor.next();
         long next = block == null ? file.end() : block.start();
         if (wasInRange && next > end && file.findBlock(end, next).isPresent()) {
-            throw onFailure.apply(
-                    new FormatException(
-                            "file " + range.displayName()
-                                    + " has a bzip2 block inside another block, so it cannot be split: set --split-size to the size of the whole input"));
+            throw onFailure.apply(new FormatException("file " + range.displayName()
+                    + " has a bzip2 block inside another block, so it cannot be split: set"
+                    + " --split-size to the size of the whole input"));
         }
     }
 

@@ -19,8 +19,9 @@ import org.tukaani.xz.MemoryLimitException;
 import org.tukaani.xz.XZInputStream;
 
 /**
- * Decompresses a file, and reports corrupt data with a {@link FormatException} that names the file. The file may consist
- * of several compressed streams. Checksums are verified, and data after the last stream is an error. Not thread-safe.
+ * Decompresses a file, and reports corrupt data with a {@link FormatException} that names the file. The file may
+ * consist of several compressed streams. Checksums are verified, and data after the last stream is an error. Not
+ * thread-safe.
  */
 final class DecompressingStream extends BulkInputStream {
 
@@ -101,7 +102,8 @@ final class DecompressingStream extends BulkInputStream {
             return new FormatException(
                     "file " + fileName + " is compressed with " + compression.label()
                             + " and a window that is too large for the available memory (" + failure.getMessage()
-                            + "): compress it again with a lower level and without --long, or give the worker more memory",
+                            + "): compress it again with a lower level and without --long, or give the worker"
+                            + " more memory",
                     failure);
         }
         String reason = failure instanceof EOFException ? "unexpected end of file" : failure.getMessage();

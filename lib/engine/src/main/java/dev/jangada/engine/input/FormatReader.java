@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the file ranges of a split in order, each with a reader of the job's {@link ReadFormat}. Owned by one thread. */
+/**
+ * Reads the file ranges of a split in order, each with a reader of the job's {@link ReadFormat}. Owned by one thread.
+ */
 public final class FormatReader extends RecordReader {
 
     private final ReadFormat<?> format;
@@ -29,7 +31,9 @@ public final class FormatReader extends RecordReader {
 
     private long finishedFilteredRecords;
 
-    /** The latch of a map task. Without one, offsets in part of a bzip2 file count from the first block of the range. */
+    /**
+     * The latch of a map task. Without one, offsets in part of a bzip2 file count from the first block of the range.
+     */
     private @Nullable FailureLatch latch;
 
     private long expectedBytes = Long.MAX_VALUE;
@@ -82,7 +86,9 @@ public final class FormatReader extends RecordReader {
         }
     }
 
-    /** Moves to the first record of the next range that has one. Separate from {@link #next()}, which should be inlined. */
+    /**
+     * Moves to the first record of the next range that has one. Separate from {@link #next()}, which should be inlined.
+     */
     private boolean nextRange() throws IOException, TaskException {
         if (prefetched != null) {
             reader = prefetched;

@@ -58,7 +58,9 @@ public final class StorageRange implements InputRange, Closeable {
     /** An {@link IOException} or a {@link TaskException}. */
     private @Nullable Exception failure;
 
-    /** The first report of corrupt compressed data, unless the format has ignored it. It must not hide a later failure. */
+    /**
+     * The first report of corrupt compressed data, unless the format has ignored it. It must not hide a later failure.
+     */
     private @Nullable Exception damage;
 
     /** Takes ownership of an open file. Call {@link #prepare} or {@link #canSplit} next. */

@@ -8,8 +8,8 @@ import dev.jangada.api.internal.KeyBytes;
  *
  * <p>Sorted keys have long common prefixes, and values often start with their key. Omitting these bytes is cheaper than
  * writing and reading them.
- * It reduced the run files of the TF-IDF example from 6.9 GB to 1.4 GB, and its CPU time by a fifth. A general compressor
- * takes several times as long for each byte.
+ * It reduced the run files of the TF-IDF example from 6.9 GB to 1.4 GB, and its CPU time by a fifth. A general
+ * compressor takes several times as long for each byte.
  */
 final class BlockCompressor {
     /** The number of records that decide whether a block is worth compressing. */

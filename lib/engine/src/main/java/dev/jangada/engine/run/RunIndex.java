@@ -84,7 +84,10 @@ public final class RunIndex {
         return read(file, name, first, count, LOCAL);
     }
 
-    /** Like {@link #read}, for a copy that {@link RunFile#copy} wrote. A copy that was written under another name counts as damaged. */
+    /**
+     * Like {@link #read}, for a copy that {@link RunFile#copy} wrote. A copy that was written under another name counts
+     * as damaged.
+     */
     public static List<Extent> readCopy(Source file, String name, int first, int count)
             throws IOException, CorruptSegmentException {
         return read(file, name, first, count, name);

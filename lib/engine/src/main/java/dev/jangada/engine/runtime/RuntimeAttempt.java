@@ -4,7 +4,10 @@ import dev.jangada.engine.task.TaskCancelledException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a worker provides to one attempt of a {@link RuntimeJob}. Use it only in the attempt's thread, whose {@code System.err} is the attempt's log. */
+/**
+ * What a worker provides to one attempt of a {@link RuntimeJob}. Use it only in the attempt's thread, whose
+ * {@code System.err} is the attempt's log.
+ */
 public interface RuntimeAttempt {
     /** Returns the index of the task in its stage. */
     int index();

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One job of a {@link TaskRuntime} in one executor. Implementations must be thread-safe, because each attempt calls them
- * in its own thread. Any method may be called again for the same task, here or on another worker.
+ * One job of a {@link TaskRuntime} in one executor. Implementations must be thread-safe, because each attempt calls
+ * them in its own thread. Any method may be called again for the same task, here or on another worker.
  */
 public interface RuntimeJob extends AutoCloseable {
     /**

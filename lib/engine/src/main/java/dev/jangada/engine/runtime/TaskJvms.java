@@ -8,8 +8,8 @@ import java.util.List;
 public final class TaskJvms {
 
     /**
-     * With the default thresholds, C2 spends a second on startup code that never becomes hot. These are about ten times as
-     * high. In single runs, they took Hadoop's TeraSort from 16.0 s to 13.2 s. The launcher sets the same options.
+     * With the default thresholds, C2 spends a second on startup code that never becomes hot. These are about ten times
+     * as high. In single runs, they took Hadoop's TeraSort from 16.0 s to 13.2 s. The launcher sets the same options.
      */
     public static final List<String> COMPILER_THRESHOLDS = List.of(
             "-XX:Tier4InvocationThreshold=60000",

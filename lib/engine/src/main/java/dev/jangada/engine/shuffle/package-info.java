@@ -1,6 +1,6 @@
 /**
- * The reduce side of the shuffle: fetches the segments of one partition and merges them in key order. The worker provides
- * the network transport.
+ * The reduce side of the shuffle: fetches the segments of one partition and merges them in key order. The worker
+ * provides the network transport.
  */
 @NullMarked
 package dev.jangada.engine.shuffle;

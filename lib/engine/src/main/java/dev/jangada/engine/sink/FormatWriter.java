@@ -17,8 +17,8 @@ import org.apache.commons.io.output.CloseShieldOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one part file with a user-defined {@link WriteFormat}. A failure of the storage fails the task even if the format
- * catches it. Owned by one thread.
+ * Writes one part file with a user-defined {@link WriteFormat}. A failure of the storage fails the task even if the
+ * format catches it. Owned by one thread.
  */
 final class FormatWriter implements Closeable {
 

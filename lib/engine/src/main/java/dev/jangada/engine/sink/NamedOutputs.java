@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers the records of each named output, and appends them to the part's files in large blocks. Records arrive for
- * the outputs in any order, and each append opens a file. In a user-defined format, the planner makes the records of an output
- * arrive together, so only one writer is open. Owned by one thread.
+ * the outputs in any order, and each append opens a file. In a user-defined format, the planner makes the records of an
+ * output arrive together, so only one writer is open. Owned by one thread.
  */
 final class NamedOutputs implements Closeable {
 
@@ -74,7 +74,9 @@ final class NamedOutputs implements Closeable {
         this.sink = sink;
     }
 
-    /** Sets the sinks of the job. The first task writes a valid, empty file to each of them that it has no records for. */
+    /**
+     * Sets the sinks of the job. The first task writes a valid, empty file to each of them that it has no records for.
+     */
     void declare(List<SinkNode> sinks, boolean isFirst) {
         declared = sinks;
         isFirstTask = isFirst;

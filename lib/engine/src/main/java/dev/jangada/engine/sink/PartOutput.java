@@ -28,8 +28,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one task's part of the job's output to its {@link Destination}. The built-in formats and data sets take encoded
- * records; a user-defined format takes objects. Closing without a commit discards the part. Owned by one thread.
+ * Writes one task's part of the job's output to its {@link Destination}. The built-in formats and data sets take
+ * encoded records; a user-defined format takes objects. Closing without a commit discards the part. Owned by one
+ * thread.
  */
 public final class PartOutput implements Closeable {
 
@@ -98,7 +99,9 @@ public final class PartOutput implements Closeable {
         return output;
     }
 
-    /** In the first task, creates the outputs that the job declares by name, so that they exist even if they are empty. */
+    /**
+     * In the first task, creates the outputs that the job declares by name, so that they exist even if they are empty.
+     */
     public void createNamedOutputs(JobGraph job, int task) {
         if (namedOutputs != null) {
             namedOutputs.declare(job.sinks(), task == 0);

@@ -11,9 +11,9 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the bytes of one file to the storage, and compresses them if the user has asked for it. The levels are fixed and
- * the headers have no time, so every attempt writes the same bytes. A failure of the storage is remembered, because a
- * format may catch it. Owned by one thread.
+ * Passes the bytes of one file to the storage, and compresses them if the user has asked for it. The levels are fixed
+ * and the headers have no time, so every attempt writes the same bytes. A failure of the storage is remembered, because
+ * a format may catch it. Owned by one thread.
  */
 final class PartStream extends OutputStream {
 

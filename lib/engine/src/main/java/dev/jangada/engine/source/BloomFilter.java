@@ -6,9 +6,9 @@ import dev.jangada.api.type.Type;
 import java.util.function.Predicate;
 
 /**
- * A set of encoded keys that may report keys that were never added. All bits of a key are in one {@code long}, so a test
- * costs one cache miss (Putze, Sanders and Singler, "Cache-, hash- and space-efficient Bloom filters", 2007). With 10 bits
- * for each key, about 2% of the absent keys pass. One thread adds the keys. After that, tasks share the filter.
+ * A set of encoded keys that may report keys that were never added. All bits of a key are in one {@code long}, so a
+ * test costs one cache miss (Putze, Sanders and Singler, "Cache-, hash- and space-efficient Bloom filters", 2007). With
+ * 10 bits for each key, about 2% of the absent keys pass. One thread adds the keys. After that, tasks share the filter.
  */
 final class BloomFilter {
     private static final int BITS_SET_PER_KEY = 4;

@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Reads the job's inputs with a format. An input is usually a set of files. The line formats and the whole-file format also
- * accept a named data set.
+ * Reads the job's inputs with a format. An input is usually a set of files. The line formats and the whole-file format
+ * also accept a named data set.
  */
 final class FileSource implements RecordSource {
 

@@ -12,8 +12,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The build side of a broadcast join, or a partition of that of a hash join: an open-addressing hash table of encoded pairs. Values are decoded only on lookup.
- * One thread adds the pairs and calls {@link #index}. After that the table is immutable, and tasks share it.
+ * The build side of a broadcast join, or a partition of that of a hash join: an open-addressing hash table of encoded
+ * pairs. Values are decoded only on lookup. One thread adds the pairs and calls {@link #index}. After that the table is
+ * immutable, and tasks share it.
  *
  * <p>All pairs are stored in one array: the position of the previous pair with the same key, the lengths of the key and
  * the value, the key, and the value. A slot holds the position of a key's last pair. Its other bits are from the key's

@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** Reads one hash partition of the stored sides of a merge join, whatever their number of parts. Owned by one thread. */
+/**
+ * Reads one hash partition of the stored sides of a merge join, whatever their number of parts. Owned by one thread.
+ */
 public final class JoinInput implements Closeable {
     private final ResultSegments segments;
     private final List<RecordCursor> sides = new ArrayList<>();

@@ -54,8 +54,8 @@ final class NumberedSplits implements SourceInput {
     }
 
     /**
-     * Samples one split of each group of consecutive splits. It is read to its end, because a part is often sorted. The mean
-     * size of the splits so far decides how large the next group must be to stay within the budget.
+     * Samples one split of each group of consecutive splits. It is read to its end, because a part is often sorted. The
+     * mean size of the splits so far decides how large the next group must be to stay within the budget.
      */
     @Override
     public void sample(int partitions, Probe.Visitor visitor) throws IOException, TaskException {

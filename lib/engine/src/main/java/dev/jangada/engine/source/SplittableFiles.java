@@ -22,8 +22,9 @@ import java.util.Random;
 import java.util.stream.LongStream;
 
 /**
- * Divides the files of a splittable format into splits of equal size, as if the files were concatenated. A file that cannot
- * be split, such as a gzip file, belongs to the split in which it starts. Empty files are skipped. Owned by one thread.
+ * Divides the files of a splittable format into splits of equal size, as if the files were concatenated. A file that
+ * cannot be split, such as a gzip file, belongs to the split in which it starts. Empty files are skipped. Owned by one
+ * thread.
  */
 final class SplittableFiles extends InputFiles {
 

@@ -55,7 +55,8 @@ public final class StagePlanner extends StageSources implements StagePlanning {
     }
 
     /**
-     * Returns a resolved cursor with the plan of its stage, if it has one. Before the first step, it checks all later operators too.
+     * Returns a resolved cursor with the plan of its stage, if it has one. Before the first step, it checks all later
+     * operators too.
      *
      * @param measured the output of the previous step, or empty in a preview
      */
@@ -122,7 +123,10 @@ public final class StagePlanner extends StageSources implements StagePlanning {
         return files;
     }
 
-    /** Like Spark, a listing skips {@code _a.csv} for {@code *.csv}. Query engines and shells include it, so the user must choose. */
+    /**
+     * Like Spark, a listing skips {@code _a.csv} for {@code *.csv}. Query engines and shells include it, so the user
+     * must choose.
+     */
     private void refuseSkippedMatches(InputPattern input, List<InputFile> files) throws IOException {
         Matcher wildcard = WILDCARD_WITH_EXTENSION.matcher(input.pattern());
         if (!wildcard.find()) {
@@ -143,13 +147,14 @@ public final class StagePlanner extends StageSources implements StagePlanning {
         for (InputFile file : skipped) {
             if (!included.contains(file.identity())) {
                 throw new FormatException(
-                        "the pattern %s matches %s, but a name that starts with an underscore is usually not data: write '%s' to leave it out, or add '%s=%s' to read it"
-                                .formatted(
-                                        input.displayName(),
-                                        file.displayName(),
-                                        withPrefix.apply("[!_]"),
-                                        input.name(),
-                                        withPrefix.apply("_")));
+                        "the pattern %s matches %s, but a name that starts with an underscore is usually not data:"
+                                + " write '%s' to leave it out, or add '%s=%s' to read it"
+                                        .formatted(
+                                                input.displayName(),
+                                                file.displayName(),
+                                                withPrefix.apply("[!_]"),
+                                                input.name(),
+                                                withPrefix.apply("_")));
             }
         }
     }

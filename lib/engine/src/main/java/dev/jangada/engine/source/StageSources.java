@@ -24,7 +24,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Gives a staged operator the input files and the earlier results. Owned by the attempt's thread, except for {@link #progress}. */
+/**
+ * Gives a staged operator the input files and the earlier results. Owned by the attempt's thread, except for
+ * {@link #progress}.
+ */
 public abstract class StageSources implements StageContext {
     protected final TaskEnvironment environment;
     private final Map<Integer, String> steps;

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Chooses the bounds of a range partitioning from a sample of the map output keys. The result depends only on the step and
- * its input. Owned by one thread.
+ * Chooses the bounds of a range partitioning from a sample of the map output keys. The result depends only on the step
+ * and its input. Owned by one thread.
  */
 final class KeySampler implements Probe.Visitor {
     /** Bounds are truncated to this length, because they are stored in the job's replicated state. */

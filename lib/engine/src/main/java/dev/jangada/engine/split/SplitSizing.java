@@ -75,15 +75,18 @@ public final class SplitSizing {
         return (int) Math.max(1, Math.min(divideUp(bytes, TASK_BYTES), maxTasks(bytes, Math.max(1, slots))));
     }
 
-    /** Returns the number of tasks per stage that gives segments of the preferred size, rounded up to fill all slots. */
+    /**
+     * Returns the number of tasks per stage that gives segments of the preferred size, rounded up to fill all slots.
+     */
     private static long maxTasks(long bytes, long slots) {
         long tasks = (long) Math.ceil(Math.sqrt((double) bytes / SEGMENT_BYTES));
         return Math.min(MAX_TASKS, divideUp(tasks, slots) * slots);
     }
 
     /**
-     * Built-in aggregates and map-only steps do not buffer their records, so they use larger splits and fewer tasks. An aggregate
-     * shuffles each key once for each task, so its splits grow further as long as each slot still gets several.
+     * Built-in aggregates and map-only steps do not buffer their records, so they use larger splits and fewer tasks. An
+     * aggregate shuffles each key once for each task, so its splits grow further as long as each slot still gets
+     * several.
      */
     private static long usualBytes(PhysicalStep plan, long bytesPerSlot) {
         Optional<Shuffle> shuffle = plan.isMapOnly() && plan.sink() instanceof StepSink.ShuffleOutput sorted

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A sequence of sampled keys, each with the number of pairs that it stands for. Consecutive keys are merged until they reach
- * a minimum weight. One of them is kept, with a probability in proportion to its weight. Owned by one thread.
+ * A sequence of sampled keys, each with the number of pairs that it stands for. Consecutive keys are merged until they
+ * reach a minimum weight. One of them is kept, with a probability in proportion to its weight. Owned by one thread.
  */
 final class WeightedKeys {
     private final Random random;

@@ -80,8 +80,8 @@ public final class FailureLatch implements AutoCloseable {
     }
 
     /**
-     * Notes an exception that {@code emit} is about to throw, and returns it. Normally it ends the attempt, and is attributed
-     * to the current record. If the attempt reaches {@link #end}, user code has caught it.
+     * Notes an exception that {@code emit} is about to throw, and returns it. Normally it ends the attempt, and is
+     * attributed to the current record. If the attempt reaches {@link #end}, user code has caught it.
      */
     public <T extends Throwable> T thrownByEmit(T thrown) {
         emitFailure = emitFailure == null ? thrown : emitFailure;

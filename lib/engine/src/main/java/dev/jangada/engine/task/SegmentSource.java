@@ -17,8 +17,8 @@ public interface SegmentSource {
     Segment next() throws TaskException, IOException, InterruptedException;
 
     /**
-     * Returns the map index of the first segment. An attempt that reads several sources gives them different indexes, so
-     * that a read error identifies its segment.
+     * Returns the map index of the first segment. An attempt that reads several sources gives them different indexes,
+     * so that a read error identifies its segment.
      */
     default int firstIndex() {
         return 0;

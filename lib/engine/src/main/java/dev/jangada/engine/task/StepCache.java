@@ -26,8 +26,8 @@ public final class StepCache {
     }
 
     /**
-     * Returns the value of a key, and loads it if necessary. While one thread loads a value, others wait for it. A failed
-     * load is not remembered, so each task sees and reports its own failure.
+     * Returns the value of a key, and loads it if necessary. While one thread loads a value, others wait for it. A
+     * failed load is not remembered, so each task sees and reports its own failure.
      */
     public <T> T get(Object key, Class<T> type, Loader<T> loader) throws IOException, TaskException {
         Entry entry = entries.computeIfAbsent(key, absent -> new Entry());

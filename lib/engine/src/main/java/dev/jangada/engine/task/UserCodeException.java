@@ -7,7 +7,8 @@ import java.util.OptionalLong;
 
 /**
  * Thrown when user code fails. The message names the input location or the key, and the cause is the original
- * exception. It is retryable, because user code may fail for a transient reason. The number of attempts is limited anyway.
+ * exception. It is retryable, because user code may fail for a transient reason. The number of attempts is limited
+ * anyway.
  */
 public final class UserCodeException extends TaskException {
 

@@ -8,8 +8,8 @@ public final class KeyContract {
     private KeyContract() {}
 
     /**
-     * Checks that the keys of two consecutive groups are not equal. Equal keys with different encodings would be split over
-     * several groups, and possibly over several partitions.
+     * Checks that the keys of two consecutive groups are not equal. Equal keys with different encodings would be split
+     * over several groups, and possibly over several partitions.
      *
      * @throws JobDefinitionException if the keys are equal
      */

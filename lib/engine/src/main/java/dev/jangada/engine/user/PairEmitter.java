@@ -61,7 +61,10 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         /** Receives a pair whose value is a {@link Type#LONG}. */
         void addLong(byte[] key, int keyOffset, int keyLength, long value) throws IOException, TaskException;
 
-        /** Receives a pair in the mode {@link ValueMode#OBJECT}. It passes on the exceptions of user functions. By default it ignores the value, as a sample of keys does. */
+        /**
+         * Receives a pair in the mode {@link ValueMode#OBJECT}. It passes on the exceptions of user functions. By
+         * default it ignores the value, as a sample of keys does.
+         */
         default void addValue(byte[] key, int keyOffset, int keyLength, Object value) throws Exception {
             addLong(key, keyOffset, keyLength, 0);
         }

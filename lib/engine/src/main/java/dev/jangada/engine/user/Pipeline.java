@@ -83,8 +83,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Lets the open operators hold back records until {@link #drain} is called. It has no effect if there is a user-defined
-     * operator, which may emit records that belong to no input record.
+     * Lets the open operators hold back records until {@link #drain} is called. It has no effect if there is a
+     * user-defined operator, which may emit records that belong to no input record.
      */
     public void enableBatches(InputTracker tracker) {
         if (!Transform.anyUserDefined(transforms)) {

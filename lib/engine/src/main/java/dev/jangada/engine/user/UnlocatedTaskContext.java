@@ -46,8 +46,8 @@ public final class UnlocatedTaskContext implements TaskContext {
     }
 
     static IllegalStateException noLocation(String method) {
-        return new IllegalStateException(
-                method
-                        + " is not available after a grouping, a join or a transform: read it earlier and keep it in the record");
+        return new IllegalStateException(method
+                + " is not available after a grouping, a join or a transform: read it earlier and keep it"
+                + " in the record");
     }
 }

@@ -8,9 +8,9 @@ import java.lang.reflect.InvocationTargetException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls zstd-jni, which cannot be relocated because JNI binds its native code to the names of its classes. The published
- * embedded cluster contains its jar as a resource, which gets a class loader of its own. Everywhere else it is on the
- * class path. The lock of this class guards the loader.
+ * Calls zstd-jni, which cannot be relocated because JNI binds its native code to the names of its classes. The
+ * published embedded cluster contains its jar as a resource, which gets a class loader of its own. Everywhere else it
+ * is on the class path. The lock of this class guards the loader.
  */
 public final class ZstdLibrary {
     private static @Nullable ClassLoader loader;

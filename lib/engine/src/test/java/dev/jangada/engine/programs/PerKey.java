@@ -5,7 +5,9 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.MapFunction;
 import java.util.function.UnaryOperator;
 
-/** Applies an operator that is refused where each key has one value. Random programs then get its result in another way. */
+/**
+ * Applies an operator that is refused where each key has one value. Random programs then get its result in another way.
+ */
 public final class PerKey {
     private PerKey() {}
 

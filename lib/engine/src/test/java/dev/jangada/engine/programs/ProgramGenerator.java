@@ -148,7 +148,10 @@ final class ProgramGenerator {
         apply(operation, random.nextInt(3) > 0 ? List.of(first, second) : List.of(second, first));
     }
 
-    /** Adds a join. Its plan depends on where its operands come from and on whether a grouping follows, so both are varied. */
+    /**
+     * Adds a join. Its plan depends on where its operands come from and on whether a grouping follows, so both are
+     * varied.
+     */
     private void join() {
         Variable first = joinable(pick(dataSets));
         Variable second = joinable(random.nextInt(3) == 0 ? read() : oneOf(dataSets));

@@ -3,7 +3,8 @@ package dev.jangada.engine.programs;
 /**
  * A line, record or pair in the model.
  *
- * @param location the file, offset and line number of its input record, with a slash between them and "?" for what is unknown
+ * @param location the file, offset and line number of its input record, with a slash between them and "?" for what is
+ *     unknown
  */
 record Row(String word, long number, String location) {
     static final String NOWHERE = "?/?/?";

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes one aggregate for many groups. Owned by one thread.
  *
- * <p>The state of a group is {@link #width} longs in an array that the caller owns. Zeros are the state of no values. A state
- * that does not fit into longs holds a reference into the accumulator's list of objects.
+ * <p>The state of a group is {@link #width} longs in an array that the caller owns. Zeros are the state of no values. A
+ * state that does not fit into longs holds a reference into the accumulator's list of objects.
  *
- * <p>Values arrive in batches. The caller first {@link #stage stages} one value for each row, and then names the group of each
- * row in {@link #update}.
+ * <p>Values arrive in batches. The caller first {@link #stage stages} one value for each row, and then names the group
+ * of each row in {@link #update}.
  */
 abstract class Accumulator {
     /** The number of longs in the state of a group. */
@@ -57,7 +57,10 @@ abstract class Accumulator {
         return objects.get((int) reference - 1);
     }
 
-    /** Replaces the object of a reference, or adds one of about {@code bytes} if the reference is 0. Returns the reference. */
+    /**
+     * Replaces the object of a reference, or adds one of about {@code bytes} if the reference is 0. Returns the
+     * reference.
+     */
     final long put(long reference, Object object, long bytes) {
         if (reference > 0) {
             objects.set((int) reference - 1, object);

@@ -86,7 +86,9 @@ public record AggregateColumn(
         return new AggregateColumn(kind, value, type, record -> true, declared instanceof ErasedType, null);
     }
 
-    /** Creates a user-defined aggregate of all records. It is checked if {@code isChecked} holds after {@code define}. */
+    /**
+     * Creates a user-defined aggregate of all records. It is checked if {@code isChecked} holds after {@code define}.
+     */
     static AggregateColumn of(
             AggregateFunction<Object, Object, Object> function,
             MapFunction<Object, Object> value,

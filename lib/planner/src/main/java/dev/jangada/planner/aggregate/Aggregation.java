@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The aggregates of a grouping. Owned by one attempt.
  *
- * <p>A task adds its values to a hash table of {@link GroupStates}, and shuffles one partial result for each key. This class is
- * the type of the partial results. It also encodes a value, as the partial result of that value alone. The encoding has no
- * useful order.
+ * <p>A task adds its values to a hash table of {@link GroupStates}, and shuffles one partial result for each key. This
+ * class is the type of the partial results. It also encodes a value, as the partial result of that value alone. The
+ * encoding has no useful order.
  */
 public final class Aggregation implements Type<Object> {
     /** The largest limit of {@link #ofTop}, whose values are held in memory. */
@@ -122,7 +122,9 @@ public final class Aggregation implements Type<Object> {
         return new Aggregation(List.of(column, optionals), finisher, false, false);
     }
 
-    /** Returns an aggregation whose result is that of a user's function. It is checked if {@code isChecked} holds later. */
+    /**
+     * Returns an aggregation whose result is that of a user's function. It is checked if {@code isChecked} holds later.
+     */
     public static Aggregation of(
             AggregateFunction<Object, Object, Object> function, LazyType values, BooleanSupplier isChecked) {
         return of(AggregateColumn.of(function, value -> value, values, isChecked), Object.class, false);
@@ -150,8 +152,8 @@ public final class Aggregation implements Type<Object> {
     }
 
     /**
-     * Returns this aggregation for keys that are equal although they are written differently, such as the decimals 19.9 and
-     * 19.90. Its values are whole {@link Pair pairs}, and a result gets the key of the first of them.
+     * Returns this aggregation for keys that are equal although they are written differently, such as the decimals 19.9
+     * and 19.90. Its values are whole {@link Pair pairs}, and a result gets the key of the first of them.
      */
     public Aggregation keepingKeyForms(Type<Object> keys) {
         List<AggregateColumn> longer = new ArrayList<>();
@@ -189,8 +191,8 @@ public final class Aggregation implements Type<Object> {
     }
 
     /**
-     * Returns an aggregation whose result is a record with the key, if there is one, and then the aggregates. A key that is
-     * a record may be one component or be spread over several.
+     * Returns an aggregation whose result is a record with the key, if there is one, and then the aggregates. A key
+     * that is a record may be one component or be spread over several.
      *
      * @throws JobDefinitionException if the components do not match
      */
@@ -296,7 +298,9 @@ public final class Aggregation implements Type<Object> {
         return new GroupStates(columns, false);
     }
 
-    /** Returns whether a value may be staged as a number in {@link GroupStates#longs}. Any number will do for a count. */
+    /**
+     * Returns whether a value may be staged as a number in {@link GroupStates#longs}. Any number will do for a count.
+     */
     public boolean takesLongs() {
         return takesLongs;
     }
@@ -307,8 +311,8 @@ public final class Aggregation implements Type<Object> {
     }
 
     /**
-     * Returns whether the result is independent of how the values are grouped into partial results. A user's function may round,
-     * so a task must add the values of a key one by one, however much memory it has.
+     * Returns whether the result is independent of how the values are grouped into partial results. A user's function
+     * may round, so a task must add the values of a key one by one, however much memory it has.
      */
     public boolean isExact() {
         return columns.stream().noneMatch(AggregateColumn::isUserDefined);

@@ -11,11 +11,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Compares the names of the components of an aggregate's result with what they get. Aggregates fill them by position. */
+/**
+ * Compares the names of the components of an aggregate's result with what they get. Aggregates fill them by position.
+ */
 final class ComponentNames {
     private ComponentNames() {}
 
-    /** Rejects a component whose name fits another aggregate better than its own, if that one fits its component no better. */
+    /**
+     * Rejects a component whose name fits another aggregate better than its own, if that one fits its component no
+     * better.
+     */
     static void rejectSwapped(List<AggregateColumn> columns, List<RecordComponent> components) {
         for (int i = 0; i < columns.size(); i++) {
             for (int k = 0; k < i; k++) {
@@ -69,7 +74,10 @@ final class ComponentNames {
                 .split("_", -1));
     }
 
-    /** Returns whether one name is a part of the other, as {@code flag} is of {@code returnFlag}. One letter does not count. */
+    /**
+     * Returns whether one name is a part of the other, as {@code flag} is of {@code returnFlag}. One letter does not
+     * count.
+     */
     private static boolean areSimilar(String one, String other) {
         String first = one.toLowerCase(Locale.ROOT);
         String second = other.toLowerCase(Locale.ROOT);
@@ -77,7 +85,8 @@ final class ComponentNames {
     }
 
     /**
-     * Returns the part of the key for each of the first components: the one with its name, or else the one in its place.
+     * Returns the part of the key for each of the first components: the one with its name, or else the one in its
+     * place.
      *
      * @throws JobDefinitionException if a part would be used twice, or two parts without a namesake could be exchanged
      */

@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes all aggregates of an {@link Aggregation} for many groups. The caller keeps the state of each group in {@link #width}
- * longs, which start as zeros. It stages the records of a batch, finds their groups, and then calls {@link #update}. Owned by
- * one thread.
+ * Computes all aggregates of an {@link Aggregation} for many groups. The caller keeps the state of each group in
+ * {@link #width} longs, which start as zeros. It stages the records of a batch, finds their groups, and then calls
+ * {@link #update}. Owned by one thread.
  */
 public final class GroupStates {
     /** The most rows of a batch. The cache misses of their groups overlap. */
@@ -92,8 +92,8 @@ public final class GroupStates {
     }
 
     /**
-     * Encodes a state as a partial result. Returns true if the state is so large that the rest needs another call. It cannot be
-     * used in any other way afterwards.
+     * Encodes a state as a partial result. Returns true if the state is so large that the rest needs another call. It
+     * cannot be used in any other way afterwards.
      */
     public boolean write(long[] states, int at, ByteSink out) throws Exception {
         for (int i = 0; i < accumulators.length; i++) {
@@ -114,8 +114,8 @@ public final class GroupStates {
     }
 
     /**
-     * Returns the result of a column as an instance of a class that {@link AggregateColumn#fits fits}, or null if there were no
-     * values to compute it from. A sum of no values is 0.
+     * Returns the result of a column as an instance of a class that {@link AggregateColumn#fits fits}, or null if there
+     * were no values to compute it from. A sum of no values is 0.
      */
     @Nullable
     Object result(long[] state, int column, Class<?> component) throws Exception {

@@ -88,7 +88,9 @@ abstract class NumberAccumulator extends Accumulator {
         }
     }
 
-    /** Adds whole numbers. The state is the sum modulo 2<sup>64</sup>, and the number of times that it wrapped around. */
+    /**
+     * Adds whole numbers. The state is the sum modulo 2<sup>64</sup>, and the number of times that it wrapped around.
+     */
     static final class WholeSum extends NumberAccumulator {
         /** Smaller magnitudes are exact as a {@code double}. */
         private static final long EXACT = 1L << 53;
@@ -142,7 +144,9 @@ abstract class NumberAccumulator extends Accumulator {
         }
     }
 
-    /** Adds decimals. The state is the unscaled sum and its scale, or for a larger sum a reference and {@link #LARGE}. */
+    /**
+     * Adds decimals. The state is the unscaled sum and its scale, or for a larger sum a reference and {@link #LARGE}.
+     */
     static final class DecimalSum extends NumberAccumulator {
         private static final int LARGE = -1;
         private static final int LONG_DIGITS = 18;
@@ -229,8 +233,8 @@ abstract class NumberAccumulator extends Accumulator {
     }
 
     /**
-     * Adds floating-point numbers without rounding. The state is the rounded sum and its rounding error. If these cannot hold
-     * the exact sum, it is NaN and a reference to an {@link ExactAccumulator}.
+     * Adds floating-point numbers without rounding. The state is the rounded sum and its rounding error. If these
+     * cannot hold the exact sum, it is NaN and a reference to an {@link ExactAccumulator}.
      */
     static final class FloatingSum extends NumberAccumulator {
         private static final long LARGE = Double.doubleToRawLongBits(Double.NaN);
@@ -266,7 +270,10 @@ abstract class NumberAccumulator extends Accumulator {
             }
         }
 
-        /** Returns the rounding error of {@code a + b}, or NaN if the sum is not finite (Knuth, vol. 2, 4.2.2, theorem B). */
+        /**
+         * Returns the rounding error of {@code a + b}, or NaN if the sum is not finite (Knuth, vol. 2, 4.2.2, theorem
+         * B).
+         */
         private static double roundingError(double a, double b, double sum) {
             double ofB = sum - a;
             return (a - (sum - ofB)) + (b - ofB);
@@ -324,8 +331,8 @@ abstract class NumberAccumulator extends Accumulator {
     }
 
     /**
-     * Adds numbers whose class is known only when the first of them arrives. The state is the position of the class in {@link
-     * #CLASSES}, and then the state of one of the two sums.
+     * Adds numbers whose class is known only when the first of them arrives. The state is the position of the class in
+     * {@link #CLASSES}, and then the state of one of the two sums.
      */
     static final class AnySum extends NumberAccumulator {
         /** A sum has the last of these classes that occurs in it. */
@@ -421,8 +428,8 @@ abstract class NumberAccumulator extends Accumulator {
     }
 
     /**
-     * Keeps the smallest or the largest value of a type whose encoding is one word. The state is that word, inverted for the
-     * smallest value, so that it only grows as an unsigned number.
+     * Keeps the smallest or the largest value of a type whose encoding is one word. The state is that word, inverted
+     * for the smallest value, so that it only grows as an unsigned number.
      */
     static final class WordExtreme extends NumberAccumulator {
         private final Type<Object> type;

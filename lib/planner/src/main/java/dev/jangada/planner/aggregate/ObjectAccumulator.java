@@ -14,7 +14,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An accumulator whose state is an object. A value may be a view that expires with its record, so a batch has only one row.
+ * An accumulator whose state is an object. A value may be a view that expires with its record, so a batch has only one
+ * row.
  */
 abstract class ObjectAccumulator extends Accumulator {
     /** The memory of a small object and of the reference to it. */
@@ -84,7 +85,10 @@ abstract class ObjectAccumulator extends Accumulator {
         /** Defines the order. The first value needs none. */
         private final Type<Object> keyType;
 
-        /** Creates an accumulator. {@code direction} is 1 for the largest value, -1 for the smallest, and 0 for the first. */
+        /**
+         * Creates an accumulator. {@code direction} is 1 for the largest value, -1 for the smallest, and 0 for the
+         * first.
+         */
         Extreme(Type<Object> type, int direction) {
             super(2, type);
             this.direction = direction;
@@ -114,7 +118,10 @@ abstract class ObjectAccumulator extends Accumulator {
             return direction * Arrays.compareUnsigned(key, 0, length, kept, 0, kept.length);
         }
 
-        /** Among equal keys such as 1.0 and 1.00, keeps the smaller encoding, so that the order of the values is irrelevant. */
+        /**
+         * Among equal keys such as 1.0 and 1.00, keeps the smaller encoding, so that the order of the values is
+         * irrelevant.
+         */
         private void offer(long[] states, int at, byte[] key, byte[] value) {
             int order = order(key, key.length, states[at]);
             if (order > 0
@@ -152,8 +159,8 @@ abstract class ObjectAccumulator extends Accumulator {
     }
 
     /**
-     * Merges values from first to last with a user's function. The state refers to the merged value. It may also refer to the
-     * next value, which waits because the check of the function needs three.
+     * Merges values from first to last with a user's function. The state refers to the merged value. It may also refer
+     * to the next value, which waits because the check of the function needs three.
      */
     static final class Merged extends ObjectAccumulator {
         private final CheckedMerge function;

@@ -11,11 +11,11 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * Keeps the best values of each group in a heap. A {@link TaggedValue} is ranked by its tag, and any other value by its own
- * encoding. Among equal ranks, the value with the smaller encoding is better.
+ * Keeps the best values of each group in a heap. A {@link TaggedValue} is ranked by its tag, and any other value by its
+ * own encoding. Among equal ranks, the value with the smaller encoding is better.
  *
- * <p>The state is a reference to the heap and, once that is full, the first word of its worst rank. Most values are dropped by a
- * comparison with that word, before they are encoded.
+ * <p>The state is a reference to the heap and, once that is full, the first word of its worst rank. Most values are
+ * dropped by a comparison with that word, before they are encoded.
  */
 final class TopAccumulator extends ObjectAccumulator {
     /** A partial result ends after this size, so that a reduce task needs little memory for each of its inputs. */

@@ -66,7 +66,10 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         return loop == NO_LOOP || loop == body;
     }
 
-    /** Returns whether any stop condition holds. During the call, nothing can be added to the counters among {@code values}. */
+    /**
+     * Returns whether any stop condition holds. During the call, nothing can be added to the counters among
+     * {@code values}.
+     */
     public static boolean anyHolds(List<Node.StopCondition> conditions, List<BroadcastValue<?>> values)
             throws Exception {
         values.forEach(value -> value.isTestingConditions = true);

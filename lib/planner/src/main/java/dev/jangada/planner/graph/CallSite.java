@@ -107,8 +107,8 @@ public record CallSite(
     }
 
     /**
-     * States the code of the operators that {@code calls} adds, in place of their bytecode. A resume repeats the work of an
-     * operator whose text has changed, so it must describe all that the operator does. The innermost call counts.
+     * States the code of the operators that {@code calls} adds, in place of their bytecode. A resume repeats the work
+     * of an operator whose text has changed, so it must describe all that the operator does. The innermost call counts.
      */
     public static <T> T withCode(String code, Supplier<T> calls) {
         String enclosing = CODE.get();

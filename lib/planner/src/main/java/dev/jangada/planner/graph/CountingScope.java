@@ -45,7 +45,8 @@ public final class CountingScope implements AutoCloseable {
     }
 
     /**
-     * Adds to a counter of the calling thread's task. {@code taskScope} is the last scope opened for the counter's graph.
+     * Adds to a counter of the calling thread's task. {@code taskScope} is the last scope opened for the counter's
+     * graph.
      */
     static void add(String name, long n, @Nullable CountingScope taskScope) {
         CountingScope scope = OF_THREAD.get();

@@ -17,7 +17,9 @@ public sealed interface Node {
     /** Returns a stable id of this node and its parameters, for the graph fingerprint. */
     String id();
 
-    /** Returns whether each consumer reads this node's records from the source again, instead of a materialized copy. */
+    /**
+     * Returns whether each consumer reads this node's records from the source again, instead of a materialized copy.
+     */
     default boolean isReadByEachConsumer() {
         return this instanceof Read read && !read.source().isParsed();
     }

@@ -88,8 +88,8 @@ public record OutputSpec(Destination destination, WriteFormat<Object> format, Op
     }
 
     /**
-     * Returns whether the format is user-defined. Such a format takes objects instead of encoded bytes, and its files may
-     * have headers or footers, so they must not be concatenated.
+     * Returns whether the format is user-defined. Such a format takes objects instead of encoded bytes, and its files
+     * may have headers or footers, so they must not be concatenated.
      */
     public boolean isUserDefined() {
         return !(format instanceof TextWriteFormat);

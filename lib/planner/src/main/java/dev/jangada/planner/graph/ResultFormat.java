@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The format in which a job returns its output to the client. The client knows the types, because it has planned the job
- * too. A part is a sequence of elements, so parts can be concatenated. An element is a key, if the job writes pairs, and a
- * value. Each is a length of four bytes and an encoding.
+ * The format in which a job returns its output to the client. The client knows the types, because it has planned the
+ * job too. A part is a sequence of elements, so parts can be concatenated. An element is a key, if the job writes
+ * pairs, and a value. Each is a length of four bytes and an encoding.
  *
  * @param types the types of the job's output
  * @param limit the number of elements that a part stores; the others are only counted

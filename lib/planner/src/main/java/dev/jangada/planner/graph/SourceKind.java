@@ -28,8 +28,8 @@ public sealed interface SourceKind {
     }
 
     /**
-     * Returns whether reading includes parsing. Parsed records are materialized if they have several consumers, like the
-     * result of a transform. Each consumer of any other source reads the source again.
+     * Returns whether reading includes parsing. Parsed records are materialized if they have several consumers, like
+     * the result of a transform. Each consumer of any other source reads the source again.
      */
     default boolean isParsed() {
         return false;

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells from which input record of a task the operators' current record comes. That is an earlier one while a {@link
- * BatchingOperator} processes its batch. A failure can therefore still name the right record. Owned by the task's thread.
+ * BatchingOperator} processes its batch. A failure can therefore still name the right record. Owned by the task's
+ * thread.
  */
 public final class InputTracker {
     private long current;
@@ -28,7 +29,9 @@ public final class InputTracker {
         current = record;
     }
 
-    /** Remembers the first failure. The rest of its batch is lost, so the task must fail even if user code catches it. */
+    /**
+     * Remembers the first failure. The rest of its batch is lost, so the task must fail even if user code catches it.
+     */
     void fail(Throwable cause) {
         if (failure == null) {
             failure = new Failure(current, cause);

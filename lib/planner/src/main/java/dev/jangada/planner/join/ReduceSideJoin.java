@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 
 /**
  * A merge join that runs in the reduce tasks of the grouping that computes one of its sides. That side is then not
- * stored, and the join needs no step. A round of PageRank is an example: the sums of a reduce task meet the old ranks of
- * the same partition.
+ * stored, and the join needs no step. A round of PageRank is an example: the sums of a reduce task meet the old ranks
+ * of the same partition.
  *
  * @param join the join
  * @param grouping the grouping

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the characters of the strings in an immutable value. All its other parts are small, so the count bounds the memory
- * of a batch. There is no instance for a value that may change or expire while it waits, such as a list or a {@code Utf8}.
+ * Counts the characters of the strings in an immutable value. All its other parts are small, so the count bounds the
+ * memory of a batch. There is no instance for a value that may change or expire while it waits, such as a list or a
+ * {@code Utf8}.
  */
 @FunctionalInterface
 public interface TextLength {
@@ -27,7 +28,9 @@ public interface TextLength {
 
     long of(@Nullable Object value) throws ReflectiveOperationException;
 
-    /** Returns the instance for {@link Pair pairs}, or empty if their keys or values are not certain to be immutable. */
+    /**
+     * Returns the instance for {@link Pair pairs}, or empty if their keys or values are not certain to be immutable.
+     */
     static Optional<TextLength> ofPairs(ElementTypes types) {
         Optional<TextLength> values = ofType(types.valueType());
         return ofType(types.keyType().orElseThrow())

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A join that matches each left value on its own. Only such a join can be broadcast, filtered, or divided among tasks at a
- * hot key.
+ * A join that matches each left value on its own. Only such a join can be broadcast, filtered, or divided among tasks
+ * at a hot key.
  *
  * @param kind which values produce a result
  * @param function computes the result of a match; a semi or anti join does not call it

@@ -13,9 +13,9 @@ import java.util.Map;
  * Hashes the structure of a job graph, to detect a definition that builds a different graph when it is called again.
  * User functions cannot be compared and are not included.
  *
- * <p>A running job stores its fingerprint, and workers of different releases must compute the same value for it. The hash
- * therefore uses only explicit ids, never class names or {@code toString()}. Changing an id fails the multi-step jobs
- * that are running during the upgrade.
+ * <p>A running job stores its fingerprint, and workers of different releases must compute the same value for it. The
+ * hash therefore uses only explicit ids, never class names or {@code toString()}. Changing an id fails the multi-step
+ * jobs that are running during the upgrade.
  */
 public final class GraphFingerprint {
 

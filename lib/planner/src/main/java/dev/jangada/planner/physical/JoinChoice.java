@@ -12,7 +12,8 @@ import java.io.IOException;
  * @param side the side that was computed and measured first
  * @param bytes the size of that side
  * @param obstacle the reason why that side is not broadcast
- * @param tableBytes the limit of the hash table in which a reduce task holds that side, or 0 if both sides are sorted and merged
+ * @param tableBytes the limit of the hash table in which a reduce task holds that side, or 0 if both sides are sorted
+ *     and merged
  */
 public record JoinChoice(Strategy strategy, JoinSide side, long bytes, Obstacle obstacle, long tableBytes) {
     /** The ways to run a join once one side is known. Cursors store their names. */

@@ -16,12 +16,12 @@ import java.util.Optional;
 /**
  * Chooses the strategy of each adaptive join while the job runs. Decision record 116 gives the reasons.
  *
- * <p>The side that seems smaller runs first, in a step of its own, and is sorted as for a shuffle join. Its measured size
- * then decides. If it is small, it is broadcast. Otherwise the reduce tasks read it as it is, so no work was wasted. They hold its
- * partitions in hash tables if no order was promised, and the other side is then not sorted.
+ * <p>The side that seems smaller runs first, in a step of its own, and is sorted as for a shuffle join. Its measured
+ * size then decides. If it is small, it is broadcast. Otherwise the reduce tasks read it as it is, so no work was
+ * wasted. They hold its partitions in hash tables if no order was promised, and the other side is then not sorted.
  *
- * <p>The choices depend only on the input and on the results of earlier steps. A job that rolls back makes them again in
- * the same way.
+ * <p>The choices depend only on the input and on the results of earlier steps. A job that rolls back makes them again
+ * in the same way.
  */
 public final class JoinPlanner {
     /** The limit on the side from which a Bloom filter is built. Every executor reads that side once. */

@@ -78,8 +78,8 @@ public final class LocationAnalysis {
     /**
      * Returns the encoding of a node's result between steps.
      *
-     * @param producers the producing step of each available result, by node number; it distinguishes the first iteration
-     *     from later ones
+     * @param producers the producing step of each available result, by node number; it distinguishes the first
+     *     iteration from later ones
      */
     public ElementTypes resultTypes(Node node, Map<Integer, String> producers) {
         Node producer = node;

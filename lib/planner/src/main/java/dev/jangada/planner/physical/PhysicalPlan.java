@@ -404,8 +404,8 @@ public final class PhysicalPlan {
     }
 
     /**
-     * Writes the pairs directly as shuffle output of the next grouping, unless its key ranges must be sampled first, or its
-     * keys hold the index of a map task.
+     * Writes the pairs directly as shuffle output of the next grouping, unless its key ranges must be sampled first, or
+     * its keys hold the index of a map task.
      */
     private static OperatorChain chainToGrouping(Node from, List<Transform> transforms, Node last, Node.Grouping next) {
         Partitioning partitioning = next.spec().partitioning();

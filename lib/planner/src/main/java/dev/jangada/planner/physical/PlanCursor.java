@@ -17,7 +17,8 @@ import java.util.TreeMap;
  * The progress of a job through its physical plan. Each step passes the encoded cursor to the next one. The masters
  * store it without interpreting it. Immutable.
  *
- * @param partitions the number of reduce tasks that the user or the size of the input asks for, or 0 before the job starts
+ * @param partitions the number of reduce tasks that the user or the size of the input asks for, or 0 before the job
+ *     starts
  * @param slots the number of slots for which an adaptive job is planned, or 0 if the number of reduce tasks is fixed
  * @param inputFingerprint a hash of the state of the input files when the job started, or 0 before that
  * @param versions the pinned version of each named data set that the job reads
@@ -64,8 +65,8 @@ public record PlanCursor(
     private static final int MIN_PARALLELISM = 16;
 
     /**
-     * Small tasks combine fewer records, and a loop pays for that in every iteration. With 16 tasks on two cores, PageRank
-     * took 1.3 times as long.
+     * Small tasks combine fewer records, and a loop pays for that in every iteration. With 16 tasks on two cores,
+     * PageRank took 1.3 times as long.
      */
     private static final int SMALL_LOOP_PARALLELISM = 4;
 

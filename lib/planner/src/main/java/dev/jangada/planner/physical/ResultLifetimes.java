@@ -42,7 +42,9 @@ public final class ResultLifetimes {
                 .toList();
     }
 
-    /** Returns the cursor's keys of the results that are read from entry {@code next} on, including by later iterations. */
+    /**
+     * Returns the cursor's keys of the results that are read from entry {@code next} on, including by later iterations.
+     */
     public Set<Integer> needed(int next, SortedMap<Integer, String> producers) {
         Set<Integer> needed = new HashSet<>();
         for (int i = next; i <= plan.entries().size(); i++) {

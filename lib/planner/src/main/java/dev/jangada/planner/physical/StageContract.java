@@ -30,11 +30,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the calls to a staged operator for one stage, and checks that it keeps its contract. The engine and {@code LocalRun} share
- * it. Without the checks, a read of a partition that does not exist would look like a damaged output of a healthy worker.
+ * Makes the calls to a staged operator for one stage, and checks that it keeps its contract. The engine and
+ * {@code LocalRun} share it. Without the checks, a read of a partition that does not exist would look like a damaged
+ * output of a healthy worker.
  *
- * <p>A breach throws {@link JobDefinitionException}. It fails the attempt even if the operator catches it, and so does a failure
- * to read or write. Otherwise a task could commit without some of its input. Owned by one attempt.
+ * <p>A breach throws {@link JobDefinitionException}. It fails the attempt even if the operator catches it, and so does
+ * a failure to read or write. Otherwise a task could commit without some of its input. Owned by one attempt.
  */
 public final class StageContract {
     private final StagedOperator operator;
@@ -165,7 +166,10 @@ public final class StageContract {
         void with(StageContext.Visitor<T> visitor) throws Exception;
     }
 
-    /** Makes a call, and records its failure. The operator may handle a malformed file, and an exception of its own visitor. */
+    /**
+     * Makes a call, and records its failure. The operator may handle a malformed file, and an exception of its own
+     * visitor.
+     */
     private <T> void visit(StageContext.Visitor<T> visitor, Visit<T> call) throws Exception {
         List<Exception> own = new ArrayList<>();
         try {
@@ -212,9 +216,9 @@ public final class StageContract {
 
         void requireOwner(String method) {
             if (!Thread.currentThread().equals(owner)) {
-                throw broken(
-                        "calls " + method
-                                + "(...) from another thread: collect the results of that thread, and make the call from the thread of the attempt");
+                throw broken("calls " + method
+                        + "(...) from another thread: collect the results of that thread, and make the call"
+                        + " from the thread of the attempt");
             }
         }
 

@@ -22,7 +22,9 @@ import java.util.TreeMap;
 public record StageCursor(int extraSteps, int stage, boolean isPlanned, Utf8 bytes, SortedMap<Integer, Integer> kept) {
     static final StageCursor START = new StageCursor(0, 0, false, Utf8.of(""), Collections.emptySortedMap());
 
-    /** Returns the key of a stage's result in {@link PlanCursor#results}. Nodes and the sides of joins have keys near 0. */
+    /**
+     * Returns the key of a stage's result in {@link PlanCursor#results}. Nodes and the sides of joins have keys near 0.
+     */
     static int resultKey(int stage) {
         return Integer.MIN_VALUE + stage;
     }

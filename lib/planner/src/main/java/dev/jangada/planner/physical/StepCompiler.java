@@ -342,8 +342,8 @@ public final class StepCompiler {
     }
 
     /**
-     * Adds the branches that read or compute a node and then apply the given transforms and function. It adds nothing for
-     * a feeder, whose own tasks apply the transforms up to the next grouping.
+     * Adds the branches that read or compute a node and then apply the given transforms and function. It adds nothing
+     * for a feeder, whose own tasks apply the transforms up to the next grouping.
      */
     private void add(
             Node node, List<Transform> transforms, Optional<PairFlatMapFunction<Object, Object, Object>> function) {

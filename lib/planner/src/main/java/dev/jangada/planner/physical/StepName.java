@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Names a step and its tables in the user's terms. A step has the last name that the job gave to one of its operators. Without
- * one, it is named after its main operator and that operator's data, as in {@code join orders with customer}.
+ * Names a step and its tables in the user's terms. A step has the last name that the job gave to one of its operators.
+ * Without one, it is named after its main operator and that operator's data, as in {@code join orders with customer}.
  *
  * <p>Names affect no decision. They are computed on request, because they may resolve types that the tasks do not need.
  *
@@ -69,7 +69,9 @@ public record StepName(
                 .map(nodes.all()::get);
     }
 
-    /** Returns the last join that a side is computed with, or else its last operator that does more than compute keys. */
+    /**
+     * Returns the last join that a side is computed with, or else its last operator that does more than compute keys.
+     */
     private Optional<Node> mainOfSide() {
         return ownNodes()
                 .filter(node -> preparesSide && !nodes.callSite(node).toString().equals(call.toString()))
@@ -85,8 +87,8 @@ public record StepName(
     }
 
     /**
-     * Names data after the nearest named data set or table that it comes from. Aggregated or united data is no longer that
-     * table, and is named after its record type. The result is empty if there is neither.
+     * Names data after the nearest named data set or table that it comes from. Aggregated or united data is no longer
+     * that table, and is named after its record type. The result is empty if there is neither.
      */
     private String subject(Node data) {
         String type = "";

@@ -29,8 +29,8 @@ public final class TableSink {
     private TableSink() {}
 
     /**
-     * Returns a sink that saves the output of {@code sink}. Pairs keep their types. A plain record is rendered as a line
-     * and split into key and value at the first tab.
+     * Returns a sink that saves the output of {@code sink}. Pairs keep their types. A plain record is rendered as a
+     * line and split into key and value at the first tab.
      *
      * @param nodes the table to which any new nodes are added
      * @throws JobDefinitionException if the output cannot be stored as one data set

@@ -44,8 +44,9 @@ public sealed interface Partitioning {
     }
 
     /**
-     * Sends the records of each map task to a fixed number of partitions in turn. Each record gets a key of its own, so that
-     * skipping a bad key skips one record. The high bits of a key are the index of the task, and the low bits count the turns.
+     * Sends the records of each map task to a fixed number of partitions in turn. Each record gets a key of its own, so
+     * that skipping a bad key skips one record. The high bits of a key are the index of the task, and the low bits
+     * count the turns.
      */
     record RoundRobin(int partitions) implements Partitioning, Partitioner<Object> {
         /** Equals the masters' limit on reduce tasks. */
@@ -65,8 +66,8 @@ public sealed interface Partitioning {
         }
 
         /**
-         * Returns the function that adds keys to the records of one map task. Consecutive tasks start at different partitions
-         * that are far apart, so that many tasks with few records also fill the partitions evenly.
+         * Returns the function that adds keys to the records of one map task. Consecutive tasks start at different
+         * partitions that are far apart, so that many tasks with few records also fill the partitions evenly.
          */
         public PairFlatMapFunction<Object, Object, Object> keys(int task) {
             long stride = Math.round(partitions / GOLDEN_RATIO);

@@ -19,7 +19,8 @@ public sealed interface Reduction {
     boolean preservesKeys();
 
     /**
-     * Aggregates, which tasks compute in a hash table before the shuffle. The type of the shuffled values describes them.
+     * Aggregates, which tasks compute in a hash table before the shuffle. The type of the shuffled values describes
+     * them.
      *
      * @param values the type of the values that are aggregated
      * @param function merges the partial results of a key

@@ -41,7 +41,9 @@ public record Shuffle(ShuffleSpec spec, Reduction reduction, Optional<Hashing> h
         return spec.partitioning() instanceof Partitioning.SinglePartition ? 1 : jobPartitions;
     }
 
-    /** Returns whether one reduce task may take several partitions. The partitions of a user's partitioner stay apart. */
+    /**
+     * Returns whether one reduce task may take several partitions. The partitions of a user's partitioner stay apart.
+     */
     public boolean canCoalesce() {
         return spec.partitioning() instanceof Partitioning.ByHash
                 || spec.partitioning() instanceof Partitioning.ByRange;

@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Implements {@link Order} as an immutable list of sort keys. The keys of a record are encoded into one byte string, the
+ * Implements {@link Order} as an immutable list of sort keys. The keys of a record are encoded into one byte string,
+ * the
  * <i>tag</i>. No tag is a prefix of another, so inverting the bytes of a key reverses its order.
  *
  * @param <T> the record type
@@ -107,8 +108,9 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
     }
 
     /**
-     * The shuffle key of a sort. It encodes the tag, then the record, then the length of the tag in four bytes. The record
-     * thereby breaks ties, and is still shuffled only once. A decoded key is an array with the record, which equals no other.
+     * The shuffle key of a sort. It encodes the tag, then the record, then the length of the tag in four bytes. The
+     * record thereby breaks ties, and is still shuffled only once. A decoded key is an array with the record, which
+     * equals no other.
      *
      * @param records the type of the records
      */

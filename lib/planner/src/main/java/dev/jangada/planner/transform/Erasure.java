@@ -6,8 +6,8 @@ public final class Erasure {
     private Erasure() {}
 
     /**
-     * Casts without a check. This is safe for types and functions because the typed API lets only matching records reach
-     * them.
+     * Casts without a check. This is safe for types and functions because the typed API lets only matching records
+     * reach them.
      */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public static <E> E erase(Object typed) {

@@ -37,7 +37,9 @@ public final class LazyType {
         return new LazyType(() -> type);
     }
 
-    /** Returns a type that a function supplies when it is needed. The function may throw {@link JobDefinitionException}. */
+    /**
+     * Returns a type that a function supplies when it is needed. The function may throw {@link JobDefinitionException}.
+     */
     public static LazyType from(Supplier<Type<?>> finder) {
         return new LazyType(finder);
     }
@@ -53,7 +55,8 @@ public final class LazyType {
     }
 
     /**
-     * Returns the type of a class. Call this during the API call that creates the values, so that errors name that line.
+     * Returns the type of a class. Call this during the API call that creates the values, so that errors name that
+     * line.
      *
      * @param owner an object of the user's, whose class loader knows the classes of the values
      */
@@ -81,7 +84,10 @@ public final class LazyType {
         return type;
     }
 
-    /** Takes an unknown class from a function that receives the values. A class without subclasses is certain to be theirs. */
+    /**
+     * Takes an unknown class from a function that receives the values. A class without subclasses is certain to be
+     * theirs.
+     */
     public void learnFrom(Object function) {
         Class<?> values = isOpen && found == null ? Signatures.argument(function) : Object.class;
         if (Modifier.isFinal(values.getModifiers()) && !values.isArray() && !Signatures.isErased(values)) {
@@ -90,7 +96,9 @@ public final class LazyType {
         }
     }
 
-    /** Replaces an unknown class, unless something is already encoded without it. Returns whether this is now that type. */
+    /**
+     * Replaces an unknown class, unless something is already encoded without it. Returns whether this is now that type.
+     */
     public boolean trySet(Type<?> type) {
         if (isOpen && found == null) {
             found = Erasure.<Type<Object>>erase(type);

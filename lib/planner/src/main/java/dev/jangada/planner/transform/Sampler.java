@@ -9,8 +9,8 @@ import dev.jangada.api.text.Utf8;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Draws records independently, and in the same way in every run. A draw hashes the seed with something that identifies one
- * record whatever the splits and tasks are. Immutable.
+ * Draws records independently, and in the same way in every run. A draw hashes the seed with something that identifies
+ * one record whatever the splits and tasks are. Immutable.
  *
  * @param depth the number of earlier samples of the same records, whose draws must not be repeated
  */
@@ -36,7 +36,9 @@ public record Sampler(double fraction, long seed, int depth) {
         TASK,
         /** Nothing, because one task has all records. */
         NONE,
-        /** The encoding. The operator then receives pairs of an encoding and its number of copies, and emits encodings. */
+        /**
+         * The encoding. The operator then receives pairs of an encoding and its number of copies, and emits encodings.
+         */
         CONTENT
     }
 
@@ -63,7 +65,10 @@ public record Sampler(double fraction, long seed, int depth) {
         return KeyBytes.hash(bytes.bytes(), bytes.offset(), bytes.length());
     }
 
-    /** The output function of SplitMix64 (Steele, Lea and Flood, "Fast splittable pseudorandom number generators", 2014). */
+    /**
+     * The output function of SplitMix64 (Steele, Lea and Flood, "Fast splittable pseudorandom number generators",
+     * 2014).
+     */
     private static long mix(long value) {
         long mixed = value + 0x9E3779B97F4A7C15L;
         mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -17,8 +17,8 @@ import java.util.Objects;
  *
  * <p>The compiler inlines a call only if that call site has seen one or two receiver classes. If all filters shared one
  * class, its calls of the condition and of the next stage would see dozens. So a stage is written as an ordinary class,
- * the <i>template</i>, and is instantiated from a hidden copy of that class. There is one copy for each combination of the
- * classes of the constructor's arguments. Once a chain is inlined, the pairs between its stages need no allocation.
+ * the <i>template</i>, and is instantiated from a hidden copy of that class. There is one copy for each combination of
+ * the classes of the constructor's arguments. Once a chain is inlined, the pairs between its stages need no allocation.
  *
  * <p>A template is a final, top-level class with one constructor. It has no lambdas and no nested classes, and callers
  * use it through an interface, because a copy is not a subclass of its template. Stack traces omit the copies.

@@ -41,7 +41,10 @@ public final class Throwables {
                 + (isUnmodifiable ? UNMODIFIABLE : "");
     }
 
-    /** Returns the exception if it and its causes can be printed, or else a substitute with its class name and stack trace. */
+    /**
+     * Returns the exception if it and its causes can be printed, or else a substitute with its class name and stack
+     * trace.
+     */
     public static Throwable readable(Throwable thrown) {
         if (thrown instanceof VirtualMachineError) {
             return thrown; // Printing needs the memory or the stack that has just run out.
@@ -86,7 +89,9 @@ public final class Throwables {
         return new JobDefinitionException(what + ": " + describe(thrown), readable(thrown));
     }
 
-    /** Returns the message for a function that has caught an exception of a later function, which thus lost a record. */
+    /**
+     * Returns the message for a function that has caught an exception of a later function, which thus lost a record.
+     */
     public static String caughtFromEmit(Throwable thrown) {
         return "the job's code caught and ignored an exception from emit, which runs the later functions: call emit"
                 + " outside the try block. The exception was " + describe(thrown);

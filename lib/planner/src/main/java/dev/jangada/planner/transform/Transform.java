@@ -139,7 +139,9 @@ public sealed interface Transform {
         }
     }
 
-    /** A built-in function whose result depends on values from the job definition. A resumed job must not change them. */
+    /**
+     * A built-in function whose result depends on values from the job definition. A resumed job must not change them.
+     */
     interface Parameterized extends FlatMapFunction<Object, Object> {
         /** Describes the values. The text is the same in every process. */
         String parameters();

@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what the compiler has recorded about the classes of a function's arguments and result. What is unknown is
- * {@code Object}. A lambda that is {@code Serializable} describes itself in a {@link SerializedLambda}, which is read here
- * and never written anywhere.
+ * {@code Object}. A lambda that is {@code Serializable} describes itself in a {@link SerializedLambda}, which is read
+ * here and never written anywhere.
  */
 public final class Signatures {
     private Signatures() {}
 
-    /** Returns the result of a {@code MapFunction} or {@code BiMapFunction}. Only a declared method has type arguments. */
+    /**
+     * Returns the result of a {@code MapFunction} or {@code BiMapFunction}. Only a declared method has type arguments.
+     */
     public static Type result(Object function) {
         if (function instanceof DelegatingFunction<?, ?, ?> wrapper) {
             return result(wrapper.original());
@@ -48,7 +50,10 @@ public final class Signatures {
                 : methodType(function, lambda.getInstantiatedMethodType()).parameterType(0);
     }
 
-    /** Returns the name of the method that a function refers to, as in {@code Sale::amount}, or empty for other functions. */
+    /**
+     * Returns the name of the method that a function refers to, as in {@code Sale::amount}, or empty for other
+     * functions.
+     */
     public static Optional<String> methodName(Object function) {
         return Optional.ofNullable(describe(function))
                 .map(SerializedLambda::getImplMethodName)

@@ -50,7 +50,8 @@ class InputNamesTest {
         assertRefused(BOTH, "top reads an input 'users' and was not given it: add users=PATH", "u");
         assertRefused(
                 NAMED,
-                "top reads 'users', 'visits', 'old-visits', and usrs=u has none of these names: put the name before the path, as in"
+                "top reads 'users', 'visits', 'old-visits', and usrs=u has none of these names: put the name before"
+                        + " the path, as in"
                         + " users=PATH",
                 "usrs=u");
         assertRefused(

@@ -47,7 +47,9 @@ class GraphFingerprintTest {
                 .writeText();
     }
 
-    /** If this value changes, multi-step jobs that are running during the upgrade fail. Mention that in the changelog. */
+    /**
+     * If this value changes, multi-step jobs that are running during the upgrade fail. Mention that in the changelog.
+     */
     @Test
     void fingerprintIsStable() {
         assertThat(fingerprint(GraphFingerprintTest::everyKindOfNode)).isEqualTo(-18741112);

@@ -55,7 +55,10 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
         }
     }
 
-    /** Returns whether this process may create files in a local directory or, if that is missing, in its nearest ancestor. */
+    /**
+     * Returns whether this process may create files in a local directory or, if that is missing, in its nearest
+     * ancestor.
+     */
     public static boolean isWritable(String path) throws StorageException {
         Path found = nearestExisting(LocalPaths.absolute(path, path));
         return Files.isDirectory(found) && Files.isWritable(found);

@@ -127,7 +127,9 @@ final class LocalListing {
         }
     }
 
-    /** Returns nothing unless a path is a directory, and otherwise its first entries if they matter, or an empty string. */
+    /**
+     * Returns nothing unless a path is a directory, and otherwise its first entries if they matter, or an empty string.
+     */
     private static List<String> entries(Path directory) throws IOException {
         StorageRetries.reportProgress();
         if (!Files.isDirectory(directory)) {

@@ -74,8 +74,9 @@ final class LocalPartFiles implements PartFiles {
     }
 
     /**
-     * Returns the attempt's file for a named output. The file has the output's name, so a name that the file system rejects
-     * fails early. The file of an output with several levels is named by a hash, because the path may be too long for a name.
+     * Returns the attempt's file for a named output. The file has the output's name, so a name that the file system
+     * rejects fails early. The file of an output with several levels is named by a hash, because the path may be too
+     * long for a name.
      */
     static Path privateFile(Path directory, String output) throws StorageException {
         return output.contains("/")
@@ -87,7 +88,8 @@ final class LocalPartFiles implements PartFiles {
     static StorageException alike(OutputLayout layout, String name) {
         return StorageException.permanent(
                 "The output " + layout.displayAs() + " cannot contain " + PrintableText.quoted(name)
-                        + " and a name that its file system treats as equal, such as one that differs only in case: make the job"
+                        + " and a name that its file system treats as equal, such as one that differs only in case:"
+                        + " make the job"
                         + " use one name for both, or choose an output on another file system.");
     }
 

@@ -370,9 +370,9 @@ final class LocalPublication {
                 (name, entry) ->
                         missing.remove(name) || own.contains(name) ? Optional.empty() : Optional.of(entry.toString()));
         if (unlisted.isPresent()) {
-            throw StorageException.permanent(
-                    "Cannot publish the output " + layout.displayAs() + ": " + unlisted.get()
-                            + " is there, which the job has not written; find out which program wrote it, and run the job again.");
+            throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": " + unlisted.get()
+                    + " is there, which the job has not written; find out which program wrote it, and run"
+                    + " the job again.");
         }
         if (!missing.isEmpty()) { // The file was found under its name, but the directory lists it under another.
             throw LocalPartFiles.alike(layout, Collections.min(missing));

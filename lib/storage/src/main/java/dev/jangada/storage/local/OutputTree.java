@@ -30,8 +30,8 @@ final class OutputTree {
     }
 
     /**
-     * Checks the entries in name order and returns the first problem. Descends only into the directories of named outputs. Any
-     * other directory counts as one entry.
+     * Checks the entries in name order and returns the first problem. Descends only into the directories of named
+     * outputs. Any other directory counts as one entry.
      *
      * @param files the files that the manifest lists
      */

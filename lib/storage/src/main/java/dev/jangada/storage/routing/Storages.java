@@ -76,13 +76,14 @@ public final class Storages {
             }
         }
         throw StorageException.permanent("Cannot use " + path + ": there is no storage for " + scheme
-                + ": here; give a path that every worker sees, or add the storage's jar, such as jangada-storage-s3, to the"
+                + ": here; give a path that every worker sees, or add the storage's jar, such as"
+                + " jangada-storage-s3, to the"
                 + " class path of this program.");
     }
 
     /**
-     * Returns the {@link JobIdentity#tag tag} of the job that published a directory, or an empty string if the directory
-     * is not an output. Blocks on the storage.
+     * Returns the {@link JobIdentity#tag tag} of the job that published a directory, or an empty string if the
+     * directory is not an output. Blocks on the storage.
      */
     public static String publisherTag(String path) throws StorageException {
         return byPath().ancestors(path).get(0).publisher().map(JobIdentity::tag).orElse("");

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A storage that lists each input only once. All phases of one planning attempt thereby see the same files. Thread-safe.
+ * A storage that lists each input only once. All phases of one planning attempt thereby see the same files.
+ * Thread-safe.
  */
 public final class CachedListings extends ForwardingStorage {
     private final Storage storage;

@@ -70,8 +70,9 @@ public final class DistinctFiles {
     }
 
     /**
-     * Returns the manifest to publish, which lists the files in place of the committed parts. It omits the files of a table
-     * that have no rows, because other programs infer the column types from the first file. An empty table keeps one file.
+     * Returns the manifest to publish, which lists the files in place of the committed parts. It omits the files of a
+     * table that have no rows, because other programs infer the column types from the first file. An empty table keeps
+     * one file.
      */
     public Manifest manifest(Manifest committed) {
         Set<String> filled = new HashSet<>();

@@ -79,8 +79,8 @@ public record GlobPattern(String base, List<Segment> segments) {
     }
 
     /**
-     * Returns whether a name starts with a dot or an underscore. Directory listings skip such names. A partition such as
-     * {@code _year=2020} is not hidden.
+     * Returns whether a name starts with a dot or an underscore. Directory listings skip such names. A partition such
+     * as {@code _year=2020} is not hidden.
      */
     public static boolean hidden(Path name) {
         return hidden(name.toString());

@@ -21,8 +21,8 @@ import java.util.List;
 
 /**
  * Maps a record to a JSON object that has one field for each component, in declaration order. A component is a string,
- * {@code int}, {@code long}, {@code boolean}, enum, {@link Instant}, {@link SchemaCodec}, list or record. Every field is
- * required, and no value is converted to another type. Immutable.
+ * {@code int}, {@code long}, {@code boolean}, enum, {@link Instant}, {@link SchemaCodec}, list or record. Every field
+ * is required, and no value is converted to another type. Immutable.
  *
  * <p>This class exists because jackson-databind starts too slowly for executors and clients, which live for one job.
  * It would also be on the class path of every program that uses the client.

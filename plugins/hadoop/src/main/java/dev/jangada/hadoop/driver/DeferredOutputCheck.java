@@ -16,9 +16,9 @@ import org.apache.hadoop.util.Progressable;
 import org.apache.hadoop.util.ReflectionUtils;
 
 /**
- * Postpones Hadoop's check of an existing output until it is known whether the driver attaches to the job that wrote it.
- * Hadoop's client makes that check before it calls the plugin. This class stands in for the job's output format in both
- * APIs, and puts the real format back when the check calls it. Stateless.
+ * Postpones Hadoop's check of an existing output until it is known whether the driver attaches to the job that wrote
+ * it. Hadoop's client makes that check before it calls the plugin. This class stands in for the job's output format in
+ * both APIs, and puts the real format back when the check calls it. Stateless.
  */
 public final class DeferredOutputCheck<K, V> extends NullOutputFormat<K, V>
         implements org.apache.hadoop.mapred.OutputFormat<K, V> {

@@ -27,7 +27,8 @@ import org.apache.hadoop.mapred.JobConf;
  * Matches the jobs of a driver with those of an earlier run that had the same token. Thread-safe.
  *
  * <p>A job's key is its output directory, or its name and count if it has none. The order of submission would not do:
- * many drivers write to a temporary directory with a new name in each run, and would attach to a job that wrote elsewhere.
+ * many drivers write to a temporary directory with a new name in each run, and would attach to a job that wrote
+ * elsewhere.
  */
 final class DriverTokens {
     private final GatewayProcess gateway;
@@ -136,8 +137,8 @@ final class DriverTokens {
     }
 
     /**
-     * Hashes the names, lengths and modification times of a job's input files. The output of an earlier job of this driver
-     * stands for that job's inputs, because each run may write it again.
+     * Hashes the names, lengths and modification times of a job's input files. The output of an earlier job of this
+     * driver stands for that job's inputs, because each run may write it again.
      */
     private long inputVersion(JobConf job, String output) throws IOException {
         Set<Long> parts = new HashSet<>();

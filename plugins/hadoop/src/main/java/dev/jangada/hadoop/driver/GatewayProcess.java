@@ -38,7 +38,9 @@ final class GatewayProcess {
         this.answers = new DataInputStream(process.getInputStream());
     }
 
-    /** Starts a gateway to a cluster. If {@code masters} is empty, it runs an embedded cluster with this JVM's Hadoop. */
+    /**
+     * Starts a gateway to a cluster. If {@code masters} is empty, it runs an embedded cluster with this JVM's Hadoop.
+     */
     static GatewayProcess start(String masters, Configuration configuration) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(launcher().toString(), "hadoop", "gateway")
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
@@ -100,7 +102,8 @@ final class GatewayProcess {
             answer = Message.readFrom(answers);
         } catch (IOException e) {
             throw new IOException(
-                    "the process \"jangada hadoop gateway\" has ended, because the driver is stopping or for a reason that it has printed",
+                    "the process \"jangada hadoop gateway\" has ended, because the driver is stopping or for a"
+                            + " reason that it has printed",
                     e);
         }
         if (answer.kind() != Message.Kind.DONE) {

@@ -116,7 +116,9 @@ final class JobPacker {
         return request;
     }
 
-    /** Hadoop's own classes load a JDBC driver, and use the job's versions of libraries, only from the JVM's class path. */
+    /**
+     * Hadoop's own classes load a JDBC driver, and use the job's versions of libraries, only from the JVM's class path.
+     */
     private boolean hasFlatClassPath() {
         return !job.getBoolean(MRJobConfig.MAPREDUCE_JOB_CLASSLOADER, false)
                 && (!job.getBoolean(Settings.REUSE_JVM, true)
@@ -211,7 +213,10 @@ final class JobPacker {
         return named;
     }
 
-    /** Returns the other paths that the job's settings name for reading. If there are too many, returns their directories. */
+    /**
+     * Returns the other paths that the job's settings name for reading. If there are too many, returns their
+     * directories.
+     */
     private Set<String> sideInputs(Collection<File> shipped) throws IOException {
         List<Path> named = inputPaths(job);
         for (String setting : List.of(TotalOrderPartitioner.PARTITIONER_PATH, Settings.SIDE_INPUTS)) {

@@ -108,9 +108,9 @@ final class SettingRules {
             }
         });
         if (credentials.numberOfTokens() > 0 || !Set.of(SHUFFLE_KEY).containsAll(credentials.getAllSecretKeys())) {
-            problems.add(
-                    "the job has delegation tokens or secret keys (mapreduce.job.credentials.*, or"
-                            + " Job.getCredentials), which would be stored in the masters' log: give them to the workers instead");
+            problems.add("the job has delegation tokens or secret keys (mapreduce.job.credentials.*, or"
+                    + " Job.getCredentials), which would be stored in the masters' log: give them to the"
+                    + " workers instead");
         }
         if (!problems.isEmpty()) {
             throw refusal(problems);

@@ -26,8 +26,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A JVM that runs Hadoop tasks, one after the other, in a working directory of its own. It exits when its pipe closes, so
- * it does not outlive the executor. One thread at a time may use it, and any thread may kill it.
+ * A JVM that runs Hadoop tasks, one after the other, in a working directory of its own. It exits when its pipe closes,
+ * so it does not outlive the executor. One thread at a time may use it, and any thread may kill it.
  */
 final class TaskJvm {
     /** The class is named in text, because it cannot be loaded without Hadoop. */
@@ -103,8 +103,8 @@ final class TaskJvm {
     }
 
     /**
-     * Sends a request, and serves the JVM until it answers or exits. The streams are polled, because a blocked read cannot
-     * be interrupted.
+     * Sends a request, and serves the JVM until it answers or exits. The streams are polled, because a blocked read
+     * cannot be interrupted.
      */
     Message run(Message request, RuntimeAttempt attempt) throws IOException, TaskCancelledException {
         send(request);

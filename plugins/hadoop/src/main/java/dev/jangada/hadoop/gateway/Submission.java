@@ -82,8 +82,8 @@ final class Submission {
     }
 
     /**
-     * Converts Hadoop's priority, whose numbers run from 1 for VERY_LOW to 5 for VERY_HIGH. None becomes urgent, so that
-     * a program that runs on YARN is not refused here.
+     * Converts Hadoop's priority, whose numbers run from 1 for VERY_LOW to 5 for VERY_HIGH. None becomes urgent, so
+     * that a program that runs on YARN is not refused here.
      */
     static Priority priority(Message asked) throws IOException {
         String given = asked.text(Field.PRIORITY).strip().toUpperCase(Locale.ROOT);

@@ -106,7 +106,10 @@ public final class Committers {
         public void commitTask(TaskAttemptContext context) {}
     }
 
-    /** The committer of the {@code mapred} API, which takes its directory from the configuration. Hadoop loads it by name. */
+    /**
+     * The committer of the {@code mapred} API, which takes its directory from the configuration. Hadoop loads it by
+     * name.
+     */
     public static final class OldApi extends org.apache.hadoop.mapred.FileOutputCommitter {
         @Override
         public void setupJob(org.apache.hadoop.mapred.JobContext context) {}

@@ -31,7 +31,10 @@ public final class Splits {
         this.file = file;
     }
 
-    /** Returns a text such as {@code file:/in/a.gz:0+512}, or nothing if the split cannot be read or does not describe itself. */
+    /**
+     * Returns a text such as {@code file:/in/a.gz:0+512}, or nothing if the split cannot be read or does not describe
+     * itself.
+     */
     public Optional<String> describe(long offset) {
         try {
             String name = read(offset).toString().strip().replaceAll("\\s+", " ");
@@ -45,8 +48,8 @@ public final class Splits {
     }
 
     /**
-     * Returns a hash of the lengths and modification times of a split's files. It is 0 if they are unknown or missing: an
-     * {@code InputFormat} may use a path as a mere name, and a mapper may move a file that it has read.
+     * Returns a hash of the lengths and modification times of a split's files. It is 0 if they are unknown or missing:
+     * an {@code InputFormat} may use a path as a mere name, and a mapper may move a file that it has read.
      */
     public long version(long offset) throws IOException {
         try {

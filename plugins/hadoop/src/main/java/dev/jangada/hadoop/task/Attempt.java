@@ -38,8 +38,8 @@ import org.apache.hadoop.util.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempt that this JVM is running. Hadoop creates the collector and the shuffle by reflection, so they find it with
- * {@link #current}. The main thread runs it, and any thread may report a failure.
+ * The attempt that this JVM is running. Hadoop creates the collector and the shuffle by reflection, so they find it
+ * with {@link #current}. The main thread runs it, and any thread may report a failure.
  */
 final class Attempt {
     private static final int MAX_TRACE_LENGTH = 1 << 16;
@@ -132,7 +132,8 @@ final class Attempt {
             if (version != 0 && version != planned) {
                 throw new JobContractException(
                         "the input " + splits.describe(offset).orElse("of a map task")
-                                + " changed after the job was submitted: run the job on files that no program is writing");
+                                + " changed after the job was submitted: run the job on files that no"
+                                + " program is writing");
             }
         } catch (Exception | Error e) {
             failed(e);
@@ -148,7 +149,9 @@ final class Attempt {
         done.addPairs(Field.COUNTER, CounterNames.toJangada(umbilical.counters(), written));
     }
 
-    /** Returns false if the job's functions are on Hadoop's class path, where their static fields outlive the attempt. */
+    /**
+     * Returns false if the job's functions are on Hadoop's class path, where their static fields outlive the attempt.
+     */
     private static boolean hasOwnClasses(JobConf job) {
         return Stream.of(
                         MRJobConfig.MAP_CLASS_ATTR,
@@ -179,7 +182,8 @@ final class Attempt {
         String message = telling.equals(thrown) ? thrown.toString() : thrown + ", caused by " + telling;
         if (root instanceof ClassNotFoundException) {
             return message
-                    + "; put the class in the job's jar and call Job.setJarByClass, or add its jar with -libjars; if a library cannot find it there, set "
+                    + "; put the class in the job's jar and call Job.setJarByClass, or add its jar with -libjars;"
+                    + " if a library cannot find it there, set "
                     + Settings.REUSE_JVM + "=false";
         }
         return message.contains("Cannot run program")

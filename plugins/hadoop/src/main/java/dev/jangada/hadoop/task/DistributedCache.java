@@ -29,8 +29,8 @@ import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.util.RunJar;
 
 /**
- * Provides a job's jar and cache files on a worker. Each is copied and unpacked once, by the first task JVM that needs it.
- * Owned by the main thread.
+ * Provides a job's jar and cache files on a worker. Each is copied and unpacked once, by the first task JVM that needs
+ * it. Owned by the main thread.
  */
 final class DistributedCache {
     private static final int COPY_BYTES = 1 << 20;

@@ -7,8 +7,9 @@ import org.apache.hadoop.util.IndexedSortable;
 import org.apache.hadoop.util.QuickSort;
 
 /**
- * Sorts with a job's own comparator. It runs Hadoop's sort on the records in Hadoop's order, newest first. Equal keys of a
- * single map task then end up in the same order as in Hadoop, which shows in the output of programs such as {@code grep}.
+ * Sorts with a job's own comparator. It runs Hadoop's sort on the records in Hadoop's order, newest first. Equal keys
+ * of a single map task then end up in the same order as in Hadoop, which shows in the output of programs such as
+ * {@code grep}.
  */
 final class JobComparator implements KeyComparator {
     private final RawComparator<?> keys;

@@ -19,7 +19,9 @@ import org.apache.hadoop.security.UserGroupInformation;
 import org.apache.hadoop.util.ApplicationClassLoader;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each attempt in this JVM a configuration, a working directory and classes of its own. Owned by the main thread. */
+/**
+ * Gives each attempt in this JVM a configuration, a working directory and classes of its own. Owned by the main thread.
+ */
 final class JobSetup {
     private static final String REPORT_MILLIS = "500";
     private static final Path WORKING_DIRECTORY = Path.of("").toAbsolutePath();

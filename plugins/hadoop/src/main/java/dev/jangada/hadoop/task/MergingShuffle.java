@@ -18,7 +18,9 @@ import org.apache.hadoop.mapred.RawKeyValueIterator;
 import org.apache.hadoop.mapred.Reporter;
 import org.apache.hadoop.mapred.ShuffleConsumerPlugin;
 
-/** Merges the segments that the executor has fetched for a reduce task. Hadoop loads it by name. Owned by one thread. */
+/**
+ * Merges the segments that the executor has fetched for a reduce task. Hadoop loads it by name. Owned by one thread.
+ */
 @SuppressWarnings("NullAway.Init") // Hadoop calls init first.
 public final class MergingShuffle implements ShuffleConsumerPlugin<Object, Object> {
     private final Attempt attempt = Attempt.current();

@@ -22,8 +22,8 @@ import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.TaskCounter;
 
 /**
- * Collects the output of a map task in the engine's sort buffer. Hadoop loads it by name. This object's monitor guards its
- * state, because a mapper may have several threads.
+ * Collects the output of a map task in the engine's sort buffer. Hadoop loads it by name. This object's monitor guards
+ * its state, because a mapper may have several threads.
  */
 @SuppressWarnings("NullAway.Init") // Hadoop calls init first.
 public final class SortingOutputCollector implements MapOutputCollector<Object, Object> {

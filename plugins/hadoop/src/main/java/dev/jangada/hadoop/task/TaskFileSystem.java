@@ -17,10 +17,11 @@ import org.apache.hadoop.util.Progressable;
 /**
  * The local file system of a task. Hadoop loads it by name.
  *
- * <p>If it is the job's default file system, relative paths refer to the driver's working directory. Hadoop's local runner
- * puts the links to the cache files there too, so this class finds those links in both places.
+ * <p>If it is the job's default file system, relative paths refer to the driver's working directory. Hadoop's local
+ * runner puts the links to the cache files there too, so this class finds those links in both places.
  *
- * <p>A worker may lack a cache file that the driver has shipped, so the driver's path leads to the worker's copy. Thread-safe.
+ * <p>A worker may lack a cache file that the driver has shipped, so the driver's path leads to the worker's copy.
+ * Thread-safe.
  */
 public final class TaskFileSystem extends LocalFileSystem {
     private static final java.nio.file.Path TASK_DIRECTORY =

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Converts between bytes and JSON strings. Unlike a JSON library, it passes on bytes that are not UTF-8. Malformed text causes an
- * {@link IllegalArgumentException}. Thread-safe.
+ * Converts between bytes and JSON strings. Unlike a JSON library, it passes on bytes that are not UTF-8. Malformed text
+ * causes an {@link IllegalArgumentException}. Thread-safe.
  */
 public final class JsonStrings {
     private static final String ESCAPED = "\"\\/bfnrt";

@@ -53,7 +53,9 @@ final class CombinerOperator implements Operator<Utf8, Utf8> {
     @SuppressWarnings("NullAway.Init") // Set by open.
     private Collector<Utf8> out;
 
-    /** Creates an operator. Only a combiner that is also the reducer can be checked, because a reducer may have effects. */
+    /**
+     * Creates an operator. Only a combiner that is also the reducer can be checked, because a reducer may have effects.
+     */
     CombinerOperator(Command command, KeyFields fields, boolean isChecked) {
         this.needsCheck = isChecked;
         this.command = command;

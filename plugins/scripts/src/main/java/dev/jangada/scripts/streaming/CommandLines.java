@@ -13,8 +13,9 @@ public final class CommandLines {
     private CommandLines() {}
 
     /**
-     * Splits a command at blanks outside quotes, as Hadoop Streaming does. Backslashes and dollar signs have no meaning,
-     * except for {@code \"} between double quotes. A command with an unquoted shell operator is passed to bash instead.
+     * Splits a command at blanks outside quotes, as Hadoop Streaming does. Backslashes and dollar signs have no
+     * meaning, except for {@code \"} between double quotes. A command with an unquoted shell operator is passed to bash
+     * instead.
      *
      * @throws JobDefinitionException if the command is empty or a quote is not closed
      */

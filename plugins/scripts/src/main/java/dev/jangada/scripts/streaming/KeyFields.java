@@ -16,12 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits the lines of a mapper into keys and values, and defines how keys are partitioned and sorted. It replaces Hadoop's
- * {@code KeyFieldBasedPartitioner} and {@code KeyFieldBasedComparator}. Owned by one thread.
+ * Splits the lines of a mapper into keys and values, and defines how keys are partitioned and sorted. It replaces
+ * Hadoop's {@code KeyFieldBasedPartitioner} and {@code KeyFieldBasedComparator}. Owned by one thread.
  *
- * <p>A pair is shuffled in one of two forms. Normally the key is the key's text, and the value is the rest of the line with
- * its separator. With a custom order or partitioning, the key consists of the sort fields, the key's text and the hash of
- * the partition fields, and the value is the whole line.
+ * <p>A pair is shuffled in one of two forms. Normally the key is the key's text, and the value is the rest of the line
+ * with its separator. With a custom order or partitioning, the key consists of the sort fields, the key's text and the
+ * hash of the partition fields, and the value is the whole line.
  */
 final class KeyFields {
     private static final Pattern SORT_KEY = Pattern.compile("-k([1-9][0-9]{0,5})([nr]*)(?:,([1-9][0-9]{0,5})([nr]*))?");

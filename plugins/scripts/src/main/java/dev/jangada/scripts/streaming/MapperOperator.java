@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a mapper once for each file of a task, because scripts choose their work by {@code mapreduce_map_input_file}. Owned
- * by the task's thread.
+ * Runs a mapper once for each file of a task, because scripts choose their work by {@code mapreduce_map_input_file}.
+ * Owned by the task's thread.
  */
 final class MapperOperator implements Operator<Utf8, Utf8> {
     private final Command command;

@@ -7,8 +7,8 @@ import dev.jangada.api.text.ByteSink;
  * Encodes decimal numbers of any size so that their bytes sort by value, and equal numbers such as 1 and 1.0 have equal
  * bytes. No encoding is a prefix of another. Thread-safe.
  *
- * <p>The first byte is the sign. A number other than zero is written as 0.DIGITS times a power of ten: two bytes for the
- * exponent, the digits without trailing zeros, and a zero byte. These bytes are inverted for a negative number.
+ * <p>The first byte is the sign. A number other than zero is written as 0.DIGITS times a power of ten: two bytes for
+ * the exponent, the digits without trailing zeros, and a zero byte. These bytes are inverted for a negative number.
  */
 final class NumberKeys {
     private static final byte NEGATIVE = 0x10;
@@ -62,7 +62,9 @@ final class NumberKeys {
         }
     }
 
-    /** Inverts the bytes from an index on, which reverses the order of encodings that are not prefixes of each other. */
+    /**
+     * Inverts the bytes from an index on, which reverses the order of encodings that are not prefixes of each other.
+     */
     static void invert(ByteSink out, int from) {
         for (int at = from; at < out.length(); at++) {
             out.bytes()[at] = (byte) ~out.bytes()[at];

@@ -23,7 +23,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** The job that {@code jangada stream --mapper CMD --reducer CMD} submits. {@link StreamingOptions} reads its arguments. */
+/**
+ * The job that {@code jangada stream --mapper CMD --reducer CMD} submits. {@link StreamingOptions} reads its arguments.
+ */
 public final class StreamingJob implements JobDefinition {
     /** A line for a named output, whose text is the line without the name. */
     private static final Type<Utf8> NAMED_LINE = new Type<>() {

@@ -16,7 +16,9 @@ import java.util.stream.IntStream;
  * Methods throw {@link JobDefinitionException} for an invalid value. Use it only while the job is being defined.
  */
 public record StreamingOptions(Arguments arguments) {
-    /** The start of each argument's name. The values of a repeated option are numbered, as in {@code streaming.env.0}. */
+    /**
+     * The start of each argument's name. The values of a repeated option are numbered, as in {@code streaming.env.0}.
+     */
     public static final String PREFIX = "streaming.";
 
     /** Hadoop's settings that would change the result, and the options that replace them. */

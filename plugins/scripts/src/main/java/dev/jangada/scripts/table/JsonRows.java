@@ -35,7 +35,8 @@ public record JsonRows(String id, JsonView view, boolean keepsText) implements R
     /**
      * Returns the format with a name.
      *
-     * @param format {@code csv}, {@code json}, {@code parquet}, {@code avro}, or {@code table} to detect it for each file
+     * @param format {@code csv}, {@code json}, {@code parquet}, {@code avro}, or {@code table} to detect it for each
+     *     file
      */
     public static JsonRows of(String format, CsvDialect csv) {
         DetectedFormat detected = new DetectedFormat(csv);

@@ -87,7 +87,10 @@ public final class SchemaJson {
                 + ": convert the value, or declare another schema");
     }
 
-    /** Appends a value as JSON, with tags for the types that JSON lacks. A {@code byte[]} that is the whole value becomes a string of the same bytes. */
+    /**
+     * Appends a value as JSON, with tags for the types that JSON lacks. A {@code byte[]} that is the whole value
+     * becomes a string of the same bytes.
+     */
     public void toJson(Object value, ByteSink out) throws IOException {
         if (isAny) {
             JsonStrings.append((Utf8) ((Object[]) value)[0], out);

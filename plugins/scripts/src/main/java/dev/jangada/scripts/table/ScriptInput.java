@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the records of a format for a language package, with notices between them. A notice starts with a line feed, as no
- * record does. A letter follows: {@code P} for the values of the file's {@code key=value} directories as JSON, {@code R} for
- * the reason why a row is bad, and {@code D} for the reason why the rest of the file cannot be read.
+ * Reads the records of a format for a language package, with notices between them. A notice starts with a line feed, as
+ * no record does. A letter follows: {@code P} for the values of the file's {@code key=value} directories as JSON,
+ * {@code R} for the reason why a row is bad, and {@code D} for the reason why the rest of the file cannot be read.
  *
  * @param <T> the class of the format's records
  * @param encoding turns a record into the bytes that the package receives
@@ -82,7 +82,10 @@ public record ScriptInput<T>(ReadFormat<T> format, Function<T, Utf8> encoding, b
         return skips ? files : format.select(files);
     }
 
-    /** Finds the keys of directories that have a value other than an integer. As in pyarrow, the other keys are integers. */
+    /**
+     * Finds the keys of directories that have a value other than an integer. As in pyarrow, the other keys are
+     * integers.
+     */
     @Override
     public Optional<Survey> survey(List<ListedFile> files) {
         String textKeys = files.stream()

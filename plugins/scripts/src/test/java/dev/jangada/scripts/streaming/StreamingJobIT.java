@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the contract of streaming jobs with real commands. {@code HadoopStreamingIT} compares it with Hadoop itself. */
+/**
+ * Tests the contract of streaming jobs with real commands. {@code HadoopStreamingIT} compares it with Hadoop itself.
+ */
 class StreamingJobIT {
     private static LocalRun job(String input, String... options) {
         LocalRun run = LocalRun.of(new StreamingJob()).input(input);

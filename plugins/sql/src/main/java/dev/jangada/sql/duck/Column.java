@@ -73,7 +73,10 @@ public record Column(String name, SqlType type, String collation) {
         return replacingRounded(SqlType.VARCHAR);
     }
 
-    /** Returns the value for a Parquet file that other programs read. DuckDB would round a HUGEINT, such as a sum of integers, to a double. */
+    /**
+     * Returns the value for a Parquet file that other programs read. DuckDB would round a HUGEINT, such as a sum of
+     * integers, to a double.
+     */
     public String exported(SqlType hugeInteger) {
         return replacingRounded(hugeInteger);
     }
@@ -82,9 +85,9 @@ public record Column(String name, SqlType type, String collation) {
     public static void checkExport(List<Column> columns) throws FormatException {
         for (Column column : columns) {
             if (column.type.contains(NOT_EXPORTABLE::contains)) {
-                throw new FormatException(
-                        "the result column " + column.sql() + " has the type " + column.type
-                                + ", which Parquet and data sets cannot hold exactly: convert it to seconds with epoch(...), or cast it to VARCHAR");
+                throw new FormatException("the result column " + column.sql() + " has the type " + column.type
+                        + ", which Parquet and data sets cannot hold exactly: convert it to seconds with"
+                        + " epoch(...), or cast it to VARCHAR");
             }
         }
     }
@@ -116,7 +119,10 @@ public record Column(String name, SqlType type, String collation) {
                         : ", encode(CAST(" + sql() + " AS VARCHAR))");
     }
 
-    /** Returns an aggregate for the lengths of all values, if they vary. Unlike the size of a file, it does not depend on their order. */
+    /**
+     * Returns an aggregate for the lengths of all values, if they vary. Unlike the size of a file, it does not depend
+     * on their order.
+     */
     public Optional<String> totalBytes() {
         if (type.kind().hasFixedWidth()) {
             return Optional.empty();
@@ -135,7 +141,10 @@ public record Column(String name, SqlType type, String collation) {
                         .sum();
     }
 
-    /** Returns a BLOB that sorts like some pairs of a value and a direction. Without the added text, a short key would be a BIGINT. */
+    /**
+     * Returns a BLOB that sorts like some pairs of a value and a direction. Without the added text, a short key would
+     * be a BIGINT.
+     */
     public static String sortKey(String pairs) {
         return "create_sort_key(" + pairs + ", '', 'ASC NULLS LAST')";
     }

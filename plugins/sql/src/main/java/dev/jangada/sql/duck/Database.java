@@ -19,8 +19,8 @@ import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 
 /**
- * A confined instance of DuckDB, for one user at a time. Starting one takes 25 ms, which is more than most tasks of {@code
- * LocalRun} need, so the last one of each mode is kept. Users must create only temporary objects.
+ * A confined instance of DuckDB, for one user at a time. Starting one takes 25 ms, which is more than most tasks of
+ * {@code LocalRun} need, so the last one of each mode is kept. Users must create only temporary objects.
  */
 final class Database {
     /** These optimizers add operators that change the order of rows, or that pass on aggregate states. */
@@ -29,9 +29,13 @@ final class Database {
 
     /** These rely on statistics, which planning does not have, or hide an operator that is easier to distribute. */
     private static final String NOT_IN_PLANS =
-            ",statistics_propagation,compressed_materialization,top_n_window_elimination,type_pushdown,scalar_fn_pushdown,window_rewriter,sampling_pushdown,row_group_pruner";
+            ",statistics_propagation,compressed_materialization,top_n_window_elimination,type_pushdown,"
+                    + "scalar_fn_pushdown,window_rewriter,sampling_pushdown,row_group_pruner";
 
-    /** To detect a schema, DuckDB counts 32 MiB for each of about 32 JSON files. It touches only as much as their samples fill. */
+    /**
+     * To detect a schema, DuckDB counts 32 MiB for each of about 32 JSON files. It touches only as much as their
+     * samples fill.
+     */
     private static final long SAMPLE_BUFFER_BYTES = 40L * (32 << 20);
 
     private static final String SPILLS = "spills";
@@ -76,7 +80,8 @@ final class Database {
         } catch (LinkageError e) {
             Files.delete(directory);
             throw new FormatException(
-                    "DuckDB's library cannot be loaded: run install.sh again with --with-sql, or unpack the release's jangada-sql archive into the installation; on a cluster, do that on every worker ("
+                    "DuckDB's library cannot be loaded: run install.sh again with --with-sql, or unpack the"
+                            + " release's jangada-sql archive into the installation; on a cluster, do that on every worker ("
                             + Causes.of(e)
                                     .reduce((outer, inner) -> inner)
                                     .orElse(e)
@@ -133,7 +138,10 @@ final class Database {
         }
     }
 
-    /** Ends a use and deletes its files. Only an instance that has done little work is kept, because it holds on to its memory. */
+    /**
+     * Ends a use and deletes its files. Only an instance that has done little work is kept, because it holds on to its
+     * memory.
+     */
     void release(Connection connection, boolean mayBeKept) throws IOException {
         boolean isKept = mayBeKept && Files.notExists(directory.resolve(SPILLS));
         try {

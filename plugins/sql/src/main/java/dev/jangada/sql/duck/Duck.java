@@ -29,8 +29,8 @@ import org.duckdb.DuckDBPreparedStatement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory DuckDB with one thread, which can reach only its own temporary directory. Owned by the attempt's thread. A
- * timer thread reports the progress of a statement and cancels it; it holds this object's lock.
+ * An in-memory DuckDB with one thread, which can reach only its own temporary directory. Owned by the attempt's thread.
+ * A timer thread reports the progress of a statement and cancels it; it holds this object's lock.
  *
  * <p>A failure that a retry would repeat is a {@link FormatException}.
  */
@@ -38,7 +38,9 @@ public final class Duck implements AutoCloseable {
     /** The text of exported plans and the function {@code hash} may change between versions. */
     public static final String VERSION = "v2.0.0";
 
-    /** DuckDB allows expressions that are 1,000 levels deep. About 500 overflow the stack of an ordinary Java thread. */
+    /**
+     * DuckDB allows expressions that are 1,000 levels deep. About 500 overflow the stack of an ordinary Java thread.
+     */
     private static final long LARGE_STACK_BYTES = 64 << 20;
 
     private static final int MAX_DEPTH_ON_OWN_STACK = 80;
@@ -85,7 +87,9 @@ public final class Duck implements AutoCloseable {
         this.polling = TIMER.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** A statement that uses no CPU time reports nothing, so that a deadlock in DuckDB reaches the attempt's timeout. */
+    /**
+     * A statement that uses no CPU time reports nothing, so that a deadlock in DuckDB reaches the attempt's timeout.
+     */
     @SuppressWarnings("deprecation") // Java 17 has no threadId().
     private synchronized void poll() {
         isSpent = true;
@@ -143,7 +147,10 @@ public final class Duck implements AutoCloseable {
         }
     }
 
-    /** Calls DuckDB with enough stack. An ordinary fragment stays in the attempt's thread, whose CPU time the console shows. */
+    /**
+     * Calls DuckDB with enough stack. An ordinary fragment stays in the attempt's thread, whose CPU time the console
+     * shows.
+     */
     private <T> T withStack(String sql, Callable<T> call) throws SQLException {
         int depth = 0; // Generated SQL has parentheses around each level. The other modes can see a user's text.
         for (int i = 0; i < sql.length() && depth <= MAX_DEPTH_ON_OWN_STACK; i++) {
@@ -184,7 +191,10 @@ public final class Duck implements AutoCloseable {
         return Long.parseLong(value("COPY (" + query + ") TO " + literal(target) + " (" + options + ")"));
     }
 
-    /** Like {@link #copy}, for Parquet. A row group is built in memory, and DuckDB would limit only the number of its rows. */
+    /**
+     * Like {@link #copy}, for Parquet. A row group is built in memory, and DuckDB would limit only the number of its
+     * rows.
+     */
     public long copyToParquet(String query, Path target, String options) throws IOException {
         return copy(
                 query, target, "FORMAT parquet, ROW_GROUP_SIZE_BYTES " + settings.memoryBytes() / 16 + ", " + options);
@@ -215,15 +225,16 @@ public final class Duck implements AutoCloseable {
                 // DuckDB's advice would drop one of two keys that differ in case.
                 .replace(
                         "auto-detected in JSON, try ignore_errors=true",
-                        "auto-detected in JSON: give the option TABLE.maximum_depth=1 to keep nested values as JSON (--read on the command line)")
+                        "auto-detected in JSON: give the option TABLE.maximum_depth=1 to keep nested values as JSON"
+                                + " (--read on the command line)")
                 .replace(
                         "column \"filename\" not found in FROM clause",
                         "column \"filename\" not found in FROM clause (--read TABLE.filename=true adds it)");
         for (var name : displayNames.entrySet()) {
             message = message.replace(name.getKey(), name.getValue());
         }
-        if (message.matches(
-                "(?s)IO Error: (Could not write|Cannot open|Failed to create).*|Out of Memory.*max_temp_directory_size.*")) {
+        if (message.matches("(?s)IO Error: (Could not write|Cannot open|Failed to create).*|Out of"
+                + " Memory.*max_temp_directory_size.*")) {
             return new IOException(message);
         } else if (message.startsWith("Out of Memory Error")) {
             return new FormatException(

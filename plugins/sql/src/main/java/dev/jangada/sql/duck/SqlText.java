@@ -30,8 +30,8 @@ public final class SqlText {
     }
 
     /**
-     * Returns a query for the rows of some queries, one after the other. DuckDB keeps the order of a union for {@code row_number}, but
-     * not for an aggregate or for a window with partitions.
+     * Returns a query for the rows of some queries, one after the other. DuckDB keeps the order of a union for
+     * {@code row_number}, but not for an aggregate or for a window with partitions.
      */
     public static String orderedUnion(List<String> queries) {
         return queries.size() == 1

@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** Cuts files into blocks, and puts them together again. The first byte of a block is 1 if it starts a file, and otherwise 0. */
+/**
+ * Cuts files into blocks, and puts them together again. The first byte of a block is 1 if it starts a file, and
+ * otherwise 0.
+ */
 public final class Blocks {
     static final int BYTES = 240 << 10;
 

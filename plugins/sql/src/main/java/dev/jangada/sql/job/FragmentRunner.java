@@ -23,7 +23,10 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs one task of a fragment: copies its input to local files, lets DuckDB run the query, and passes the result on. Owned by the task's thread. */
+/**
+ * Runs one task of a fragment: copies its input to local files, lets DuckDB run the query, and passes the result on.
+ * Owned by the task's thread.
+ */
 final class FragmentRunner {
     private static final String BUCKET = "__bucket";
 
@@ -153,7 +156,10 @@ final class FragmentRunner {
         return new Size(rows, bytes);
     }
 
-    /** Blocks are read only once. Dictionaries, and the compression of numbers, would each double the time to write them. */
+    /**
+     * Blocks are read only once. Dictionaries, and the compression of numbers, would each double the time to write
+     * them.
+     */
     private String blockFormat() {
         boolean hasText = fragment.columns().stream()
                 .anyMatch(column -> column.totalBytes().isPresent());
@@ -169,7 +175,10 @@ final class FragmentRunner {
         return "list_transform([" + exchange.key() + "], lambda k: " + search(bounds, 0, bounds.size()) + ")[1]";
     }
 
-    /** Returns a binary search for the bucket of the key {@code k}, which is known to be from {@code low} to {@code high}. */
+    /**
+     * Returns a binary search for the bucket of the key {@code k}, which is known to be from {@code low} to
+     * {@code high}.
+     */
     private static String search(List<List<String>> bounds, int low, int high) {
         int middle = (low + high) / 2;
         return low == high

@@ -60,7 +60,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans the stages of a query. The first planning attempt surveys the tables and binds the query. Immutable. */
 public record QueryOperator(Query query, ResultSink sink) implements StagedOperator {
-    /** Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could alter them. */
+    /**
+     * Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could
+     * alter them.
+     */
     private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 9";
 
     /** A guess for the size of Parquet data after decoding. */

@@ -201,7 +201,10 @@ final class Block {
                 new Plan.Aggregate(plan, keys.stream().distinct().toList(), defined, false), derived, false);
     }
 
-    /** Makes the order of an aggregate's input explicit. When a grouping spills, DuckDB merges its partial results in another order. */
+    /**
+     * Makes the order of an aggregate's input explicit. When a grouping spills, DuckDB merges its partial results in
+     * another order.
+     */
     private static void keepOrder(SyntaxNode call) {
         if (call.calls(Functions.POSITIONAL)
                 && !call.isDistinct()
@@ -210,7 +213,10 @@ final class Block {
         }
     }
 
-    /** DuckDB plans most calls such as {@code list(DISTINCT x)} as two groupings. This lets the first keep the order of a sorted input. */
+    /**
+     * DuckDB plans most calls such as {@code list(DISTINCT x)} as two groupings. This lets the first keep the order of
+     * a sorted input.
+     */
     private static Plan asDistinct(Plan input) {
         if (input instanceof Plan.Compute compute && !compute.unnests()) {
             return new Plan.Compute(asDistinct(compute.input()), compute.values(), false);
@@ -223,7 +229,10 @@ final class Block {
                 : input;
     }
 
-    /** Replaces {@code DISTINCT} in calls such as {@code list} by a filter for the first row of each value, which keeps their order. */
+    /**
+     * Replaces {@code DISTINCT} in calls such as {@code list} by a filter for the first row of each value, which keeps
+     * their order.
+     */
     private void keepFirstOccurrences(List<Column> keys, List<SyntaxNode> calls) {
         List<Plan.Call> filters = new ArrayList<>();
         for (SyntaxNode call : calls) {
@@ -254,7 +263,10 @@ final class Block {
         return node.is(NodeType.FUNCTION) && node.calls(Functions.AGGREGATES);
     }
 
-    /** Returns the arguments, sort keys and filter of a call. Some functions need their constants as such, so those are left out. */
+    /**
+     * Returns the arguments, sort keys and filter of a call. Some functions need their constants as such, so those are
+     * left out.
+     */
     private List<SyntaxNode> inputs(SyntaxNode call) {
         Stream<SyntaxNode> listed = Stream.concat(
                         call.get(Part.ARGUMENTS).children().stream(), call.aggregateOrders().stream())
@@ -316,7 +328,10 @@ final class Block {
         return defined;
     }
 
-    /** Computes the window functions in some clauses. Those that show the order of the input come before any that change it. */
+    /**
+     * Computes the window functions in some clauses. Those that show the order of the input come before any that change
+     * it.
+     */
     void windows(SyntaxNode later) throws IOException {
         windows(later.find(node -> node.isWindow() && ImplicitOrder.isCall(node)));
         windows(later.find(SyntaxNode::isWindow));
@@ -353,7 +368,10 @@ final class Block {
         window(keys, calls, keepsOrder);
     }
 
-    /** Adds calls with the same partitions. The first {@code ORDER BY} among them orders the result, and its row numbers break ties. */
+    /**
+     * Adds calls with the same partitions. The first {@code ORDER BY} among them orders the result, and its row numbers
+     * break ties.
+     */
     private void window(List<Column> keys, List<SyntaxNode> calls, boolean keepsOrder) throws IOException {
         List<SyntaxNode> orders = calls.stream()
                 .map(call -> call.get(Part.ORDERS).copy().children())
@@ -381,8 +399,9 @@ final class Block {
     }
 
     /**
-     * Orders a window by its input, because the sort with which DuckDB forms partitions is not stable. All rows of a partition were peers
-     * before, so a frame that ended with the peers now ends with the partition. Other frames that refer to peers stay as they are.
+     * Orders a window by its input, because the sort with which DuckDB forms partitions is not stable. All rows of a
+     * partition were peers before, so a frame that ended with the peers now ends with the partition. Other frames that
+     * refer to peers stay as they are.
      */
     private static void keepOrderOfPartition(SyntaxNode call) {
         FrameBound start = call.frameStart().endsWithPeers() ? FrameBound.UNBOUNDED_PRECEDING : call.frameStart();

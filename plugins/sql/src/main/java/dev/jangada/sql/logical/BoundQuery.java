@@ -24,7 +24,8 @@ import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.Util;
 
 /**
- * A query that DuckDB has checked and optimized. A job does this once, because the result contains the current time. Immutable.
+ * A query that DuckDB has checked and optimized. A job does this once, because the result contains the current time.
+ * Immutable.
  *
  * @param text the user's query
  * @param exported the optimized plan as SQL, or an empty string if DuckDB cannot export it
@@ -35,7 +36,8 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
     static final String STUB = "table.";
 
     /**
-     * Binds a query to files that only claim the schemas and the sizes of its tables. They have no statistics from which DuckDB could conclude anything.
+     * Binds a query to files that only claim the schemas and the sizes of its tables. They have no statistics from
+     * which DuckDB could conclude anything.
      *
      * @param tables the tables, with the estimated distinct values of some columns
      * @throws FormatException if the query has a mistake
@@ -71,7 +73,9 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
         return new BoundQuery(text, exported, List.copyOf(tables.keySet()), result);
     }
 
-    /** Binds the query. If a column whose type was not detected may be the cause of an error, the message says so first. */
+    /**
+     * Binds the query. If a column whose type was not detected may be the cause of an error, the message says so first.
+     */
     private static void check(Duck duck, String text, Set<Table> tables) throws IOException {
         try {
             duck.check(text);
@@ -82,9 +86,12 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
                     if (DuckErrors.namesTextType(e)
                             && text.toLowerCase(Locale.ROOT).contains(column.toLowerCase(Locale.ROOT))) {
                         throw new FormatException(
-                                "the column %s is VARCHAR only because its type could not be detected: %s (--read on the command line). %s"
-                                        .formatted(
-                                                identifier(column), table.remedyForUndetected(column), e.getMessage()),
+                                "the column %s is VARCHAR only because its type could not be detected: %s (--read"
+                                        + " on the command line). %s"
+                                                .formatted(
+                                                        identifier(column),
+                                                        table.remedyForUndetected(column),
+                                                        e.getMessage()),
                                 e);
                     }
                 }
@@ -93,7 +100,9 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
         }
     }
 
-    /** Writes a file whose footer claims a number of rows. DuckDB 2.0 ignores the option {@code explicit_cardinality}. */
+    /**
+     * Writes a file whose footer claims a number of rows. DuckDB 2.0 ignores the option {@code explicit_cardinality}.
+     */
     private static Path writeStub(Duck duck, Path file, long rows) throws IOException {
         duck.rows("COPY (SELECT true AS __row) TO " + literal(file) + " (FORMAT parquet)");
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);

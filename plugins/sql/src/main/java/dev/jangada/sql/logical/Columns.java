@@ -83,7 +83,10 @@ final class Columns {
         return defined;
     }
 
-    /** DuckDB does not report the collation of a result. It is known only if the plan states it, if an aggregate picks a value, or if nothing below has one. */
+    /**
+     * DuckDB does not report the collation of a result. It is known only if the plan states it, if an aggregate picks a
+     * value, or if nothing below has one.
+     */
     private String collation(SyntaxNode tree, Column result) throws NotDistributable {
         if (tree.is(NodeType.COLLATE)) {
             return tree.collation();

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tells which rows and structs a query uses whole, so that an additional field could change its answer. A struct is identified by the
- * names of its fields, so it need not be followed from one operator to the next. Immutable.
+ * Tells which rows and structs a query uses whole, so that an additional field could change its answer. A struct is
+ * identified by the names of its fields, so it need not be followed from one operator to the next. Immutable.
  */
 public final class FieldUse {
     private final Set<List<String>> whole;

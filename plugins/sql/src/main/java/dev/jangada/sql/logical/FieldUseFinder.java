@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 
-/** Finds out how the expressions of a plan use structs. A use counts as whole unless it is known not to be. Owned by the thread of its database. */
+/**
+ * Finds out how the expressions of a plan use structs. A use counts as whole unless it is known not to be. Owned by the
+ * thread of its database.
+ */
 final class FieldUseFinder {
     /** The functions that do not use their first argument whole. */
     private static final List<Set<String>> KNOWN = List.of(

@@ -2,7 +2,10 @@ package dev.jangada.sql.logical;
 
 import java.util.Set;
 
-/** What is known about DuckDB's functions. A test compares the lists with its catalog, which takes too long to read for each query. */
+/**
+ * What is known about DuckDB's functions. A test compares the lists with its catalog, which takes too long to read for
+ * each query.
+ */
 final class Functions {
     static final Set<String> AGGREGATES = words("""
             any_value approx_count_distinct approx_quantile approx_top_k arbitrary arg_max arg_max_null arg_max_nulls_last

@@ -9,7 +9,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Turns grouping sets into a plain grouping: each row is repeated for each set, with nulls for the keys that the set lacks. Immutable. */
+/**
+ * Turns grouping sets into a plain grouping: each row is repeated for each set, with nulls for the keys that the set
+ * lacks. Immutable.
+ */
 final class GroupingSets {
     private final Columns columns;
     private final List<List<Integer>> sets;

@@ -1,8 +1,8 @@
 package dev.jangada.sql.logical;
 
 /**
- * Finds the values that show the order of rows without stating one, such as {@code last(x)}. It looks at the user's text, because
- * DuckDB's plans have calls of {@code first} and {@code row_number} for which any order will do.
+ * Finds the values that show the order of rows without stating one, such as {@code last(x)}. It looks at the user's
+ * text, because DuckDB's plans have calls of {@code first} and {@code row_number} for which any order will do.
  */
 final class ImplicitOrder {
     private ImplicitOrder() {}

@@ -1,6 +1,9 @@
 package dev.jangada.sql.logical;
 
-/** A kind of join. A side can be copied to all tasks only if its unmatched rows have no effect, and no row must be reported just once. */
+/**
+ * A kind of join. A side can be copied to all tasks only if its unmatched rows have no effect, and no row must be
+ * reported just once.
+ */
 public enum JoinKind {
     INNER("JOIN", true, true),
     LEFT("LEFT JOIN", false, true),

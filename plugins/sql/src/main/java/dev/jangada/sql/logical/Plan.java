@@ -10,11 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A relational operator. Each column has a name that is unique in the query, and passes through all operators that do not
- * group their input. The consumer says which columns it needs. Immutable.
+ * A relational operator. Each column has a name that is unique in the query, and passes through all operators that do
+ * not group their input. The consumer says which columns it needs. Immutable.
  */
 public sealed interface Plan {
-    /** A column that a {@link Call} can read, although its input lacks it. It increases from each row of a group or partition to the next. */
+    /**
+     * A column that a {@link Call} can read, although its input lacks it. It increases from each row of a group or
+     * partition to the next.
+     */
     Column ROW_NUMBER = new Column("__number", SqlType.BIGINT);
 
     /** Some columns of an operator, in order. A column may occur twice. */

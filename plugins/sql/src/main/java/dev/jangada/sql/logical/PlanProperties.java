@@ -27,8 +27,9 @@ public final class PlanProperties {
     }
 
     /**
-     * Returns whether one side of a join generates rows for the other. For a query such as {@code FROM t, unnest(f(x))}, DuckDB groups
-     * {@code t} by {@code x}, unnests a list for each group, and joins the elements with {@code t}.
+     * Returns whether one side of a join generates rows for the other. For a query such as {@code FROM t,
+     * unnest(f(x))}, DuckDB groups {@code t} by {@code x}, unnests a list for each group, and joins the elements with
+     * {@code t}.
      */
     public static boolean expands(Plan elements, Plan table) {
         Set<Plan> tables = expandedTables(elements);
@@ -55,8 +56,8 @@ public final class PlanProperties {
     }
 
     /**
-     * Returns an operator, and the inputs whose rows reach it through joins and unions. Each of those is visited once, because a chain of
-     * common table expressions can lead to it on exponentially many paths.
+     * Returns an operator, and the inputs whose rows reach it through joins and unions. Each of those is visited once,
+     * because a chain of common table expressions can lead to it on exponentially many paths.
      */
     private static List<Plan> operands(Plan plan) {
         List<Plan> all = new ArrayList<>(List.of(plan));

@@ -13,9 +13,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the casts that one DuckDB process may leave to its CSV reader, so that they see the text of a field. DuckDB's optimizer {@code
- * type_pushdown} does that in a block that only selects and casts the columns of a table, for each column whose uses are all the same
- * cast. DuckDB cannot export a plan that reads CSV, so we apply its rule ourselves. Owned by the thread of its database.
+ * Finds the casts that one DuckDB process may leave to its CSV reader, so that they see the text of a field. DuckDB's
+ * optimizer {@code type_pushdown} does that in a block that only selects and casts the columns of a table, for each
+ * column whose uses are all the same cast. DuckDB cannot export a plan that reads CSV, so we apply its rule ourselves.
+ * Owned by the thread of its database.
  */
 final class ReaderCasts {
     private final Columns columns;

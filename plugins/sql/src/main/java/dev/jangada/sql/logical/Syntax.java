@@ -62,7 +62,8 @@ public final class Syntax {
     }
 
     /**
-     * Checks that a user's text is one query without side effects, and returns the names of the tables that it may read, in lower case.
+     * Checks that a user's text is one query without side effects, and returns the names of the tables that it may
+     * read, in lower case.
      *
      * @param given the names of the query's tables
      * @throws FormatException if it is not
@@ -76,8 +77,10 @@ public final class Syntax {
         if (json.path("statements").size() != 1 || parsed.contains(SyntaxNode::changesData)) {
             throw new FormatException(
                     sql.matches("(?is).*\\bpivot(_wider)?\\b.*")
-                            ? "a PIVOT must list its values, or it counts as several queries: write ON column IN ('a', 'b')"
-                            : "the text must be exactly one query, and cannot change files or settings: use WITH for a view, --output for COPY, and 'jangada plan sql' for EXPLAIN");
+                            ? "a PIVOT must list its values, or it counts as several queries: write ON column"
+                                    + " IN ('a', 'b')"
+                            : "the text must be exactly one query, and cannot change files or settings: use WITH"
+                                    + " for a view, --output for COPY, and 'jangada plan sql' for EXPLAIN");
         }
         String remedy = ": give the files as a table, as in sales=PATH, and write FROM sales";
         for (SyntaxNode table : parsed.find(node -> node.is(NodeType.TABLE_FUNCTION))) {

@@ -316,7 +316,10 @@ public final class Translator {
         return new Block(columns, left.plan(), scope);
     }
 
-    /** Computes both sides of each equality before the join, with their casts: equal numbers of different types have different hashes. */
+    /**
+     * Computes both sides of each equality before the join, with their casts: equal numbers of different types have
+     * different hashes.
+     */
     private List<Plan.Key> keys(JoinKind kind, SyntaxNode condition, Block left, Block right, Set<Column> leftColumns)
             throws IOException {
         List<SyntaxNode> conjuncts = condition.conjuncts();

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  *
  * @param scans the table whose splits are the tasks; at most one
  * @param maxTasks the number of shares into which its channels can be divided
- * @param ordered whether the rows of its tasks, one task after the other, have an order that is valid for the query and the same in every run
+ * @param ordered whether the rows of its tasks, one task after the other, have an order that is valid for the query and
+ *     the same in every run
  * @param spills whether DuckDB may use the disk
  * @param actions what it does, for its name
  * @param notes sentences for {@code jangada plan}

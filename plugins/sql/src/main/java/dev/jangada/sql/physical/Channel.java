@@ -4,7 +4,8 @@ import dev.jangada.sql.duck.Column;
 import java.util.List;
 
 /**
- * Stored rows, as a fragment reads them. Each task of the writing stages has left a part, which is divided into buckets.
+ * Stored rows, as a fragment reads them. Each task of the writing stages has left a part, which is divided into
+ * buckets.
  *
  * @param view the name under which the fragment reads the rows
  * @param stages the stages whose parts follow each other

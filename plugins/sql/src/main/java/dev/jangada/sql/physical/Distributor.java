@@ -29,9 +29,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides where each operator runs. Each method returns a relation with exactly the wanted columns. Used once, by one thread. */
+/**
+ * Decides where each operator runs. Each method returns a relation with exactly the wanted columns. Used once, by one
+ * thread.
+ */
 public final class Distributor {
-    /** A guess for constants and generated rows: few, but not just one. They are measured before anything depends on it. */
+    /**
+     * A guess for constants and generated rows: few, but not just one. They are measured before anything depends on it.
+     */
     private static final Size UNKNOWN = new Size(2, 2);
 
     private final Sizing sizing;
@@ -80,7 +85,8 @@ public final class Distributor {
     }
 
     /**
-     * Places an operator. Its consumer will apply the filters, or will take only some rows; a scan can make use of that.
+     * Places an operator. Its consumer will apply the filters, or will take only some rows; a scan can make use of
+     * that.
      *
      * @param needsOrder whether the consumer's result can depend on the order of the rows
      */

@@ -148,7 +148,10 @@ final class Exchanges {
         return isInOneTask(input) || !input.keysAmong(keys).isEmpty();
     }
 
-    /** Brings rows with equal keys to the same task. If the order matters, the rows of a key keep the one that they have, or get a repeatable one. */
+    /**
+     * Brings rows with equal keys to the same task. If the order matters, the rows of a key keep the one that they
+     * have, or get a repeatable one.
+     */
     Relation group(Relation input, List<Column> keys, boolean needsOrder) {
         Relation rows = needsOrder && input.hasOrder() ? input.ordered() : input;
         if (keys.isEmpty() || isInOneTask(rows)) {

@@ -29,7 +29,10 @@ public record Fragment(Branch branch, int tasks, List<Column> columns, Exchange 
             return new Exchange(buckets, "row_number() OVER () % " + buckets, "");
         }
 
-        /** Hashes twice, because DuckDB's hash tables use the high bits of the first hash, which must not be equal within a task. */
+        /**
+         * Hashes twice, because DuckDB's hash tables use the high bits of the first hash, which must not be equal
+         * within a task.
+         */
         static Exchange byHash(List<Column> keys, int buckets) {
             return new Exchange(
                     buckets, "((hash(hash(" + list(keys, Column::sql) + ")) >> 32) * " + buckets + ") >> 32", "");

@@ -12,8 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Brings the matching rows of a join together. The side that seems smaller, the <i>build</i> side, runs first. Its measured
- * size decides whether it is copied to all tasks of the <i>probe</i> side, or whether both are hashed. Used once.
+ * Brings the matching rows of a join together. The side that seems smaller, the <i>build</i> side, runs first. Its
+ * measured size decides whether it is copied to all tasks of the <i>probe</i> side, or whether both are hashed. Used
+ * once.
  */
 final class JoinPlacement {
     /** Hashing and moving a byte of the probe side costs about as much as adding this many to a task's hash table. */

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /**
- * Says which input of a join gives the result its order. SQL leaves that order open, but users rely on it in three cases. They
- * take the first rows of a sorted subquery after a join, they do not see that a scalar subquery or {@code unnest} is a join, and they call a function
- * such as {@code last} after a lookup.
+ * Says which input of a join gives the result its order. SQL leaves that order open, but users rely on it in three
+ * cases. They take the first rows of a sorted subquery after a join, they do not see that a scalar subquery or
+ * {@code unnest} is a join, and they call a function such as {@code last} after a lookup.
  */
 enum LeadingSide {
     LEFT,
@@ -26,7 +26,10 @@ enum LeadingSide {
             (side, other) -> isExpansion(side),
             (side, other) -> isSorted(side) || isOneRow(other));
 
-    /** Chooses the side. If a value shows the order, the default is the side that an outer join preserves, or else the larger one. */
+    /**
+     * Chooses the side. If a value shows the order, the default is the side that an outer join preserves, or else the
+     * larger one.
+     */
     static LeadingSide of(Plan.Join join, boolean showsOrder) {
         JoinKind kind = join.kind();
         for (BiPredicate<Plan, Plan> leads : RULES) {

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * The rows of an operator, and where they are. Immutable.
  *
  * @param branches the queries whose results follow each other; there are several only after a union
- * @param keys the keys whose hash chooses the task of a row, each as the columns that have its value; empty if rows are anywhere
+ * @param keys the keys whose hash chooses the task of a row, each as the columns that have its value; empty if rows are
+ *     anywhere
  * @param size the measured size if the rows are stored, and otherwise an estimate that ignores filters
  * @param isStored whether the only branch does no more than read a channel
  */

@@ -26,7 +26,10 @@ public record Sizing(long memoryBytes, long broadcastBytes, int parallelism, int
     /** Hash tables and sorts take several times the size of their values. */
     private static final int MEMORY_PER_BYTE = 8;
 
-    /** Returns a number of buckets. Of any two results, the smaller divides the larger, so that tasks can read whole buckets of both. */
+    /**
+     * Returns a number of buckets. Of any two results, the smaller divides the larger, so that tasks can read whole
+     * buckets of both.
+     */
     int buckets(long bytes) {
         long wanted = Math.max(
                 1 + bytes / (memoryBytes / MEMORY_PER_BYTE), Math.min(parallelism / 2, bytes / MIN_TASK_BYTES));
@@ -46,7 +49,10 @@ public record Sizing(long memoryBytes, long broadcastBytes, int parallelism, int
         return fixedSplitBytes > 0 ? fixedSplitBytes : 1 + bytes / Math.min(MAX_SPLITS, splits);
     }
 
-    /** Returns the number of tasks that scan a table. It is 1 only if that is certain: the engine limits the files of a split. */
+    /**
+     * Returns the number of tasks that scan a table. It is 1 only if that is certain: the engine limits the files of a
+     * split.
+     */
     int splits(Table table) {
         return (int) Math.min(MAX_SPLITS, 1 + table.size().bytes() / splitBytes(table) + table.pieces() / 1_000);
     }

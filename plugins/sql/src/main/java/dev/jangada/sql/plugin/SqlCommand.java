@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 
 /** The command line of {@code jangada sql}. */
 @Command(
-        description =
-                "Run a query in the SQL dialect of DuckDB on Parquet, CSV or JSON files (experimental). Without --output, print its first rows.",
+        description = "Run a query in the SQL dialect of DuckDB on Parquet, CSV or JSON files (experimental). Without"
+                + " --output, print its first rows.",
         customSynopsis = "jangada sql [OPTIONS] (QUERY | -f FILE) NAME=PATH...",
         footer = {
             "  jangada sql 'SELECT country, sum(amount) FROM t GROUP BY ALL' t=sales.csv",
@@ -132,7 +132,8 @@ public final class SqlCommand implements JobCommand {
     public List<String> example(String input, String output) {
         return List.of(
                 name(),
-                "SELECT k, count(*) FROM t a(k) JOIN t b(k) USING (k) WHERE k IS NOT NULL GROUP BY k ORDER BY k LIMIT 9",
+                "SELECT k, count(*) FROM t a(k) JOIN t b(k) USING (k) WHERE k IS NOT NULL GROUP BY k ORDER"
+                        + " BY k LIMIT 9",
                 "t=" + input,
                 "--memory=128MiB",
                 "--reduce-tasks=2",

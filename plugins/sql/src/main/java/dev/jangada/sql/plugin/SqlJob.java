@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The job that {@code jangada sql} submits. Its arguments are {@code query}, {@code tables} with names that are separated by
- * commas, either {@code format} or {@code max-rows}, and the {@linkplain Query#options options}.
+ * The job that {@code jangada sql} submits. Its arguments are {@code query}, {@code tables} with names that are
+ * separated by commas, either {@code format} or {@code max-rows}, and the {@linkplain Query#options options}.
  */
 public final class SqlJob implements JobDefinition {
     @Override

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Lets DuckDB write each part of the output. A record has the number of rows that it adds, in eight bytes, and the next bytes of the part. */
+/**
+ * Lets DuckDB write each part of the output. A record has the number of rows that it adds, in eight bytes, and the next
+ * bytes of the part.
+ */
 public enum FileResult implements ResultSink, WriteFormat<Utf8> {
     PARQUET,
     CSV,

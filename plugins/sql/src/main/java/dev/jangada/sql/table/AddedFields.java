@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Refuses a file that has a field that its table lacks, if the query uses the whole row or struct. DuckDB's readers would drop the
- * field. Immutable.
+ * Refuses a file that has a field that its table lacks, if the query uses the whole row or struct. DuckDB's readers
+ * would drop the field. Immutable.
  */
 final class AddedFields {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -97,16 +97,19 @@ final class AddedFields {
                 check(type, field.getValue(), name + ".");
             } else if (isWhole && !table.comesFromPath(name)) {
                 throw new FormatException(
-                        "file %s has the field %s, which would be lost because %s: give the option %s.%s (--read on the command line)"
-                                .formatted(
-                                        file,
-                                        name,
-                                        isJson ? "the sampled rows lack it" : "the first file of its table lacks it",
-                                        table.name(),
-                                        isJson
-                                                ? "sample_size=-1, or choose the fields with " + table.name()
-                                                        + ".columns"
-                                                : "union_by_name=true"));
+                        "file %s has the field %s, which would be lost because %s: give the option %s.%s (--read on"
+                                + " the command line)"
+                                        .formatted(
+                                                file,
+                                                name,
+                                                isJson
+                                                        ? "the sampled rows lack it"
+                                                        : "the first file of its table lacks it",
+                                                table.name(),
+                                                isJson
+                                                        ? "sample_size=-1, or choose the fields with " + table.name()
+                                                                + ".columns"
+                                                        : "union_by_name=true"));
             }
         }
     }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Converts the values of a file to the type of a table's column, and fails if that loses a part of a value. The type comes from a
- * sample, and DuckDB's readers force later values into it: 1.5 becomes 2, and 007 becomes 7. Immutable.
+ * Converts the values of a file to the type of a table's column, and fails if that loses a part of a value. The type
+ * comes from a sample, and DuckDB's readers force later values into it: 1.5 becomes 2, and 007 becomes 7. Immutable.
  *
  * @param column the name of the column in the table
  */
@@ -72,7 +72,10 @@ record Conversion(Table table, String column) {
                 .orElse(ungrouped);
     }
 
-    /** Returns an expression that converts a column as it was read. With {@code ignore_errors}, invalid text becomes null. */
+    /**
+     * Returns an expression that converts a column as it was read. With {@code ignore_errors}, invalid text becomes
+     * null.
+     */
     String of(Column read, Column wanted) {
         if (table.undetected().contains(column)) {
             return "CASE WHEN regexp_full_match(%1$s, %2$s) THEN error(%3$s || %1$s || %4$s) ELSE %1$s END"

@@ -21,7 +21,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lets DuckDB derive columns from {@code key=value} directories, by showing it local directories with the same names. Owned by one thread. */
+/**
+ * Lets DuckDB derive columns from {@code key=value} directories, by showing it local directories with the same names.
+ * Owned by one thread.
+ */
 public final class PathColumns {
     static final Column FILE_NAME = new Column("filename", SqlType.VARCHAR);
 

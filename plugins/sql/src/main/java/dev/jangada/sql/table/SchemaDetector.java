@@ -36,7 +36,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lets DuckDB detect the schema of a table from copies of the parts that it would sample itself. Used once, by one thread. */
+/**
+ * Lets DuckDB detect the schema of a table from copies of the parts that it would sample itself. Used once, by one
+ * thread.
+ */
 public final class SchemaDetector {
     static final int MAX_LINE_BYTES = 16 << 20;
 
@@ -57,7 +60,10 @@ public final class SchemaDetector {
     /** DuckDB samples at most this many files. */
     private static final int SAMPLED_FILES = 32;
 
-    /** Only the first Parquet file decides the schema. The others are for estimates, and are spread evenly up to the last. */
+    /**
+     * Only the first Parquet file decides the schema. The others are for estimates, and are spread evenly up to the
+     * last.
+     */
     private static final int SAMPLED_FOOTERS = 8;
 
     private static final TableSplitting FORMAT = new TableSplitting(Optional.empty(), new BitSet());
@@ -74,7 +80,10 @@ public final class SchemaDetector {
     private boolean hasQuotes;
     private boolean quotesAreAssumed;
 
-    /** Whether a CSV field has a space before its opening quote. Only DuckDB takes that for a quote, and the splitter does not. */
+    /**
+     * Whether a CSV field has a space before its opening quote. Only DuckDB takes that for a quote, and the splitter
+     * does not.
+     */
     private boolean hasPaddedQuotes;
 
     /** The sample that has the JSON lines of all files after the first ones. */
@@ -113,16 +122,16 @@ public final class SchemaDetector {
                 .filter(i -> files.get(i).length() > 0)
                 .toArray();
         if (filled.length == 0) {
-            throw new FormatException(
-                    "the table " + name
-                            + " has no file with any content, so its columns are unknown: check its path, or write it as Parquet if it is a result that may be empty");
+            throw new FormatException("the table " + name
+                    + " has no file with any content, so its columns are unknown: check its path, or write"
+                    + " it as Parquet if it is a result that may be empty");
         }
         planning.open(input, filled[0], FORMAT, file -> kind = kindOf(file));
         for (ListedFile file : files) {
             if (kind == Table.Kind.PARQUET && file.length() == 0) {
-                throw new FormatException(
-                        "file " + file.name()
-                                + " is empty, so it is truncated or is still being written: restore it, or remove it from the input");
+                throw new FormatException("file " + file.name()
+                        + " is empty, so it is truncated or is still being written: restore it, or remove"
+                        + " it from the input");
             }
         }
         boolean readsAll = given.isOn(ReaderOption.UNION_BY_NAME) || given.samplesAllRows() || hidesOtherDialects();
@@ -173,7 +182,10 @@ public final class SchemaDetector {
         return fromPaths;
     }
 
-    /** Returns the names of the columns whose types are given. The option {@code types} is a struct, or a list for the first columns. */
+    /**
+     * Returns the names of the columns whose types are given. The option {@code types} is a struct, or a list for the
+     * first columns.
+     */
     private List<String> declared(List<Column> stored) throws IOException {
         Stream<String> names = stored.stream().map(Column::name);
         String types = given.reader().value(ReaderOption.TYPES).orElse(null);
@@ -194,8 +206,9 @@ public final class SchemaDetector {
     }
 
     /**
-     * Returns the names of the CSV columns that are text although no file on its own has text in them. DuckDB chooses text if the first
-     * rows of a long file have no value. It also merges the types of files by position, even if their headers have another order.
+     * Returns the names of the CSV columns that are text although no file on its own has text in them. DuckDB chooses
+     * text if the first rows of a long file have no value. It also merges the types of files by position, even if their
+     * headers have another order.
      */
     private List<String> undetected(List<Column> stored, List<String> declared) throws IOException {
         if (given.isOn(ReaderOption.ALL_VARCHAR)) {
@@ -209,10 +222,10 @@ public final class SchemaDetector {
         long rows = Math.max(1, given.sampledRows() - 1); // DuckDB's sample includes the header.
         String limit = given.samplesAllRows() ? "" : " LIMIT " + rows;
         for (int i = 0; i < samples.size() && !left.isEmpty(); i++) {
-            duck.rows(
-                            "SELECT name FROM (SELECT bool_or(typeof(COLUMNS(*)) = 'VARCHAR' AND COLUMNS(*) IS NOT NULL) FROM (FROM "
-                                    + Table.reader(kind, List.of(samples.get(i)), lenient) + limit
-                                    + ")) UNPIVOT (has_text FOR name IN (*)) WHERE has_text")
+            duck.rows("SELECT name FROM (SELECT bool_or(typeof(COLUMNS(*)) = 'VARCHAR' AND COLUMNS(*) IS NOT"
+                            + " NULL) FROM (FROM "
+                            + Table.reader(kind, List.of(samples.get(i)), lenient) + limit
+                            + ")) UNPIVOT (has_text FOR name IN (*)) WHERE has_text")
                     .forEach(row -> left.removeIf(row.get(0)::equalsIgnoreCase));
         }
         return List.copyOf(left);
@@ -285,7 +298,10 @@ public final class SchemaDetector {
         }
     }
 
-    /** Returns the local file for a sample. DuckDB holds a large buffer for each JSON file, so their number must have a bound. */
+    /**
+     * Returns the local file for a sample. DuckDB holds a large buffer for each JSON file, so their number must have a
+     * bound.
+     */
     private Path newSample(InputRange file) throws IOException {
         if (kind != Table.Kind.JSON || samples.size() < SAMPLED_FILES || !JsonFormat.hasLines(file)) {
             samples.add(duck.newFile(file.fileName()));
@@ -298,7 +314,10 @@ public final class SchemaDetector {
         return merged;
     }
 
-    /** Copies the first lines, and returns their number. Line breaks in CSV quotes do not count, up to a limit that a stray quote needs. */
+    /**
+     * Copies the first lines, and returns their number. Line breaks in CSV quotes do not count, up to a limit that a
+     * stray quote needs.
+     */
     private long copyLines(InputStream in, OutputStream out, long wanted) throws IOException {
         byte[] buffer = new byte[64 << 10];
         long lines = 0;
@@ -463,13 +482,19 @@ public final class SchemaDetector {
         return Table.reader(kind, samples, fixed);
     }
 
-    /** Hashes the text of the sampled rows, because an empty list or map has the hash of null. DuckDB reads 2,048 rows at once. */
+    /**
+     * Hashes the text of the sampled rows, because an empty list or map has the hash of null. DuckDB reads 2,048 rows
+     * at once.
+     */
     private String digest(String reader) throws IOException {
         return duck.value("SELECT sum(hash(CAST(row(*COLUMNS(*)) AS VARCHAR))) FROM (FROM " + reader + " LIMIT "
                 + (TableOptions.DEFAULT_SAMPLED_ROWS - 2_048) + ")");
     }
 
-    /** Beside a key id, DuckDB calls the key ID by the name ID_1. The tasks would find no such key, and would return nulls. */
+    /**
+     * Beside a key id, DuckDB calls the key ID by the name ID_1. The tasks would find no such key, and would return
+     * nulls.
+     */
     private void refuseRenamedKeys(List<Column> stored) throws IOException {
         List<Column> suspects = stored.stream()
                 .filter(column -> stored.stream()
@@ -488,12 +513,15 @@ public final class SchemaDetector {
         }
     }
 
-    /** Estimates the distinct values of integer columns from the sampled footers. They guide only the order of joins. */
+    /**
+     * Estimates the distinct values of integer columns from the sampled footers. They guide only the order of joins.
+     */
     public Map<String, Long> distinctValues(Table table) throws IOException {
         Map<String, Long> distinct = new TreeMap<>();
         if (kind == Table.Kind.PARQUET) {
             duck.rows("SELECT path_in_schema, least(" + table.size().rows()
-                            + ", 1 + max(TRY_CAST(stats_max_value AS HUGEINT)) - min(TRY_CAST(stats_min_value AS HUGEINT)))"
+                            + ", 1 + max(TRY_CAST(stats_max_value AS HUGEINT)) - min(TRY_CAST(stats_min_value"
+                            + " AS HUGEINT)))"
                             + " FROM parquet_metadata([" + list(samples, file -> literal(file))
                             + "]) WHERE type LIKE 'INT%' GROUP BY ALL")
                     .forEach(row -> distinct.put(row.get(0), Math.max(1, Long.parseLong(row.get(1)))));

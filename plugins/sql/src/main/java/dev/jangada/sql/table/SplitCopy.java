@@ -32,7 +32,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Copies the ranges of a task's split to local files, and presents them to DuckDB as one table. Owned by the task's thread. */
+/**
+ * Copies the ranges of a task's split to local files, and presents them to DuckDB as one table. Owned by the task's
+ * thread.
+ */
 public final class SplitCopy {
     private final Duck duck;
     private final TableAccess scan;
@@ -91,19 +94,26 @@ public final class SplitCopy {
         }
     }
 
-    /** DuckDB takes quotes for text if its sample had none. They enclose fields here only if that reading fails or gives the same rows. */
+    /**
+     * DuckDB takes quotes for text if its sample had none. They enclose fields here only if that reading fails or gives
+     * the same rows.
+     */
     private void refuseAmbiguousQuotes(Copy copy) throws IOException {
         ReaderOptions unquoted =
                 table.options().withText(ReaderOption.QUOTE, "").withText(ReaderOption.ESCAPE, "");
         Optional<List<String>> asText = digest(copy, unquoted);
         if (asText.isPresent() && !asText.equals(digest(copy, table.options()))) {
             throw new FormatException(
-                    "file %1$s has double quotes, but the first rows of its table have none: give the option %2$s.quote='\"' if they enclose fields, or %2$s.quote='' if they are text (--read on the command line)"
-                            .formatted(copy.original(), table.name()));
+                    "file %1$s has double quotes, but the first rows of its table have none: give the option"
+                            + " %2$s.quote='\"' if they enclose fields, or %2$s.quote='' if they are text (--read on the command line)"
+                                    .formatted(copy.original(), table.name()));
         }
     }
 
-    /** Hashes the values that the query reads from a CSV file. Returns empty if the file is invalid in the given dialect. */
+    /**
+     * Hashes the values that the query reads from a CSV file. Returns empty if the file is invalid in the given
+     * dialect.
+     */
     private Optional<List<String>> digest(Copy copy, ReaderOptions dialect) throws IOException {
         return unlessInvalid("SELECT sum(hash(1, *COLUMNS(*))) FROM (" + query(List.of(copy), false, dialect) + ")");
     }
@@ -154,7 +164,9 @@ public final class SplitCopy {
         return lines + (last == '\n' ? 0 : 1);
     }
 
-    /** Returns the first line of a file with a character for each byte, and with a line feed, so that it is never empty. */
+    /**
+     * Returns the first line of a file with a character for each byte, and with a line feed, so that it is never empty.
+     */
     static String firstLine(Path file) throws IOException {
         StringBuilder line = new StringBuilder();
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
@@ -218,7 +230,10 @@ public final class SplitCopy {
         }
     }
 
-    /** Returns the table's columns that a Parquet file must have, each with the file's type if a conversion could round it. */
+    /**
+     * Returns the table's columns that a Parquet file must have, each with the file's type if a conversion could round
+     * it.
+     */
     private List<Column> matched(List<Column> own) {
         List<Column> columns = new ArrayList<>();
         for (Column column : table.stored()) {
@@ -275,7 +290,9 @@ public final class SplitCopy {
         return runs.isEmpty() ? Column.noRows(scan.columns().values()) : SqlText.orderedUnion(runs);
     }
 
-    /** Only the reader can drop a bad row. With {@code ignore_errors}, our own conversion is therefore a separate pass. */
+    /**
+     * Only the reader can drop a bad row. With {@code ignore_errors}, our own conversion is therefore a separate pass.
+     */
     private String checkedQuery(List<Copy> alike) throws IOException {
         refuseAmbiguousCasts(alike);
         String checked = query(alike, table.kind() != Table.Kind.PARQUET);
@@ -287,8 +304,9 @@ public final class SplitCopy {
     }
 
     /**
-     * Refuses a cast that gives another result for the text of a field than for its value. Neither is always the one that is meant.
-     * A double loses the digits of a long decimal, and the text 13/02/20 becomes a timestamp in the year 13.
+     * Refuses a cast that gives another result for the text of a field than for its value. Neither is always the one
+     * that is meant. A double loses the digits of a long decimal, and the text 13/02/20 becomes a timestamp in the
+     * year 13.
      */
     private void refuseAmbiguousCasts(List<Copy> alike) throws IOException {
         List<Column> detected = alike.get(0).columns();
@@ -311,18 +329,22 @@ public final class SplitCopy {
             if (!ofValues.get().get(i).equals(ofText.orElseThrow().get(i))) {
                 Column column = detected.get(changed[i]);
                 throw new FormatException(
-                        "the cast of the column %1$s to %2$s gives another result for the text of a field than for its %3$s value: give the option %4$s.types={%5$s: 'VARCHAR'} to cast the text, or {%5$s: '%3$s'} to cast the value (--read on the command line)"
-                                .formatted(
-                                        column.sql(),
-                                        retyped.get(changed[i]).type(),
-                                        column.type(),
-                                        table.name(),
-                                        literal(column.name())));
+                        "the cast of the column %1$s to %2$s gives another result for the text of a field than for"
+                                + " its %3$s value: give the option %4$s.types={%5$s: 'VARCHAR'} to cast the text, or {%5$s: '%3$s'} to cast the value (--read on the command line)"
+                                        .formatted(
+                                                column.sql(),
+                                                retyped.get(changed[i]).type(),
+                                                column.type(),
+                                                table.name(),
+                                                literal(column.name())));
             }
         }
     }
 
-    /** Returns a column as DuckDB's reader would deliver it to a cast. Text, declared types and integers as numbers need no check. */
+    /**
+     * Returns a column as DuckDB's reader would deliver it to a cast. Text, declared types and integers as numbers need
+     * no check.
+     */
     private Column withTypeOfCast(Column column) {
         boolean isCertain = column.type().is(TypeKind.VARCHAR)
                 || table.declared().contains(column.name())

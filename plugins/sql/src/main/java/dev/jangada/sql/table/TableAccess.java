@@ -10,8 +10,10 @@ import java.util.Map;
  * @param columns the fragment's columns, by their names in the table
  * @param pathFilters conditions on the columns that come from paths
  * @param maxRows the number of rows after which a task may stop
- * @param casts the columns that one DuckDB process would convert from the text of a CSV field, each with the type of its cast
- * @param wholeStructs the structs that the query uses whole, each as the names of its fields. The stored columns count as a struct.
+ * @param casts the columns that one DuckDB process would convert from the text of a CSV field, each with the type of
+ *     its cast
+ * @param wholeStructs the structs that the query uses whole, each as the names of its fields. The stored columns count
+ *     as a struct.
  */
 public record TableAccess(
         Table table,

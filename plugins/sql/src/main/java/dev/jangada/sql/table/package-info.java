@@ -1,4 +1,7 @@
-/** Finds the schemas of tables, and copies their splits to local files. DuckDB parses these copies, and never sees the storage. */
+/**
+ * Finds the schemas of tables, and copies their splits to local files. DuckDB parses these copies, and never sees the
+ * storage.
+ */
 @NullMarked
 package dev.jangada.sql.table;
 

@@ -25,7 +25,8 @@ final class HadoopClassLoader extends URLClassLoader {
 
     private static final String REMEDY =
             "; set HADOOP_HOME to an installation of Hadoop 3 (its share/hadoop/client has the"
-                    + " jars), or HADOOP_CLASSPATH to the output of \"hadoop classpath\", for this process and for all workers.";
+                    + " jars), or HADOOP_CLASSPATH to the output of \"hadoop classpath\", for this process and for"
+                    + " all workers.";
 
     static {
         registerAsParallelCapable();
@@ -77,7 +78,8 @@ final class HadoopClassLoader extends URLClassLoader {
         } catch (IllegalArgumentException e) {
             throw StorageException.permanent(
                     "Cannot use the path " + displayAs + ": " + e.getMessage()
-                            + "; write hdfs://HOST:PORT/DIRECTORY, or hdfs:///DIRECTORY for the file system in core-site.xml.",
+                            + "; write hdfs://HOST:PORT/DIRECTORY, or hdfs:///DIRECTORY for the file system in"
+                            + " core-site.xml.",
                     e);
         }
     }

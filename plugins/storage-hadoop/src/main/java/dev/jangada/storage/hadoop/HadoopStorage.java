@@ -33,7 +33,8 @@ final class HadoopStorage extends ForwardingStorage {
     public OutputArea output(String outputPath, JobIdentity job) throws StorageException {
         if (!isHdfs(outputPath)) {
             throw StorageException.permanent("Cannot write " + outputPath
-                    + ": hdfs: is the only Hadoop file system that can publish atomically; write there, or to a path that all"
+                    + ": hdfs: is the only Hadoop file system that can publish atomically; write there, or to a"
+                    + " path that all"
                     + " workers share.");
         }
         return files.output(outputPath, job);

@@ -88,7 +88,10 @@ final class ListingConsistencyCheck {
         return outputs;
     }
 
-    /** Returns the directories that may be a part's output, the nearest first. Below it are a name and {@code key=value} levels. */
+    /**
+     * Returns the directories that may be a part's output, the nearest first. Below it are a name and {@code key=value}
+     * levels.
+     */
     private static List<String> possibleOutputs(String part) {
         List<String> directories = new ArrayList<>(List.of(parent(part)));
         boolean isPartition = true;

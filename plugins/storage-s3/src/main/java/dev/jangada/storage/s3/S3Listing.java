@@ -138,7 +138,8 @@ final class S3Listing {
         }
         throw StorageException.temporary(
                 "The input " + displayAs
-                        + " holds an output whose parts do not match its manifest: wait until no job is replacing it, or check it with"
+                        + " holds an output whose parts do not match its manifest: wait until no job is replacing"
+                        + " it, or check it with"
                         + " jangada output verify.",
                 null);
     }

@@ -22,7 +22,8 @@ public final class S3Provider implements StorageProvider {
 
     /** The variables that neither hold nor locate credentials. */
     private static final Pattern PUBLIC_SETTING = Pattern.compile(
-            "AWS_((DEFAULT_)?REGION|ENDPOINT_URL.*|CA_BUNDLE|USE_.*|EC2_METADATA_.*|MAX_ATTEMPTS|RETRY_MODE|.*_CHECKSUM_.*)");
+            "AWS_((DEFAULT_)?REGION|ENDPOINT_URL.*|CA_BUNDLE|USE_.*|EC2_METADATA_.*|MAX_ATTEMPTS|RETRY_MODE|"
+                    + ".*_CHECKSUM_.*)");
 
     private @Nullable S3Storage storage;
     private volatile @Nullable CredentialServer credentials;

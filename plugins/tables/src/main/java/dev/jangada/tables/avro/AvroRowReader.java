@@ -20,7 +20,10 @@ import java.util.stream.IntStream;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the records in the blocks of a range. Fields that the record class does not have are skipped. Owned by one thread. */
+/**
+ * Reads the records in the blocks of a range. Fields that the record class does not have are skipped. Owned by one
+ * thread.
+ */
 final class AvroRowReader extends RowReader {
 
     private final Scan scan;

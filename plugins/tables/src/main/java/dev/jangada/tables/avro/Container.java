@@ -21,8 +21,8 @@ import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the header of an Avro file, and the blocks of one range. Every block follows a marker, and belongs to the range in
- * which that marker starts. Owned by one thread.
+ * Reads the header of an Avro file, and the blocks of one range. Every block follows a marker, and belongs to the range
+ * in which that marker starts. Owned by one thread.
  */
 final class Container {
 

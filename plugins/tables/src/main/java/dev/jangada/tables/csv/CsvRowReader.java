@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the rows of a CSV file that start in a range. Each task reads the header too. Owned by one thread.
  *
- * <p>Most rows are converted in {@linkplain RowBatch batches}, one column after the other. Unusual and bad rows are split and
- * converted one at a time.
+ * <p>Most rows are converted in {@linkplain RowBatch batches}, one column after the other. Unusual and bad rows are
+ * split and converted one at a time.
  */
 final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
 
@@ -101,7 +101,9 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
             throw dialect.columns().isEmpty()
                     ? new FormatException(
                             e.getMessage() + ". For another separator, call separator(...);"
-                                    + " for a file without a header, call columns(...); for lines before the header, call skipLines(...)." + " On the command line, these are --separator, --columns and --skip-lines",
+                                    + " for a file without a header, call columns(...); for lines before the"
+                                    + " header, call skipLines(...)."
+                                    + " On the command line, these are --separator, --columns and --skip-lines",
                             e)
                     : e;
         }
@@ -142,7 +144,8 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                 // The rows after it would have their values in the wrong columns, so rejecting this row is not enough.
                 throw new FormatException("file " + scanner.fileName() + " has a second header with another order of"
                         + " columns at byte offset " + offset() + ": read the original files instead of their"
-                        + " concatenation, or call keepRepeatedHeaders() or add --repeated-headers keep if this is a row");
+                        + " concatenation, or call keepRepeatedHeaders() or add --repeated-headers keep if"
+                        + " this is a row");
             } else if (!skipsRepeats) {
                 reject(new RowProblem(
                         RowProblem.Kind.REPEATED_HEADER,

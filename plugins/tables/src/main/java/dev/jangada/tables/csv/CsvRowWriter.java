@@ -14,7 +14,10 @@ import java.io.OutputStream;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a header and then one line for each record. A missing value is an empty field, and an empty text is {@code ""}. */
+/**
+ * Writes a header and then one line for each record. A missing value is an empty field, and an empty text is
+ * {@code ""}.
+ */
 public final class CsvRowWriter implements RowWriter {
 
     private final Shape.Struct shape;

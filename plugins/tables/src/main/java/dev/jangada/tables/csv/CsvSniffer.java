@@ -98,7 +98,8 @@ public final class CsvSniffer {
             if (possible.size() == 1) {
                 return Charset.forName(possible.get(0));
             }
-            throw new FormatException("file " + head.fileName() + " is not UTF-8: name its encoding with charset(...) or --charset."
+            throw new FormatException("file " + head.fileName() + " is not UTF-8: name its encoding with"
+                    + " charset(...) or --charset."
                     + " It may be " + possible.stream().map(name -> name + ", ").collect(Collectors.joining())
                     + "windows-1251 or windows-1252");
         }
@@ -266,7 +267,9 @@ public final class CsvSniffer {
         return endsWithHeader ? first - 1 : first;
     }
 
-    /** R writes no name for its first column, and some programs end only the header or only the rows with a separator. */
+    /**
+     * R writes no name for its first column, and some programs end only the header or only the rows with a separator.
+     */
     private CsvDialect withRepairedHeader(CsvDialect dialect, Line header, List<List<String>> rows) {
         List<String> names = new ArrayList<>(header.fields);
         int width = rows.get(0).size();

@@ -58,7 +58,10 @@ final class Header {
         return new Header(isChecked ? fields : List.of(), unique(fields));
     }
 
-    /** Names an empty field by its position, and numbers all fields that are equal, so that none passes for the only one. */
+    /**
+     * Names an empty field by its position, and numbers all fields that are equal, so that none passes for the only
+     * one.
+     */
     static List<String> unique(List<String> fields) {
         Set<String> taken = new HashSet<>();
         Set<String> repeated = new HashSet<>();

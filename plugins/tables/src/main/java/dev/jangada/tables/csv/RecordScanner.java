@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * first line ends with one alone. A quote starts a quoted field only at the
  * beginning of a field. After a syntax error, the record ends at the next line feed. Owned by one thread.
  *
- * <p>To start in the middle of a file, {@link #seek} scans from an earlier byte in every state that a reader of the whole
- * file could be in there. A scan is dropped when it meets a record that such a reader would fail on. If the remaining scans
- * agree on the first record of the range, that record is the true one. Otherwise the search starts further back, at worst
- * at the start of the file. The result is therefore never a guess.
+ * <p>To start in the middle of a file, {@link #seek} scans from an earlier byte in every state that a reader of the
+ * whole file could be in there. A scan is dropped when it meets a record that such a reader would fail on. If the
+ * remaining scans agree on the first record of the range, that record is the true one. Otherwise the search starts
+ * further back, at worst at the start of the file. The result is therefore never a guess.
  */
 final class RecordScanner {
 
@@ -155,7 +155,9 @@ final class RecordScanner {
         }
     }
 
-    /** Scans from the start of the window in several states. Returns whether all agree, with the window at that record. */
+    /**
+     * Scans from the start of the window in several states. Returns whether all agree, with the window at that record.
+     */
     private boolean agreeOnRecord(long offset, List<State> states) throws IOException {
         NavigableSet<Long> starts = new TreeSet<>();
         int problem = 0;
@@ -186,7 +188,10 @@ final class RecordScanner {
         return earlierProblem;
     }
 
-    /** Returns the distance from the start of the window to the end of a record, or {@link #TOO_LONG} or {@link #UNCLOSED}. */
+    /**
+     * Returns the distance from the start of the window to the end of a record, or {@link #TOO_LONG} or
+     * {@link #UNCLOSED}.
+     */
     private int scan(State initial) throws IOException {
         syntaxError = null;
         State state = initial == State.FIELD_START && isComment() ? State.SKIPPING : initial;
@@ -242,11 +247,12 @@ final class RecordScanner {
                 }
                 yield next == dialect.separator()
                         ? State.FIELD_START
-                        : error(
-                                "there is text after a closing quote"
-                                        + (dialect.hasBackslashEscapes()
-                                                ? ""
-                                                : " (if Spark wrote the file, call backslashEscapes() or add --backslash-escapes;" + " if fields are never quoted, call noQuotes() or add --no-quotes)"));
+                        : error("there is text after a closing quote"
+                                + (dialect.hasBackslashEscapes()
+                                        ? ""
+                                        : " (if Spark wrote the file, call backslashEscapes() or add"
+                                                + " --backslash-escapes;"
+                                                + " if fields are never quoted, call noQuotes() or add --no-quotes)"));
             }
             case RETURN ->
                 error("there is a carriage return without a line feed (convert the line breaks, or quote the field)");

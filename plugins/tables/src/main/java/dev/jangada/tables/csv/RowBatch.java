@@ -87,7 +87,10 @@ final class RowBatch {
         }
     }
 
-    /** Adds the row that ends with a line feed, if it has the right number of fields and is neither too long nor a comment. */
+    /**
+     * Adds the row that ends with a line feed, if it has the right number of fields and is neither too long nor a
+     * comment.
+     */
     private boolean addRow(int count, int lineFeed) {
         if (count != 1 + (rows + 1) * columns
                 || lineFeed - ends[rows * columns] > maxRecordBytes

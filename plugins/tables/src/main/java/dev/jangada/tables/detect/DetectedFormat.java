@@ -58,7 +58,8 @@ public record DetectedFormat(CsvDialect csv) implements FileFormat {
     private FileFormat require(InputRange file) throws IOException {
         return detect(file)
                 .orElseThrow(() -> new FormatException("file " + file.fileName() + " is neither Parquet nor Avro,"
-                        + " and its name does not end with .csv, .tsv, .json, .jsonl or .ndjson: remove it from the input, or name"
+                        + " and its name does not end with .csv, .tsv, .json, .jsonl or .ndjson: remove it from the"
+                        + " input, or name"
                         + " its format (on the command line, with --format)"));
     }
 

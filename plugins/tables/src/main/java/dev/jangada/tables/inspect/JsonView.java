@@ -28,8 +28,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads each row of any supported file as one line of JSON, with the values of its {@code key=value} directories. A line of
- * a plain text file becomes an object with the member {@code line}.
+ * Reads each row of any supported file as one line of JSON, with the values of its {@code key=value} directories. A
+ * line of a plain text file becomes an object with the member {@code line}.
  *
  * @param formats recognizes the format of a file
  * @param given the format that the user has named instead

@@ -35,9 +35,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Examines the files of a table, and suggests a record class and the format that reads it. Either the two read all examined
- * rows without loss, or a comment says what they leave out. Types come from the schema of a file if it has one, and otherwise
- * from its values. Owned by one thread.
+ * Examines the files of a table, and suggests a record class and the format that reads it. Either the two read all
+ * examined rows without loss, or a comment says what they leave out. Types come from the schema of a file if it has
+ * one, and otherwise from its values. Owned by one thread.
  */
 public final class TableSurvey {
 

@@ -141,7 +141,10 @@ final class TextSurvey {
         return true;
     }
 
-    /** Returns the type, and describes doubts in {@code notes}. Texts that {@code areStrings} in JSON stay strings or times. */
+    /**
+     * Returns the type, and describes doubts in {@code notes}. Texts that {@code areStrings} in JSON stay strings or
+     * times.
+     */
     Shape.Scalar shape(boolean areStrings, String column, List<String> notes) {
         String name = TextValues.quote(column);
         int digits = wholeDigits + scale;

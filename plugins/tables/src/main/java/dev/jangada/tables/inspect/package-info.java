@@ -1,4 +1,7 @@
-/** Reads files without a record class, for the commands {@code jangada cat} and {@code jangada schema}. Not a public API. */
+/**
+ * Reads files without a record class, for the commands {@code jangada cat} and {@code jangada schema}. Not a public
+ * API.
+ */
 @NullMarked
 package dev.jangada.tables.inspect;
 

@@ -14,9 +14,9 @@ import java.io.IOException;
 import java.util.regex.Pattern;
 
 /**
- * Reads the text of each row of a JSON file that does not have one object on each line. The rows are the objects at the top
- * level and the elements of the arrays there. If an array does not start with an object, each element {@code X} becomes the
- * row <code>{"value":X}</code>. Only one row is in memory at a time. Owned by one thread.
+ * Reads the text of each row of a JSON file that does not have one object on each line. The rows are the objects at the
+ * top level and the elements of the arrays there. If an array does not start with an object, each element {@code X}
+ * becomes the row <code>{"value":X}</code>. Only one row is in memory at a time. Owned by one thread.
  */
 final class JsonDocument implements ReadFormat.Reader<Utf8> {
 
@@ -41,8 +41,9 @@ final class JsonDocument implements ReadFormat.Reader<Utf8> {
     }
 
     /**
-     * Returns whether a file is such a document. That is so if its head is valid JSON with another layout than one object
-     * on each line. A damaged file is taken for lines unless its start rules that out, because a bad line spoils no other.
+     * Returns whether a file is such a document. That is so if its head is valid JSON with another layout than one
+     * object on each line. A damaged file is taken for lines unless its start rules that out, because a bad line spoils
+     * no other.
      */
     static boolean startsIn(InputWindow window) throws IOException {
         boolean isCut = window.require(HEAD_BYTES + 1);

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the rows of a range as JSON objects. Members that the record does not have are skipped. Owned by one thread.
  *
- * <p>A {@link JsonScanner} finds the members of a row, and their values are converted in place. Jackson checks a row that
- * the scanner does not accept, so it reports all syntax errors.
+ * <p>A {@link JsonScanner} finds the members of a row, and their values are converted in place. Jackson checks a row
+ * that the scanner does not accept, so it reports all syntax errors.
  */
 final class JsonRowReader extends RowReader {
 
@@ -231,7 +231,10 @@ final class JsonRowReader extends RowReader {
         return Collections.unmodifiableMap(entries);
     }
 
-    /** A member name and the index of its field. Most files list the members in the same order, so one predicts the next. */
+    /**
+     * A member name and the index of its field. Most files list the members in the same order, so one predicts the
+     * next.
+     */
     private static final class Member {
 
         private final String name;
@@ -262,7 +265,10 @@ final class JsonRowReader extends RowReader {
         /** The number of members of the current object that set each field. */
         private final int[] occurrences;
 
-        /** The first two such members for each field, in their order, and the ranges of their values. A second has no range. */
+        /**
+         * The first two such members for each field, in their order, and the ranges of their values. A second has no
+         * range.
+         */
         private final Member[] found;
 
         private final int[] ranges;

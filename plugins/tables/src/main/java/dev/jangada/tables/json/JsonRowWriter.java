@@ -38,8 +38,8 @@ public final class JsonRowWriter implements RowWriter {
     }
 
     /**
-     * Makes {@link JsonRowWriter#write} keep the types that JSON lacks. Such a value becomes an object with one member, whose name
-     * is a zero character and the name of the type.
+     * Makes {@link JsonRowWriter#write} keep the types that JSON lacks. Such a value becomes an object with one member,
+     * whose name is a zero character and the name of the type.
      */
     public static final class Typed extends JsonGeneratorDelegate {
         public Typed(JsonGenerator out) {

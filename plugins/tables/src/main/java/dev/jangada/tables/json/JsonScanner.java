@@ -8,10 +8,12 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * Skips the parts of a JSON text in place, and checks their syntax. It accepts only what Jackson accepts. Owned by one thread.
+ * Skips the parts of a JSON text in place, and checks their syntax. It accepts only what Jackson accepts. Owned by one
+ * thread.
  *
- * <p>A method takes the index at which a part starts, and returns the index after it. If the part is invalid or unusual, it
- * returns an index beyond the end of the text. So does any call with such an index, so a caller checks only the last result.
+ * <p>A method takes the index at which a part starts, and returns the index after it. If the part is invalid or
+ * unusual, it returns an index beyond the end of the text. So does any call with such an index, so a caller checks only
+ * the last result.
  */
 final class JsonScanner {
     /** These limits are within Jackson's limits on nesting, on numbers and on names. */

@@ -20,7 +20,9 @@ import org.apache.commons.compress.compressors.lz4.BlockLZ4CompressorInputStream
 import org.tukaani.xz.XZInputStream;
 import org.xerial.snappy.Snappy;
 
-/** The compression methods of Parquet pages and Avro blocks. No claimed size is allocated before it has been checked. */
+/**
+ * The compression methods of Parquet pages and Avro blocks. No claimed size is allocated before it has been checked.
+ */
 public enum BlockCodec {
     NONE,
     SNAPPY,

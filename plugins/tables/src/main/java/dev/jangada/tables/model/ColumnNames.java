@@ -21,7 +21,10 @@ public final class ColumnNames {
         return name.replace("_", "").replace("-", "").replace(" ", "").toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the indexes of the columns that have exactly this name, or else of those whose normalized names are equal. */
+    /**
+     * Returns the indexes of the columns that have exactly this name, or else of those whose normalized names are
+     * equal.
+     */
     public static List<Integer> matches(String name, List<String> columns) {
         List<Integer> exact = IntStream.range(0, columns.size())
                 .filter(i -> columns.get(i).equals(name))

@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds out how an input spells the columns of a record, by noting the names that readers ask about. It reads the headers or
- * the first rows of a few files. In JSON, it reads on until it has seen the member of each {@code Optional}, because a
- * misspelled one would be empty in all rows. Owned by one thread.
+ * Finds out how an input spells the columns of a record, by noting the names that readers ask about. It reads the
+ * headers or the first rows of a few files. In JSON, it reads on until it has seen the member of each {@code Optional},
+ * because a misspelled one would be empty in all rows. Owned by one thread.
  */
 public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
 
@@ -175,11 +175,11 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
             String column = PrintableText.quoted(entry.getKey());
             if (isLacking(each) && members.containsKey(each.path()) && !isDamaged) {
                 boolean isAll = bytes < MAX_BYTES && opened < MAX_FILES;
-                throw new FormatException(
-                        "no row" + (isAll ? "" : " in the first GiB or the first 1,000 files")
-                                + " of the input has the member " + column + "; the nearest names are "
-                                + nearest(each.field().column(), members.getOrDefault(each.path(), Set.of()))
-                                + ": rename the component, or name its member with @Column. If all rows may lack it, call allowMissingColumns()");
+                throw new FormatException("no row" + (isAll ? "" : " in the first GiB or the first 1,000 files")
+                        + " of the input has the member " + column + "; the nearest names are "
+                        + nearest(each.field().column(), members.getOrDefault(each.path(), Set.of()))
+                        + ": rename the component, or name its member with @Column. If all rows may lack"
+                        + " it, call allowMissingColumns()");
             } else if (each.names().isEmpty()) {
                 notes.add(UNSEEN + entry.getKey());
             } else if (!each.names().contains(each.field().column())) {

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Converts the typed values of a file into the classes of a record, if nothing is lost. A value that cannot be converted
- * causes an {@link IllegalArgumentException} whose message has no subject, as in "is not a whole number".
+ * Converts the typed values of a file into the classes of a record, if nothing is lost. A value that cannot be
+ * converted causes an {@link IllegalArgumentException} whose message has no subject, as in "is not a whole number".
  */
 public final class Conversions {
 
@@ -46,8 +46,8 @@ public final class Conversions {
     }
 
     /**
-     * Returns the conversion of stored values, or empty if no value of that kind can be converted. A stored {@code STRING}
-     * or {@code JSON} is passed as the array of its bytes, which the result may keep.
+     * Returns the conversion of stored values, or empty if no value of that kind can be converted. A stored
+     * {@code STRING} or {@code JSON} is passed as the array of its bytes, which the result may keep.
      */
     public static Optional<UnaryOperator<Object>> between(
             Primitive stored, Shape.Scalar target, Optional<ZoneId> zone) {

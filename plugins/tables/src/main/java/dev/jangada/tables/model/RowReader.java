@@ -21,7 +21,10 @@ public abstract class RowReader implements Closeable {
 
     private @Nullable RowProblem problem;
 
-    /** The record of the current row, if the reader has created it instead of setting the values. It satisfies the filters. */
+    /**
+     * The record of the current row, if the reader has created it instead of setting the values. It satisfies the
+     * filters.
+     */
     protected @Nullable Object record;
 
     /** The number of rows that the reader has left out because they fail a filter. */
@@ -38,7 +41,10 @@ public abstract class RowReader implements Closeable {
     /** Reads the fields that {@link #next} has left out because they {@linkplain Scan#isLate are late}. */
     public void readLateFields(Object[] values) throws IOException {}
 
-    /** Returns whether the filters may exclude the current row despite its problem. Its bad fields must be {@link #INVALID}. */
+    /**
+     * Returns whether the filters may exclude the current row despite its problem. Its bad fields must be
+     * {@link #INVALID}.
+     */
     public boolean isWellFormed() {
         return false;
     }

@@ -12,9 +12,9 @@ import java.util.function.Function;
 /**
  * Describes the values that a reader creates or a writer receives. Shapes are immutable.
  *
- * <p>A shape is a {@link Schema} bound to Java classes and to the columns of a table. It adds constructors, accessors, enum
- * constants, column names and the sizes of decimals. A schema must not have these, because data sets store it and compare
- * it by its text.
+ * <p>A shape is a {@link Schema} bound to Java classes and to the columns of a table. It adds constructors, accessors,
+ * enum constants, column names and the sizes of decimals. A schema must not have these, because data sets store it and
+ * compare it by its text.
  */
 public sealed interface Shape {
 

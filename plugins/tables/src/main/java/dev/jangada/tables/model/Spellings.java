@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Matches fields with the names in a file, by the notes that a {@link ColumnSurvey} has made for the whole input. What a
- * field reads therefore does not depend on the row, or on how the input is split. This class is immutable. In all methods,
- * {@code path} is the name of the enclosing column.
+ * Matches fields with the names in a file, by the notes that a {@link ColumnSurvey} has made for the whole input. What
+ * a field reads therefore does not depend on the row, or on how the input is split. This class is immutable. In all
+ * methods, {@code path} is the name of the enclosing column.
  */
 public sealed class Spellings permits ColumnSurvey {
 

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the rows of a range into records. It adds the values from directories, applies the filters and handles bad rows.
- * Owned by one thread.
+ * Turns the rows of a range into records. It adds the values from directories, applies the filters and handles bad
+ * rows. Owned by one thread.
  *
  * @param <T> the class of the results
  */

@@ -37,8 +37,8 @@ public final class TextValues {
     private TextValues() {}
 
     /**
-     * Returns a function that parses text, which it does not retain, as a value of a shape. It uses the parser of {@code
-     * Tsv}, with two options: bytes are in Base64, and a time without an offset is in {@code zone}.
+     * Returns a function that parses text, which it does not retain, as a value of a shape. It uses the parser of
+     * {@code Tsv}, with two options: bytes are in Base64, and a time without an offset is in {@code zone}.
      */
     public static Function<Utf8, Object> parser(Shape.Scalar shape, Optional<ZoneId> zone) {
         if (!shape.constants().isEmpty()) {
@@ -51,7 +51,10 @@ public final class TextValues {
         };
     }
 
-    /** Parses the most common texts that do not repeat, without the indirect calls of a {@link #parser}, or returns null. */
+    /**
+     * Parses the most common texts that do not repeat, without the indirect calls of a {@link #parser}, or returns
+     * null.
+     */
     public static @Nullable Object plainNumber(Primitive kind, byte[] bytes, int offset, int length) {
         if (kind == Primitive.LONG) {
             long number = ShortNumbers.whole(bytes, offset, length);

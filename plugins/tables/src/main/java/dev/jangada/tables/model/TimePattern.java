@@ -46,7 +46,9 @@ public final class TimePattern {
         }
     }
 
-    /** Returns a value of one of the {@link #KINDS}, or throws an {@link IllegalArgumentException} without a subject. */
+    /**
+     * Returns a value of one of the {@link #KINDS}, or throws an {@link IllegalArgumentException} without a subject.
+     */
     public Object parse(String text, Primitive kind, Optional<ZoneId> zone) {
         try {
             TemporalAccessor parts = formatter.parse(text);

@@ -6,9 +6,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the short texts of one column to their immutable values. Dates, categories and quantities have few distinct texts,
- * and a lookup costs less than parsing and allocating them. A full cache takes no more entries, and turns itself off if most
- * lookups miss. Owned by one thread.
+ * Maps the short texts of one column to their immutable values. Dates, categories and quantities have few distinct
+ * texts, and a lookup costs less than parsing and allocating them. A full cache takes no more entries, and turns itself
+ * off if most lookups miss. Owned by one thread.
  */
 public final class ValueCache {
     /** The limits on the cached values of all columns of a record, and of one column. They take up to 3 MB. */

@@ -1,6 +1,6 @@
 /**
- * What all table formats share: the shape of a record, the conversion of values, and the reader that applies filters and
- * handles bad rows. Nothing here knows a particular file format.
+ * What all table formats share: the shape of a record, the conversion of values, and the reader that applies filters
+ * and handles bad rows. Nothing here knows a particular file format.
  */
 @NullMarked
 package dev.jangada.tables.model;

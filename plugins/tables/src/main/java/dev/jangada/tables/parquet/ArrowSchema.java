@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads units from the schema that Arrow's writers add to a file. They store a duration, and some times, as a plain integer.
- * The schema is a FlatBuffer, and the numbers here are from Arrow's {@code Schema.fbs}. Owned by one thread.
+ * Reads units from the schema that Arrow's writers add to a file. They store a duration, and some times, as a plain
+ * integer. The schema is a FlatBuffer, and the numbers here are from Arrow's {@code Schema.fbs}. Owned by one thread.
  */
 final class ArrowSchema {
 
@@ -25,7 +25,10 @@ final class ArrowSchema {
     /** Fields can refer to each other, so a few bytes could describe any number of them. */
     private static final int MAX_FIELDS = 1 << 20;
 
-    /** The meaning of an integer. A duration has the kind {@code LONG}. A leaf with a time zone or ordered categories {@code hasMore}. */
+    /**
+     * The meaning of an integer. A duration has the kind {@code LONG}. A leaf with a time zone or ordered categories
+     * {@code hasMore}.
+     */
     record Unit(Primitive kind, long perSecond, boolean hasMore) {
         static final Unit NONE = new Unit(Primitive.LONG, 0, false);
     }

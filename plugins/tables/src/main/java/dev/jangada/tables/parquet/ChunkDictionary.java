@@ -17,7 +17,9 @@ final class ChunkDictionary {
         this.entries = new PageBuffer(width);
     }
 
-    /** Stores the number of each value of a page. Returns false if it stopped because the first values hardly repeat. */
+    /**
+     * Stores the number of each value of a page. Returns false if it stopped because the first values hardly repeat.
+     */
     boolean encode(PageBuffer page, int[] numbers) {
         int sample = entries.count == 0 ? SAMPLE : -1;
         for (int i = 0, at = 0; i < page.count; i++, at = page.end(at)) {

@@ -26,8 +26,8 @@ import org.apache.parquet.format.Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one column of a row group. Values are copied when they arrive, and encoded a page at a time. Pages have version 1,
- * which every reader supports, and a checksum. Owned by one thread.
+ * Writes one column of a row group. Values are copied when they arrive, and encoded a page at a time. Pages have
+ * version 1, which every reader supports, and a checksum. Owned by one thread.
  */
 final class ChunkWriter {
 
@@ -129,7 +129,9 @@ final class ChunkWriter {
         }
     }
 
-    /** Returns false if the chunk has no dictionary, or abandons it because it would not make the first page smaller. */
+    /**
+     * Returns false if the chunk has no dictionary, or abandons it because it would not make the first page smaller.
+     */
     private boolean writeWithDictionary(PageBuffer page) {
         int[] numbers = new int[dictionary == null ? 0 : values.count];
         if (dictionary != null && dictionary.encode(values, numbers)) {

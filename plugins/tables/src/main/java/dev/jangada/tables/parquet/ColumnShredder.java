@@ -16,8 +16,8 @@ import org.apache.parquet.format.MapType;
 import org.apache.parquet.format.SchemaElement;
 
 /**
- * Derives the Parquet schema of one field, and splits its values into the entries of its columns. Lists have the standard
- * three levels. Immutable.
+ * Derives the Parquet schema of one field, and splits its values into the entries of its columns. Lists have the
+ * standard three levels. Immutable.
  */
 final class ColumnShredder {
 

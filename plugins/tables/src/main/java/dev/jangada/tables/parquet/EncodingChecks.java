@@ -7,12 +7,14 @@ import org.apache.parquet.column.values.delta.DeltaBinaryPackingValuesReader;
 import org.apache.parquet.format.Encoding;
 
 /**
- * Checks the counts and lengths in encoded data before the library's decoders see them. Those decoders allocate whatever
- * the data claims, and read missing bytes as zeros. A failed check throws a {@link RuntimeException}.
+ * Checks the counts and lengths in encoded data before the library's decoders see them. Those decoders allocate
+ * whatever the data claims, and read missing bytes as zeros. A failed check throws a {@link RuntimeException}.
  */
 final class EncodingChecks {
 
-    /** The limit on the values of a page that are decoded at once. Writers end a page after some 20,000 to 120,000 rows. */
+    /**
+     * The limit on the values of a page that are decoded at once. Writers end a page after some 20,000 to 120,000 rows.
+     */
     private static final int MAX_DELTA_VALUES = 1 << 22;
 
     private static final int MAX_DELTA_BLOCK = 1 << 16;

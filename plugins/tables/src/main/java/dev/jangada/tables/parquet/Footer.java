@@ -108,7 +108,9 @@ record Footer(FileMetaData metadata, StoredField root, int length) {
         }
     }
 
-    /** Returns the offset of a column's first page. The field {@code file_offset} is wrong in old files (PARQUET-2078). */
+    /**
+     * Returns the offset of a column's first page. The field {@code file_offset} is wrong in old files (PARQUET-2078).
+     */
     static long start(ColumnMetaData column) {
         long dictionary = column.getDictionary_page_offset();
         return dictionary > 0 && (dictionary < column.getData_page_offset() || column.getData_page_offset() == 0)

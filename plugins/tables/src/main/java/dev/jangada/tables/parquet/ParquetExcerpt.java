@@ -23,7 +23,10 @@ import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.Util;
 
-/** Copies some row groups and columns of a Parquet file into a sparse local file, for a library that reads only those. Not thread-safe. */
+/**
+ * Copies some row groups and columns of a Parquet file into a sparse local file, for a library that reads only those.
+ * Not thread-safe.
+ */
 public final class ParquetExcerpt {
     private static final int BUFFER_BYTES = 256 << 10;
 
@@ -79,7 +82,10 @@ public final class ParquetExcerpt {
         }
     }
 
-    /** Replaces a file by one with the selected groups, and returns the copied bytes. Other columns than the named ones cannot be read from it. */
+    /**
+     * Replaces a file by one with the selected groups, and returns the copied bytes. Other columns than the named ones
+     * cannot be read from it.
+     */
     public long write(Path target, Predicate<String> columns) throws IOException {
         Files.deleteIfExists(target);
         long copied = 0;
@@ -122,7 +128,8 @@ public final class ParquetExcerpt {
         } catch (IOException e) {
             throw new FormatException(
                     "file " + file.fileName()
-                            + " uses a newer type or sort order of Parquet than this release knows: write it again without that",
+                            + " uses a newer type or sort order of Parquet than this release knows: write it again"
+                            + " without that",
                     e);
         }
         tail.write(ByteBuffer.allocate(Integer.BYTES)

@@ -27,7 +27,9 @@ public final class ParquetFormat implements FileFormat {
 
     private ParquetFormat() {}
 
-    /** Returns whether the first bytes of a file, as ISO 8859-1 text, are those of Parquet and not of a line of text. */
+    /**
+     * Returns whether the first bytes of a file, as ISO 8859-1 text, are those of Parquet and not of a line of text.
+     */
     public static boolean startsFile(String head) {
         return head.startsWith(MAGIC + "\u0015") || (head.startsWith(ENCRYPTED_MAGIC) && head.contains("\0"));
     }

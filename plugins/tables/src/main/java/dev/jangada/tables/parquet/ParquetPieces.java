@@ -21,13 +21,14 @@ import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.RowGroup;
 
 /**
- * Reads the stored bytes of Parquet files, for a library in another process that decodes them. Each record starts with a letter:
+ * Reads the stored bytes of Parquet files, for a library in another process that decodes them. Each record starts with
+ * a letter:
  *
  * <ul>
  *   <li>{@code F} precedes the footer.
  *   <li>{@code D} precedes a position in the file, in eight bytes, and the bytes at that position.
- *   <li>{@code G} precedes the index of a row group, and the start and the end of this task's rows in it, as text. The bytes of
- *       that group have been sent.
+ *   <li>{@code G} precedes the index of a row group, and the start and the end of this task's rows in it, as text. The
+ *       bytes of that group have been sent.
  * </ul>
  *
  * @param columns the names of the columns to read, or empty for all
@@ -36,7 +37,10 @@ import org.apache.parquet.format.RowGroup;
 public record ParquetPieces(Optional<List<String>> columns, boolean footers) implements ReadFormat<Utf8> {
     private static final int PIECE_BYTES = 1 << 20;
 
-    /** Tasks share the rows of a group up to this size, so that a small file can use all slots. Each reads the whole group. */
+    /**
+     * Tasks share the rows of a group up to this size, so that a small file can use all slots. Each reads the whole
+     * group.
+     */
     private static final long MAX_SHARED_BYTES = 16 << 20;
 
     /** Readers take this many bytes more from each column of a file by an old writer (PARQUET-816). */

@@ -18,8 +18,9 @@ import org.apache.parquet.format.RowGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the row groups whose first page is in a range. It reads only the columns of the record, and skips row groups that
- * cannot satisfy the filters. Its memory does not depend on the size of the file or of a row group. Owned by one thread.
+ * Reads the row groups whose first page is in a range. It reads only the columns of the record, and skips row groups
+ * that cannot satisfy the filters. Its memory does not depend on the size of the file or of a row group. Owned by one
+ * thread.
  */
 final class ParquetRowReader extends RowReader {
 
@@ -48,7 +49,9 @@ final class ParquetRowReader extends RowReader {
     private final RecordBatch batch;
     private final int capacity;
 
-    /** The numbers of rows of the file before the batch, up to its end, before the cursors, and up to the group's end. */
+    /**
+     * The numbers of rows of the file before the batch, up to its end, before the cursors, and up to the group's end.
+     */
     private long batchStart;
 
     private long batchEnd;

@@ -17,9 +17,9 @@ import org.apache.parquet.format.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the rows of a batch that can satisfy the filters, and converts their values one column after the other. It creates
- * records of single values itself, without boxes. It leaves other records and all bad rows to {@link FieldAssembler}, so it
- * never has to report a problem. Owned by one thread.
+ * Selects the rows of a batch that can satisfy the filters, and converts their values one column after the other. It
+ * creates records of single values itself, without boxes. It leaves other records and all bad rows to
+ * {@link FieldAssembler}, so it never has to report a problem. Owned by one thread.
  */
 final class RecordBatch {
 
@@ -29,7 +29,10 @@ final class RecordBatch {
     private static final byte PASSES = 1;
     private static final byte FAILS = 2;
 
-    /** Calls the constructor of a class with the current row. The JVM compiles a handle that is called often as one unit. */
+    /**
+     * Calls the constructor of a class with the current row. The JVM compiles a handle that is called often as one
+     * unit.
+     */
     private static final ClassValue<MethodHandle> CONSTRUCTORS = new ClassValue<>() {
         @Override
         protected MethodHandle computeValue(Class<?> record) {

@@ -8,7 +8,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Decodes the runs of repeated and of bit-packed numbers that hold levels, booleans and indexes. Owned by one thread. */
+/**
+ * Decodes the runs of repeated and of bit-packed numbers that hold levels, booleans and indexes. Owned by one thread.
+ */
 final class RunDecoder implements ColumnCursor.Decoder {
 
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

@@ -14,8 +14,8 @@ import org.apache.parquet.format.LogicalType;
 import org.apache.parquet.format.SchemaElement;
 
 /**
- * A field of a Parquet schema, with the wrapper groups of lists and maps removed. The old forms of lists are resolved by
- * the "backward-compatibility rules" of the Parquet specification.
+ * A field of a Parquet schema, with the wrapper groups of lists and maps removed. The old forms of lists are resolved
+ * by the "backward-compatibility rules" of the Parquet specification.
  *
  * @param name the name of the field
  * @param kind the kind of field

@@ -79,7 +79,8 @@ public final class PeerCalls implements AutoCloseable {
 
     /**
      * Returns each master's description of itself. A master that does not respond quickly is reported as UNREACHABLE.
-     * Hashing a large state is slow, so the digest is a second request. A master that is late with it is listed without one.
+     * Hashing a large state is slow, so the digest is a second request. A master that is late with it is listed without
+     * one.
      */
     public CompletableFuture<List<MasterInfo>> describeAll() {
         return describeAll(DescribeRequest.newBuilder().setHeader(header()).build(), master -> DESCRIBE_TIMEOUT);
@@ -267,7 +268,9 @@ public final class PeerCalls implements AutoCloseable {
         return SingleResponse.of(answer -> stub(master, PROBE_TIMEOUT).removeArtifacts(request, answer));
     }
 
-    /** Returns a page of the samples in the metric history of {@code master} that are newer than {@code afterMillis}. */
+    /**
+     * Returns a page of the samples in the metric history of {@code master} that are newer than {@code afterMillis}.
+     */
     public CompletableFuture<SamplesResponse> samples(MasterAddress master, long afterMillis) {
         SamplesRequest request = SamplesRequest.newBuilder()
                 .setHeader(header())

@@ -6,11 +6,11 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.command.Reply;
-import dev.jangada.core.spec.ResumeRequest;
 import dev.jangada.core.journal.Observation;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.spec.ResumeRequest;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.master.codec.Codecs;
@@ -94,7 +94,9 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
 
     private static final int TOKEN_LENGTH = 200;
 
-    /** A lookup passes over this many missing jobs of a token, because its failed jobs are forgotten before its last. */
+    /**
+     * A lookup passes over this many missing jobs of a token, because its failed jobs are forgotten before its last.
+     */
     private static final int MAX_FORGOTTEN_RETRIES = 100;
 
     private static final Pattern MASTER_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
@@ -213,7 +215,10 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                         .build());
     }
 
-    /** If an operator reruns another user's job, it stays that user's, so that its code never gets the operator's rights. */
+    /**
+     * If an operator reruns another user's job, it stays that user's, so that its code never gets the operator's
+     * rights.
+     */
     @Override
     public void rerunJob(RerunJobRequest request, StreamObserver<SubmitJobResponse> call) {
         Responses.answer(guard, call, () -> {
@@ -269,7 +274,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                 && job.getOutput().hasDataSet()
                 && job.getOutput().getDataSet().getMode() == WriteMode.APPEND) {
             problem = id
-                    + " appends to a data set, and what it added cannot be replaced: remove --overwrite to append again";
+                    + " appends to a data set, and what it added cannot be replaced: remove --overwrite to"
+                    + " append again";
         } else {
             return;
         }
@@ -345,9 +351,12 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                         + (number == 0 || number > state.lastJobNumber()
                                 ? ": it was never submitted"
                                 : number <= state.lastJobNumber() - state.jobsSubmitted()
-                                        ? ": it is from before the recovery of the masters, and was lost in it or has been dropped since"
-                                        : " any more: it has ended, and its summary was dropped, because it was older than the"
-                                                + " masters' --job-retention or newer jobs needed the space; jangada events"
+                                        ? ": it is from before the recovery of the masters, and was lost in it or"
+                                                + " has been dropped since"
+                                        : " any more: it has ended, and its summary was dropped, because it was"
+                                                + " older than the"
+                                                + " masters' --job-retention or newer jobs needed the space;"
+                                                + " jangada events"
                                                 + " may still show how it ended"));
     }
 
@@ -521,7 +530,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                                         ErrorCode.WRONG_STATE,
                                         "leadership was not transferred: "
                                                 + Causes.unwrap(failure).getMessage()
-                                                + "; check 'jangada masters list', and then try again or name another master");
+                                                + "; check 'jangada masters list', and then try again or name"
+                                                + " another master");
                             }))
                     .thenApply(leader -> TransferLeadershipResponse.newBuilder()
                             .setLeaderId(leader)

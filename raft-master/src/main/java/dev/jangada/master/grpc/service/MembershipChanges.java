@@ -63,8 +63,8 @@ public final class MembershipChanges {
     /**
      * Starts adding a master, or reports the progress of adding it. Must be called on the leader.
      *
-     * @param replaces the id of the master that it replaces, or empty. That master is removed first if it has the id or an
-     *     address of the new one. Otherwise the caller removes it afterwards.
+     * @param replaces the id of the master that it replaces, or empty. That master is removed first if it has the id or
+     *     an address of the new one. Otherwise the caller removes it afterwards.
      */
     CompletableFuture<Progress> add(MasterAddress added, String replaces) {
         Leadership here = core.leadership();
@@ -152,8 +152,8 @@ public final class MembershipChanges {
     }
 
     /**
-     * Checks that a master can be added, and returns its member id. It must support this leader's newest log format, even if the log does not use
-     * that format yet, so that a format upgrade cannot overtake it while it joins.
+     * Checks that a master can be added, and returns its member id. It must support this leader's newest log format,
+     * even if the log does not use that format yet, so that a format upgrade cannot overtake it while it joins.
      */
     private static Optional<String> checkCandidate(MasterAddress added, MasterInfo self, int format) {
         if (!self.getId().equals(added.id())) {

@@ -29,7 +29,10 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     private final ArtifactTransfers artifacts;
     private final UnaryOperator<PeerHandshake> handshakeHandler;
 
-    /** Creates the service. {@code handshakeHandler} checks another master's handshake and returns this master's handshake. */
+    /**
+     * Creates the service. {@code handshakeHandler} checks another master's handshake and returns this master's
+     * handshake.
+     */
     public PeerService(
             RequestGuard guard,
             Function<DescribeRequest, MasterInfo> self,

@@ -7,8 +7,8 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.WorkerOptions;
 
 /**
- * Checks the options for workers before a submission enters the log, so that its client learns of a mistake at once. The
- * core bounds only their size. An option that this release does not know passes unchecked.
+ * Checks the options for workers before a submission enters the log, so that its client learns of a mistake at once.
+ * The core bounds only their size. An option that this release does not know passes unchecked.
  */
 final class WorkerOptionLimits {
     private WorkerOptionLimits() {}

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends log queries, storage queries and inspections to workers over their sessions, so that masters never have to connect to workers.
- * Thread-safe.
+ * Sends log queries, storage queries and inspections to workers over their sessions, so that masters never have to
+ * connect to workers. Thread-safe.
  */
 public final class WorkerQueries {
     private static final int WORKERS_ASKED = 100;

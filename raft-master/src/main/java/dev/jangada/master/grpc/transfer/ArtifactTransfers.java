@@ -109,8 +109,8 @@ public final class ArtifactTransfers implements AutoCloseable {
     }
 
     /**
-     * Asks the other masters which digests they lack. A slow master counts as lacking all of them, but only once a majority
-     * has answered. Otherwise a busy cluster would refuse a job whose artifacts it has just stored.
+     * Asks the other masters which digests they lack. A slow master counts as lacking all of them, but only once a
+     * majority has answered. Otherwise a busy cluster would refuse a job whose artifacts it has just stored.
      */
     private List<CompletableFuture<List<String>>> askOthers(
             List<String> digests, Function<MasterAddress, CompletableFuture<List<String>>> ask) {
@@ -191,7 +191,8 @@ public final class ArtifactTransfers implements AutoCloseable {
                                             : Errors.exception(
                                                     ErrorCode.NOT_READY,
                                                     "only " + copies.get() + " of " + (others.size() + 1)
-                                                            + " masters could store the artifact: try again when more masters are running"));
+                                                            + " masters could store the artifact: try again when"
+                                                            + " more masters are running"));
                         }
                     });
         }
@@ -211,8 +212,8 @@ public final class ArtifactTransfers implements AutoCloseable {
     }
 
     /**
-     * Deletes the unused uploads whose digests start with {@code prefix} from all masters. A master that does not respond
-     * keeps its copies until it needs the space or collects them.
+     * Deletes the unused uploads whose digests start with {@code prefix} from all masters. A master that does not
+     * respond keeps its copies until it needs the space or collects them.
      *
      * @param user the caller; empty for an operator
      */

@@ -2,19 +2,19 @@ package dev.jangada.master.leader.message;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.spec.JobSpec;
-import dev.jangada.core.plan.PlanOutline;
-import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.plan.PlanOutline;
+import dev.jangada.core.plan.PlanSummary;
+import dev.jangada.core.plan.StoredSplit;
+import dev.jangada.core.progress.ResumeState;
+import dev.jangada.core.retry.RetryRestrictions;
+import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.progress.ResumeState;
-import dev.jangada.core.retry.RetryRestrictions;
-import dev.jangada.core.plan.StoredSplit;
 import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
@@ -26,7 +26,9 @@ import java.util.List;
 
 /** Builds the job descriptions and task assignments that the leader sends to workers. All methods are pure. */
 public final class JobMessages {
-    /** A pool of preemptible workers may have just begun to grow, so jobs are planned for at least this number of slots. */
+    /**
+     * A pool of preemptible workers may have just begun to grow, so jobs are planned for at least this number of slots.
+     */
     private static final int MIN_POOL_SLOTS = 64;
 
     private JobMessages() {}

@@ -12,12 +12,12 @@ import java.util.OptionalLong;
  *   <li>m1 asks again in a new term, so m2 must sync another vote. No leader is ever elected.
  * </ol>
  *
- * <p>The factor grows only on evidence that the masters run but are slow: elections that fail repeatedly, terms that this
- * master gives up repeatedly, and answers that arrive late. An outage of the majority gives no such evidence, so it does
- * not delay the election after it.
+ * <p>The factor grows only on evidence that the masters run but are slow: elections that fail repeatedly, terms that
+ * this master gives up repeatedly, and answers that arrive late. An outage of the majority gives no such evidence, so
+ * it does not delay the election after it.
  *
- * <p>An election has failed if its term ends before this master has applied an entry of it. A single failure is usually a
- * split vote.
+ * <p>An election has failed if its term ends before this master has applied an entry of it. A single failure is usually
+ * a split vote.
  *
  * <p>The caller supplies the time. Not thread-safe.
  */
@@ -64,7 +64,9 @@ public final class ElectionBackoff {
         return factor;
     }
 
-    /** Records that this master has given up its term without a successor. Doing so once is usually due to a partition. */
+    /**
+     * Records that this master has given up its term without a successor. Doing so once is usually due to a partition.
+     */
     public void steppedDown(long nowNanos) {
         if (steppedDownNanos.isPresent() && nowNanos - steppedDownNanos.getAsLong() < factor * RECOVERY.toNanos()) {
             grow(nowNanos);

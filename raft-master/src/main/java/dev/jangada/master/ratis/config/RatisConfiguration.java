@@ -108,9 +108,9 @@ public record RatisConfiguration(
 
     private static void check(String what, String id) {
         if (!ID.matcher(id).matches()) {
-            throw new IllegalArgumentException(
-                    "'" + id + "' is not a " + what
-                            + ": use 1 to 100 letters, digits, dots, hyphens and underscores, beginning with a letter or digit");
+            throw new IllegalArgumentException("'" + id + "' is not a " + what
+                    + ": use 1 to 100 letters, digits, dots, hyphens and underscores, beginning with a"
+                    + " letter or digit");
         }
     }
 }

@@ -16,8 +16,8 @@ import java.util.OptionalLong;
  * </ol>
  *
  * <p>A connection that is still opening is silent too. Each replacement therefore gets twice the time of the one before
- * it. A connection that has failed is not opening, and is replaced at a constant interval. That ends the backoff of gRPC,
- * which would grow to two minutes.
+ * it. A connection that has failed is not opening, and is replaced at a constant interval. That ends the backoff of
+ * gRPC, which would grow to two minutes.
  *
  * <p>With the default times, a dead connection delays a follower by about seven seconds. Three pass in silence, and
  * Ratis waits three more for the old streams to end.
@@ -41,11 +41,14 @@ public final class ReconnectPolicy {
      * The timeouts for reconnecting.
      *
      * @param silence how long a leader tolerates a silent follower
-     * @param opening how long a connection may take to open at first, which is also how long a leader may commit nothing
+     * @param opening how long a connection may take to open at first, which is also how long a leader may commit
+     *     nothing
      * @param pause the interval between replacements of a connection that has failed
      */
     public record Times(Duration silence, Duration opening, Duration pause) {
-        /** The defaults. A connection gets longer than an election takes on a busy machine, so that none is disrupted. */
+        /**
+         * The defaults. A connection gets longer than an election takes on a busy machine, so that none is disrupted.
+         */
         static final Times USUAL = new Times(Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofSeconds(5));
 
         Times scaled(int factor) {

@@ -43,9 +43,9 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backup of the masters that has passed all checks. Its file is a ZIP archive with the entry {@code snapshot}, which has
- * the format of a snapshot file, and an entry {@code artifacts/DIGEST} for each jar or file that an unfinished job needs.
- * Not thread-safe.
+ * A backup of the masters that has passed all checks. Its file is a ZIP archive with the entry {@code snapshot}, which
+ * has the format of a snapshot file, and an entry {@code artifacts/DIGEST} for each jar or file that an unfinished job
+ * needs. Not thread-safe.
  */
 public final class Backup implements AutoCloseable {
     private static final String SNAPSHOT = "snapshot";

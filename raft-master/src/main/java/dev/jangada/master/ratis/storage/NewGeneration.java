@@ -13,13 +13,16 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/** Starts a generation of a cluster with one member, for a {@link QuorumRecovery} or for the restore of a {@link Backup}. */
+/**
+ * Starts a generation of a cluster with one member, for a {@link QuorumRecovery} or for the restore of a
+ * {@link Backup}.
+ */
 final class NewGeneration {
     private NewGeneration() {}
 
     /**
-     * Returns the generation that follows {@code last}. It returns only after the second that it has used has ended, so that
-     * no later recovery gets the same one.
+     * Returns the generation that follows {@code last}. It returns only after the second that it has used has ended, so
+     * that no later recovery gets the same one.
      */
     static long after(long last) {
         long second = Instant.now().getEpochSecond();

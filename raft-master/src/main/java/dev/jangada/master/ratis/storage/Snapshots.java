@@ -247,8 +247,8 @@ public final class Snapshots {
     }
 
     /**
-     * Prepares the installation of the leader's snapshot. Syncs it, waits for a running write, and blocks new ones until
-     * {@link #resume}.
+     * Prepares the installation of the leader's snapshot. Syncs it, waits for a running write, and blocks new ones
+     * until {@link #resume}.
      *
      * <p>Ratis does not sync the snapshot. Without this:
      *

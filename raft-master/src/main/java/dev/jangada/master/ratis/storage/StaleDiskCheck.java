@@ -74,7 +74,8 @@ public final class StaleDiskCheck {
             throw new MasterStartException(
                     Reason.DISK_LOST,
                     "master " + other.master() + " knows a master " + self.master() + " of cluster " + self.cluster()
-                            + " with another disk, so that disk was lost, and an empty master must not be bootstrapped in its place"
+                            + " with another disk, so that disk was lost, and an empty master must not be"
+                            + " bootstrapped in its place"
                             + REMEDY);
         }
         if (founds && other.generation() > 0) {

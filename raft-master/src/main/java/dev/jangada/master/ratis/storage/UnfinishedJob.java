@@ -8,7 +8,8 @@ import java.util.List;
  * A job that a recovery or a restore brings back.
  *
  * @param output what it writes; empty if it has no output
- * @param isStopping whether it was being cancelled or was failing. Such a job only cleans up, and every other one is paused.
+ * @param isStopping whether it was being cancelled or was failing. Such a job only cleans up, and every other one is
+ *     paused.
  */
 public record UnfinishedJob(String id, String name, String output, boolean isStopping) {
     static List<UnfinishedJob> of(ClusterState state) {

@@ -124,7 +124,10 @@ public final class RaftPort implements GrpcServices.Customizer {
         return listener;
     }
 
-    /** Stops listening, and returns once another server can use the port. Ratis would do that only after its replica has closed. */
+    /**
+     * Stops listening, and returns once another server can use the port. Ratis would do that only after its replica has
+     * closed.
+     */
     public void close() {
         for (ServerChannel listener : listeners) {
             if (listener.isOpen() && listener.isRegistered()) {

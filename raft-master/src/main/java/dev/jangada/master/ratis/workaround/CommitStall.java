@@ -38,8 +38,8 @@ public final class CommitStall {
     }
 
     /**
-     * Returns true if this master leads, and no entry has been replicated or applied for {@code timeout} although one is
-     * waiting. It is never true in a group of one, where no answer can be lost and nobody could take over.
+     * Returns true if this master leads, and no entry has been replicated or applied for {@code timeout} although one
+     * is waiting. It is never true in a group of one, where no answer can be lost and nobody could take over.
      */
     public boolean isStalled(RoleInfoProto role, Duration timeout, long nowNanos) {
         DivisionInfo info = division.getInfo();

@@ -15,8 +15,9 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
- * Ends the master if a leader has another entry where this master has committed one. Raft rules that out, so a defect or
- * a disk has lost an acknowledged entry. Ratis would refuse that leader's entries and keep running with its own state.
+ * Ends the master if a leader has another entry where this master has committed one. Raft rules that out, so a defect
+ * or a disk has lost an acknowledged entry. Ratis would refuse that leader's entries and keep running with its own
+ * state.
  *
  * <p>It runs under the lock of {@link SerialRequests}.
  */

@@ -20,7 +20,8 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Confirms a repeated append only when its entries are on the disk. Ratis 3.3.0 confirms it as soon as they are in memory:
+ * Confirms a repeated append only when its entries are on the disk. Ratis 3.3.0 confirms it as soon as they are in
+ * memory:
  *
  * <ol>
  *   <li>The disk of m2 is slow. Its connection to leader m1 breaks, and m1 sends entry 10 again.

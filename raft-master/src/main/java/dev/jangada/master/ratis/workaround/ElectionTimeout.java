@@ -22,7 +22,9 @@ import org.slf4j.LoggerFactory;
 public final class ElectionTimeout {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionTimeout.class);
 
-    /** A timeout is drawn from below its bound, and must outlast the round trips of a vote and of the first heartbeat. */
+    /**
+     * A timeout is drawn from below its bound, and must outlast the round trips of a vote and of the first heartbeat.
+     */
     private static final int ROUND_TRIPS = 4;
 
     /** The candidate, the voter and the new leader sync their disks about this often in an election. */
@@ -63,7 +65,9 @@ public final class ElectionTimeout {
         return tuning.electionTimeoutMax().multipliedBy(factor - 1L);
     }
 
-    /** Records the time in which a majority has answered this master while it had no leader, and that of its own syncs. */
+    /**
+     * Records the time in which a majority has answered this master while it had no leader, and that of its own syncs.
+     */
     public void measured(Duration roundTrip, Duration sync, long nowNanos) {
         Duration needed = roundTrip.multipliedBy(ROUND_TRIPS).plus(sync.multipliedBy(SYNCS));
         backoff.measured((double) needed.toNanos() / tuning.electionTimeoutMax().toNanos(), nowNanos);

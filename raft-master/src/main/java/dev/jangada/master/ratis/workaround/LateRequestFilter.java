@@ -13,8 +13,9 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 /**
  * Keeps a delayed request from taking the replica back to an earlier list of members.
  *
- * <p>Ratis 3.3.0 forgets all configurations from the first index of an append on, even if it keeps their entries. It also
- * adopts the configuration in a snapshot request that it refuses or does not need. Either can give a term two leaders:
+ * <p>Ratis 3.3.0 forgets all configurations from the first index of an append on, even if it keeps their entries. It
+ * also adopts the configuration in a snapshot request that it refuses or does not need. Either can give a term two
+ * leaders:
  *
  * <ol>
  *   <li>A request from m1 to m2 is delayed. Meanwhile, the group changes from m1, m2 and m3 to m2, m4 and m5.

@@ -88,7 +88,10 @@ public final class OfflineLog {
         }
     }
 
-    /** To install a snapshot, Ratis renames {@code sm} to {@code sm.tmpTIME}, and then a directory in {@code tmp} to {@code sm}. */
+    /**
+     * To install a snapshot, Ratis renames {@code sm} to {@code sm.tmpTIME}, and then a directory in {@code tmp} to
+     * {@code sm}.
+     */
     private void repairSnapshotDirectory() throws IOException {
         List<Path> replaced = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(group, "sm.tmp*")) {

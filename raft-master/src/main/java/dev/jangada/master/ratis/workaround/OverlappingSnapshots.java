@@ -13,8 +13,8 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Prepares the log for the installation of a snapshot. Ratis 3.3.0 assumes that the log ends before the snapshot does, and
- * that no write is waiting. It keeps a longer log, even one that contradicts the snapshot:
+ * Prepares the log for the installation of a snapshot. Ratis 3.3.0 assumes that the log ends before the snapshot does,
+ * and that no write is waiting. It keeps a longer log, even one that contradicts the snapshot:
  *
  * <ol>
  *   <li>Leader m1 is cut off, and appends the entries 10 to 120. The next leader commits other entries up to 100.
@@ -22,8 +22,9 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  *   <li>m1 is elected again. It sends its own entries 10 to 100 to a follower that lags, which applies them.
  * </ol>
  *
- * <p>If the log agrees with a delayed snapshot, Ratis instead moves its writer back, and the next write fails. This filter
- * follows section 7 of the Raft paper: a log that has the snapshot's last entry is kept, and any other log is discarded.
+ * <p>If the log agrees with a delayed snapshot, Ratis instead moves its writer back, and the next write fails. This
+ * filter follows section 7 of the Raft paper: a log that has the snapshot's last entry is kept, and any other log is
+ * discarded.
  *
  * <p>It runs under the lock of {@link SerialRequests}.
  */

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches the connections of Ratis to the other masters. It probes those from which this master is waiting to hear, and
- * replaces them as the {@link ReconnectPolicy} says. A master without a leader logs what the probes show. Owned by one thread.
+ * replaces them as the {@link ReconnectPolicy} says. A master without a leader logs what the probes show. Owned by one
+ * thread.
  */
 public final class PeerConnections implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnections.class);
@@ -42,7 +43,10 @@ public final class PeerConnections implements AutoCloseable {
 
     private record Connection(PeerProbe probe, ReconnectPolicy policy) {}
 
-    /** Creates a watch whose clock starts at {@code nowNanos}. That clock should stand still while the process is paused. */
+    /**
+     * Creates a watch whose clock starts at {@code nowNanos}. That clock should stand still while the process is
+     * paused.
+     */
     public PeerConnections(RaftServer.Division division, ReconnectPolicy.Times times, long nowNanos) {
         this.division = division;
         this.times = times;
@@ -54,8 +58,8 @@ public final class PeerConnections implements AutoCloseable {
     /**
      * Probes and reconnects where that is due. Call it several times per second.
      *
-     * @param allowance how much longer than usual an answer may take. A leader that replaces a slow connection loses the
-     *     confirmations that are on their way, and must then give up its term.
+     * @param allowance how much longer than usual an answer may take. A leader that replaces a slow connection loses
+     *     the confirmations that are on their way, and must then give up its term.
      */
     public void check(RoleInfoProto role, Duration allowance, long nowNanos) {
         List<RaftPeer> others = others();

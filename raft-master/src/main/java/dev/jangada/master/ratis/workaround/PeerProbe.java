@@ -19,8 +19,8 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls one other master over the connection of Ratis, to learn whether it answers and how soon. Ratis tells neither. The
- * call is a pre-vote for a candidate that is not a member, which every master refuses without any effect.
+ * Calls one other master over the connection of Ratis, to learn whether it answers and how soon. Ratis tells neither.
+ * The call is a pre-vote for a candidate that is not a member, which every master refuses without any effect.
  *
  * <p>One call at a time is under way, and it has no deadline. Guarded by this object's lock.
  */
@@ -128,8 +128,8 @@ final class PeerProbe {
     }
 
     /**
-     * Returns the shorter of the last two round trips, or empty if the last call was not answered. One late answer may only
-     * mark the end of a pause or a partition.
+     * Returns the shorter of the last two round trips, or empty if the last call was not answered. One late answer may
+     * only mark the end of a pause or a partition.
      */
     synchronized Optional<Duration> roundTrip() {
         return answer == null

@@ -27,10 +27,11 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  * </ol>
  *
  * <p>In the same interval, a later leader could commit an entry that the waiting append then overwrites. The lock
- * therefore also covers heartbeats, snapshots and requests to start an election. It does not cover the write to the disk.
+ * therefore also covers heartbeats, snapshots and requests to start an election. It does not cover the write to the
+ * disk.
  *
- * <p>The threads of Ratis never take this lock, so its holder may wait for them. A pre-vote changes nothing, and does not
- * take it. The election thread of another master may be waiting for that answer.
+ * <p>The threads of Ratis never take this lock, so its holder may wait for them. A pre-vote changes nothing, and does
+ * not take it. The election thread of another master may be waiting for that answer.
  */
 final class SerialRequests implements ServerInterceptor {
     /** It is fair, so that a stream of appends cannot hold up a vote. */

@@ -58,9 +58,9 @@ public final class ServerSettings {
     }
 
     /**
-     * By default, a pause of the process closes the replica or deposes its leader, even in a group of one. A follower that
-     * wakes up late also does not stand for election, so a group that is always short of CPU elects nobody. Safety needs
-     * none of this, because no read relies on a lease.
+     * By default, a pause of the process closes the replica or deposes its leader, even in a group of one. A follower
+     * that wakes up late also does not stand for election, so a group that is always short of CPU elects nobody. Safety
+     * needs none of this, because no read relies on a lease.
      */
     private static void ignorePauses(RaftProperties properties) {
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);

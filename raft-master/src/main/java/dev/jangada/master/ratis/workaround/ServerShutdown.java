@@ -30,7 +30,10 @@ public final class ServerShutdown {
         });
     }
 
-    /** Closes a server that has failed to start. Its replica may be running, and must not write once the directory is released. */
+    /**
+     * Closes a server that has failed to start. Its replica may be running, and must not write once the directory is
+     * released.
+     */
     public static void afterFailedStart(RaftServer server) {
         try {
             begin(server).join(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS));
@@ -39,7 +42,9 @@ public final class ServerShutdown {
         }
     }
 
-    /** Closes the server, and returns once its log and directory are released. Its port may stay open a little longer. */
+    /**
+     * Closes the server, and returns once its log and directory are released. Its port may stay open a little longer.
+     */
     public static void complete(RaftServer server, RaftServer.Division division) {
         Thread closer = begin(server);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);

@@ -20,8 +20,9 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the TCP and TLS handshakes between masters take as long as a slow network needs. Netty ends them after 30 and 10 s, and
- * Ratis gives no access to the channels that it builds. Netty loads this class as a service, and shows it every channel.
+ * Lets the TCP and TLS handshakes between masters take as long as a slow network needs. Netty ends them after 30 and 10
+ * s, and Ratis gives no access to the channels that it builds. Netty loads this class as a service, and shows it every
+ * channel.
  *
  * <p>{@link HandshakeTimeouts} does the same for the API port. They cannot share code, because Ratis has
  * its own copy of Netty.

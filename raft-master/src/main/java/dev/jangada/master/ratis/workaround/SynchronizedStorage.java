@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Works around two races in the snapshot storage of Ratis 3.3.0. It throws a NullPointerException if the first snapshot
- * appears while another thread is looking for one. It also deletes digest files that have no snapshot yet, so cleanup must
- * not run during a write. Thread-safe.
+ * appears while another thread is looking for one. It also deletes digest files that have no snapshot yet, so cleanup
+ * must not run during a write. Thread-safe.
  */
 public final class SynchronizedStorage extends SimpleStateMachineStorage {
     private final BooleanSupplier isWriting;

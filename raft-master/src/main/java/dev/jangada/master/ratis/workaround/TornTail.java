@@ -135,7 +135,10 @@ final class TornTail {
         return intAt(frame.checksum()) == 0 || !isOneBit(difference, frame.checksum() - frame.start());
     }
 
-    /** Returns where the first sector of zeros begins, or the zeros after the log. Bytes before {@code start} do not count. */
+    /**
+     * Returns where the first sector of zeros begins, or the zeros after the log. Bytes before {@code start} do not
+     * count.
+     */
     private int firstMissingByte(int start) {
         for (int from = start, to; from < written; from = to) {
             to = (from / SECTOR_BYTES + 1) * SECTOR_BYTES;

@@ -29,8 +29,8 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.util.FileUtils;
 
 /**
- * The faults of the seeded test. Most of them make masters change their roles while messages are on their way. Used by one
- * thread.
+ * The faults of the seeded test. Most of them make masters change their roles while messages are on their way. Used by
+ * one thread.
  */
 final class Episodes {
     /** An election takes about a second. Without a leader after this time, an episode picks any master in its place. */
@@ -259,7 +259,10 @@ final class Episodes {
         }
     }
 
-    /** Finishes the replacement that an episode has begun, whatever has become of it. Call it when no fault is in effect. */
+    /**
+     * Finishes the replacement that an episode has begun, whatever has become of it. Call it when no fault is in
+     * effect.
+     */
     void finishReplacement() throws Exception {
         if (leaving.isEmpty()) {
             return;

@@ -121,7 +121,10 @@ final class History implements AutoCloseable {
         assertThat(violations.stream().distinct().limit(5)).isEmpty();
     }
 
-    /** Fails unless the state of a leader has every acknowledged entry, apart from those that have left its journal since. */
+    /**
+     * Fails unless the state of a leader has every acknowledged entry, apart from those that have left its journal
+     * since.
+     */
     void assertKeptBy(RatisNode leader) {
         compare(leader.leadership().self(), leader);
         assertNoViolation();

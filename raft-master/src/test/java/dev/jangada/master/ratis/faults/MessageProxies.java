@@ -163,7 +163,10 @@ final class MessageProxies implements TestGroup.Proxy, AutoCloseable {
             send(kinds.apply(message), () -> target.onNext(message));
         }
 
-        /** A request stream ends normally, because a cancellation would discard the requests that are still on their way. */
+        /**
+         * A request stream ends normally, because a cancellation would discard the requests that are still on their
+         * way.
+         */
         @Override
         public void onError(Throwable cause) {
             send(Message.Kind.END, isReply ? () -> target.onError(cause) : target::onCompleted);

@@ -9,7 +9,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 
-/** Holds the messages between masters, and delivers each when the current rule says so. Guarded by this object's lock. */
+/**
+ * Holds the messages between masters, and delivers each when the current rule says so. Guarded by this object's lock.
+ */
 final class Network implements AutoCloseable {
     /** Decides about each message when it is sent. */
     interface Rule {

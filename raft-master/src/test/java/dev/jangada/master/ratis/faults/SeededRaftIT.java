@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs three and five real replicas through seeded schedules of faults. It checks that acknowledged entries survive, that
- * states are equal at equal indexes, and that the group works again after the faults.
+ * Runs three and five real replicas through seeded schedules of faults. It checks that acknowledged entries survive,
+ * that states are equal at equal indexes, and that the group works again after the faults.
  *
  * <p>A seed determines the schedule, but not the timing of threads, so a failure may need several runs to recur. Set
  * {@code -Draft.seed=N} for the first seed, and {@code -Draft.minutes=M} to go on with the next seeds for that long.

@@ -28,8 +28,8 @@ class SlowGroupIT {
     private Path base;
 
     /**
-     * Waits until a leader has committed an entry and confirmed a read. A slow group may lose some leaders first. Each split
-     * vote takes up to sixteen times the {@code latency} of a message.
+     * Waits until a leader has committed an entry and confirmed a read. A slow group may lose some leaders first. Each
+     * split vote takes up to sixteen times the {@code latency} of a message.
      */
     private static void assertWorks(TestGroup group, Duration latency) {
         Duration timeout = Timeouts.LONG.plus(latency.multipliedBy(50));

@@ -36,8 +36,8 @@ class SlowLogIT {
     }
 
     /**
-     * Appends entries of term 1 until the thread that writes the log is held up after one, as by a slow disk. Returns the
-     * index of that entry, which is on the disk.
+     * Appends entries of term 1 until the thread that writes the log is held up after one, as by a slow disk. Returns
+     * the index of that entry, which is on the disk.
      */
     private long appendAndStopWriting(LoneReplica replica) {
         replica.append(replica.from("m1", 1, NONE).addEntries(entry(1, 0)));

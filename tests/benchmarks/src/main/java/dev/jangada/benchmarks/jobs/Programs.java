@@ -14,7 +14,9 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 
-/** Runs the program that the argument {@code program} names. {@code tests/benchmarks/programs.py} has the SQL of each. */
+/**
+ * Runs the program that the argument {@code program} names. {@code tests/benchmarks/programs.py} has the SQL of each.
+ */
 public final class Programs implements JobDefinition {
     @Override
     public void define(JobBuilder job) {

@@ -33,7 +33,8 @@ final class RealPlanner implements AttemptListener {
             Plan plan = outcome.getCommitted().getPlanned();
             return String.format(
                     Locale.ROOT,
-                    "planned %,d files of %.1f TB in %.1f s: %,d maps, %,d partitions, %,d kB of splits, %,d kB for every worker",
+                    "planned %,d files of %.1f TB in %.1f s: %,d maps, %,d partitions, %,d kB of splits, %,d kB for"
+                            + " every worker",
                     plan.getInputFiles(),
                     plan.getInputBytes() / 1e12,
                     outcome.getRunMillis() / 1e3,

@@ -24,8 +24,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Simulates a large sort. The masters, the certificates and the plan task are real, and the input consists of sparse files.
- * Map, reduce and publish tasks only report results. The heap of the masters is limited, so the job ends only if it suffices.
+ * Simulates a large sort. The masters, the certificates and the plan task are real, and the input consists of sparse
+ * files. Map, reduce and publish tasks only report results. The heap of the masters is limited, so the job ends only if
+ * it suffices.
  */
 public final class ScaleBenchmark {
     private static final long FILE_BYTES = 1_000_000_000;

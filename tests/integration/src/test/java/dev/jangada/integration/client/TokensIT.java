@@ -93,8 +93,8 @@ class TokensIT {
     @Test
     void heldJobIsResumedOrReplacedOnRequest() throws IOException {
         Files.writeString(directory.resolve("map.sh"), "cat && test -e " + directory + "/repaired\n");
-        String run =
-                "stream @in --file @map.sh --mapper=sh\tmap.sh --attempts 1 --hold-after 0s --output @out --token TOKEN";
+        String run = "stream @in --file @map.sh --mapper=sh\tmap.sh --attempts 1 --hold-after 0s --output @out"
+                + " --token TOKEN";
         String held = jangada(ExitCode.FAILED, run).job();
         Ended again = jangada(ExitCode.FAILED, run + " --retry-failed");
         assertThat(again.err()).contains(held + " is resumed");
@@ -191,8 +191,8 @@ class TokensIT {
 
     @Test
     void resumedJobIsComparedWithTheInputsThatItRead() throws IOException {
-        String run =
-                "stream @in --mapper=grep\tgood --attempts 1 --hold-after 0s --output @out --token TOKEN --retry-failed";
+        String run = "stream @in --mapper=grep\tgood --attempts 1 --hold-after 0s --output @out --token TOKEN"
+                + " --retry-failed";
         String id = jangada(ExitCode.FAILED, run).job();
         Files.writeString(directory.resolve("in"), "good\n");
         assertThat(jangada(0, run).job()).isEqualTo(id);

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The recorded surfaces and files of the releases, in {@code tests/baseline/VERSION}. Only {@code tests/baseline/record}
- * writes them.
+ * The recorded surfaces and files of the releases, in {@code tests/baseline/VERSION}. Only
+ * {@code tests/baseline/record} writes them.
  *
  * <p>A surface is a set of <i>facts</i>, such as {@code jangada run: option --output}. A later build must keep every
  * fact, and may add others. A fact that {@link #REQUIRES requires} something of the user is the opposite: it may

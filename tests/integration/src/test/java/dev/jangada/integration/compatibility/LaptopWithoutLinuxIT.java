@@ -8,7 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Runs the commands of {@link LaptopIT} without /proc, /sys, /dev/shm and setsid, which macOS lacks, and with a legacy charset. */
+/**
+ * Runs the commands of {@link LaptopIT} without /proc, /sys, /dev/shm and setsid, which macOS lacks, and with a legacy
+ * charset.
+ */
 @EnabledOnOs(OS.LINUX)
 class LaptopWithoutLinuxIT extends LaptopIT {
     @Override

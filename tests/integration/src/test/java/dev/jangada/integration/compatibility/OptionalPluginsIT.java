@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests an installation without the plugins that {@code docs/architecture.md} calls optional. None of them uses another. */
+/**
+ * Tests an installation without the plugins that {@code docs/architecture.md} calls optional. None of them uses
+ * another.
+ */
 class OptionalPluginsIT {
     @Test
     void commandRunsAJobWithoutThemAndRefusesWhatNeedsThem(@TempDir Path directory) throws IOException {
@@ -27,7 +30,8 @@ class OptionalPluginsIT {
         shell.write("words", "raft sail raft\n");
 
         shell.succeed(
-                "home/bin/jangada --help && home/bin/jangada run $EXAMPLES/WordCount.java words --output counts && cat counts/part-* > printed");
+                "home/bin/jangada --help && home/bin/jangada run $EXAMPLES/WordCount.java words --output counts &&"
+                        + " cat counts/part-* > printed");
 
         assertThat(shell.read("printed")).isEqualTo("raft\t2\nsail\t1\n");
         for (String command :

@@ -129,7 +129,8 @@ class ConsoleIT {
                 cluster.client().run(Job.builtIn("noop").arg("tasks", "100000")).id();
         browser.open(OPERATOR.link(cluster.leader()));
         browser.script(
-                "window.longest = 0; new PerformanceObserver(tasks => tasks.getEntries().forEach(task => longest = Math.max(longest, task.duration))).observe({type: 'longtask'})");
+                "window.longest = 0; new PerformanceObserver(tasks => tasks.getEntries().forEach(task => longest ="
+                        + " Math.max(longest, task.duration))).observe({type: 'longtask'})");
         browser.go("jobs/" + job);
         browser.click("Tasks");
         browser.sees("h2", "Attempts: 100,0");
@@ -399,12 +400,12 @@ class ConsoleIT {
         Path script = Files.writeString(
                 cluster.data().resolve("completion"),
                 OPERATOR.jangada("completion", "bash").out());
-        assertThat(
-                        ExternalCommand.succeed(
-                                "bash",
-                                "-c",
-                                "source " + script
-                                        + "; COMP_LINE='jangada workers res'; COMP_WORDS=($COMP_LINE); COMP_CWORD=2; _complete_jangada; echo ${COMPREPLY[@]}"))
+        assertThat(ExternalCommand.succeed(
+                        "bash",
+                        "-c",
+                        "source " + script
+                                + "; COMP_LINE='jangada workers res'; COMP_WORDS=($COMP_LINE);"
+                                + " COMP_CWORD=2; _complete_jangada; echo ${COMPREPLY[@]}"))
                 .isEqualTo("resume\n");
         assertThat(ExternalCommand.succeed(
                         Tool.ZSH.require().toString(),

@@ -142,9 +142,8 @@ class JobViewsIT {
         browser.inspect("report");
         browser.clickOn(".picture .slowest");
         browser.sees("main", "median", "askCreditService");
-        assertThat(
-                        browser.script(
-                                "return performance.getEntriesByType('resource').filter(each => each.name.startsWith('http')).length"))
+        assertThat(browser.script("return performance.getEntriesByType('resource').filter(each =>"
+                        + " each.name.startsWith('http')).length"))
                 .isEqualTo("0");
         assertThat(browser.errors()).isEmpty();
     }
@@ -404,9 +403,9 @@ class JobViewsIT {
     }
 
     private static String status(Browser browser, String path) {
-        return browser.later(
-                "fetch('/v1/" + path
-                        + "', {headers: {Authorization: 'Bearer ' + localStorage.login}}).then(answer => arguments[0](answer.status))");
+        return browser.later("fetch('/v1/" + path
+                + "', {headers: {Authorization: 'Bearer ' + localStorage.login}}).then(answer =>"
+                + " arguments[0](answer.status))");
     }
 
     @Test

@@ -34,8 +34,8 @@ class TutorialsIT {
         new PageScript()
                 .add("exec 2>printed")
                 .follow("docs/guides/debugging.md")
-                .add(
-                        "for text in NumberFormatException Total.java:6 'numbers.txt.* 4'; do grep -v '^+' printed | grep \"$text\"; done")
+                .add("for text in NumberFormatException Total.java:6 'numbers.txt.* 4'; do grep -v '^+' printed"
+                        + " | grep \"$text\"; done")
                 .run(directory, Map.of());
     }
 

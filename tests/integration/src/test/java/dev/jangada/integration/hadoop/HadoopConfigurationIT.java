@@ -69,8 +69,10 @@ class HadoopConfigurationIT {
     private void compareSettings(String variables) throws IOException {
         shell.succeed(variables + "jangada hadoop jar $PROGRAMS_JAR SameSettings"
                 + " -files side#first -archives a.tgz#packed -libjars $LIBRARY_JAR"
-                + " -Dmapreduce.map.output.compress=true -Dio.file.buffer.size=8192 -Dmapreduce.task.progress-report.interval=700"
-                + " -Dmapreduce.fileoutputcommitter.algorithm.version=2 -Dmapreduce.application.framework.path=/none.tgz"
+                + " -Dmapreduce.map.output.compress=true -Dio.file.buffer.size=8192"
+                + " -Dmapreduce.task.progress-report.interval=700"
+                + " -Dmapreduce.fileoutputcommitter.algorithm.version=2"
+                + " -Dmapreduce.application.framework.path=/none.tgz"
                 + " b.tgz in out");
         List<String> output = shell.files().lines("out");
         assertThat(output)

@@ -69,11 +69,10 @@ class HadoopFeaturesIT {
 
     @Test
     void cacheFilesArchivesAndLibraries() throws IOException {
-        shell.succeed(
-                "mkdir -p side/d; echo one > side/1; echo two > side/2; echo three > side/d/3; tar -C side -czf side/a.tgz d");
-        assertThat(
-                        compare(
-                                "CacheReader -files side/1#first -archives side/a.tgz#packed -libjars $LIBRARY_JAR side/2 in/0"))
+        shell.succeed("mkdir -p side/d; echo one > side/1; echo two > side/2; echo three > side/d/3; tar -C side -czf"
+                + " side/a.tgz d");
+        assertThat(compare("CacheReader -files side/1#first -archives side/a.tgz#packed -libjars $LIBRARY_JAR"
+                        + " side/2 in/0"))
                 .containsEntry("part-m-00000", "one two two three library\n");
     }
 
@@ -87,9 +86,9 @@ class HadoopFeaturesIT {
     @ParameterizedTest
     @ValueSource(strings = {"", "HADOOP_CLASSPATH=$PROGRAMS_JAR "})
     void eachAttemptHasItsOwnStaticFieldsPropertiesAndDirectory(String variable) {
-        shell.succeed(
-                variable + RUN
-                        + "Misbehaves -Dmode=leak -Dmapreduce.map.env=A=1,B=x,y -Dmapreduce.map.java.opts='-Dc=$A$A <ADD_OPENS>' in out");
+        shell.succeed(variable + RUN
+                + "Misbehaves -Dmode=leak -Dmapreduce.map.env=A=1,B=x,y -Dmapreduce.map.java.opts='-Dc=$A$A"
+                + " <ADD_OPENS>' in out");
         assertThat(shell.files().lines("out")).hasSize(6).containsOnly("0 null false 1 x,y 11");
     }
 
@@ -103,7 +102,8 @@ class HadoopFeaturesIT {
                 "-Dmode=swallow -Dmapreduce.task.io.sort.mb=1|the combiner fails",
                 "-Dmode=define|has registered its own comparator",
                 "-Dmode=collide|differ",
-                "-Dmapreduce.job.reduce.shuffle.consumer.plugin.class=a.B|mapreduce.job.reduce.shuffle.consumer.plugin.class=a.B is not",
+                "-Dmapreduce.job.reduce.shuffle.consumer.plugin.class=a.B|"
+                        + "mapreduce.job.reduce.shuffle.consumer.plugin.class=a.B is not",
                 "-Dmode=token|delegation tokens"
             })
     void failureHasAReasonAndLeavesNothing(String options, String reason) throws IOException {

@@ -39,8 +39,8 @@ class HadoopHdfsIT {
         shell.succeed(run + "teragen -Dmapreduce.job.maps=4 " + RECORDS + " gen");
         shell.succeed(run + "terasort -Dmapreduce.job.reduces=4 gen sorted");
         shell.succeed(run + "teravalidate sorted report");
-        shell.succeed(
-                "HADOOP_CLASSPATH=$EXAMPLES_JAR jangada hadoop org.apache.hadoop.examples.terasort.TeraChecksum gen sum");
+        shell.succeed("HADOOP_CLASSPATH=$EXAMPLES_JAR jangada hadoop"
+                + " org.apache.hadoop.examples.terasort.TeraChecksum gen sum");
         shell.succeed("hadoop fs -get report sum .");
         String checksum = shell.files().lines("sum").get(0);
         assertThat(shell.files().lines("report")).containsExactly("checksum\t" + checksum);
@@ -53,10 +53,10 @@ class HadoopHdfsIT {
     void sideFilesAndCacheFiles() throws IOException {
         shell.succeed("mkdir d; echo a b > 0; echo b c > 1; echo two > 2; echo three > d/3; tar -czf a.tgz d");
         shell.succeed("hadoop fs -mkdir -p in; hadoop fs -put 0 1 2 in");
-        shell.succeed(
-                "hadoop jar $PROGRAMS_JAR ManyOutputs in/0 in/1 theirs; jangada hadoop jar $PROGRAMS_JAR ManyOutputs in/0 in/1 ours");
-        shell.succeed(
-                "jangada hadoop jar $PROGRAMS_JAR CacheReader -files 0#first -archives a.tgz#packed -libjars $LIBRARY_JAR in/2 in/0 cached");
+        shell.succeed("hadoop jar $PROGRAMS_JAR ManyOutputs in/0 in/1 theirs; jangada hadoop jar $PROGRAMS_JAR"
+                + " ManyOutputs in/0 in/1 ours");
+        shell.succeed("jangada hadoop jar $PROGRAMS_JAR CacheReader -files 0#first -archives a.tgz#packed -libjars"
+                + " $LIBRARY_JAR in/2 in/0 cached");
         shell.succeed("hadoop fs -get theirs ours cached .");
         assertThat(shell.tree("ours")).isEqualTo(shell.tree("theirs"));
         assertThat(shell.files().lines("cached")).containsExactly("a b two two three library");

@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the commands of a Hadoop user in a directory. A script can use the command {@code hadoop}, which stands in for that
- * of an installation, and the variables {@code EXAMPLES_JAR}, {@code TESTS_JAR}, {@code STREAMING_JAR} and {@code PROGRAMS_JAR}.
+ * Runs the commands of a Hadoop user in a directory. A script can use the command {@code hadoop}, which stands in for
+ * that of an installation, and the variables {@code EXAMPLES_JAR}, {@code TESTS_JAR}, {@code STREAMING_JAR} and
+ * {@code PROGRAMS_JAR}.
  */
 final class HadoopShell {
     private static final String HOME = System.getenv("HADOOP_HOME");

@@ -35,7 +35,8 @@ enum Program {
     MR_BENCH("", "org.apache.hadoop.mapred.MRBench -baseDir bench -numRuns 1 -maps 2 -reduces 1 -inputLines 10"),
     DFS_IO(
             "",
-            "org.apache.hadoop.fs.TestDFSIO -write -nrFiles 2 -size 1MB; $HADOOP org.apache.hadoop.fs.TestDFSIO -read -nrFiles 2 -size 1MB"),
+            "org.apache.hadoop.fs.TestDFSIO -write -nrFiles 2 -size 1MB; $HADOOP org.apache.hadoop.fs.TestDFSIO"
+                    + " -read -nrFiles 2 -size 1MB"),
     FAIL("", "org.apache.hadoop.mapreduce.FailJob -failMappers || echo \"exit code $?\""),
     STREAMING("", "jar $STREAMING_JAR -input in -output out -mapper 'tr a-z A-Z' -reducer 'uniq -c'"),
     AGGREGATE("", "jar $EXAMPLES_JAR aggregatewordcount in out 2 textinputformat");

@@ -57,7 +57,8 @@ class SandboxedProgramsIT {
         shell.files()
                 .write(
                         "copy.py",
-                        "import sys, multiprocessing\nmultiprocessing.Lock()\nopen('/tmp/copy', 'w').write(sys.stdin.read())\nprint(open('/tmp/copy').read(), end='')\n");
+                        "import sys, multiprocessing\nmultiprocessing.Lock()\nopen('/tmp/copy',"
+                                + " 'w').write(sys.stdin.read())\nprint(open('/tmp/copy').read(), end='')\n");
 
         shell.succeed("jangada stream lines --file copy.py --mapper 'python3 copy.py' --reduce-tasks 1"
                 + " --reducer 'node -e \"process.stdin.pipe(process.stdout)\"' --output out" + masters);

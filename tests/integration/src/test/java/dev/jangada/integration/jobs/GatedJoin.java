@@ -11,8 +11,8 @@ import java.util.stream.LongStream;
  * Joins 200,000 sales with products, and adds up the sales of each category. The sales pass the gate, so a closed gate
  * stops the job after it has computed the products.
  *
- * <p>The argument {@code strategy} is {@code broadcast}, {@code filtered}, {@code shuffle} or {@code merge}. It changes the
- * sizes and the plan so that the planner chooses that strategy. The output is always the same.
+ * <p>The argument {@code strategy} is {@code broadcast}, {@code filtered}, {@code shuffle} or {@code merge}. It changes
+ * the sizes and the plan so that the planner chooses that strategy. The output is always the same.
  */
 public final class GatedJoin implements JobDefinition {
     private static final int TASKS = 4;

@@ -6,8 +6,8 @@ import dev.jangada.api.Tsv;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Counts words, and regroups the counts in several iterations. Each word takes {@code millis} in each iteration, without using
- * the processor.
+ * Counts words, and regroups the counts in several iterations. Each word takes {@code millis} in each iteration,
+ * without using the processor.
  */
 public final class SlowIterations implements JobDefinition {
     record Count(String word, long count) {}

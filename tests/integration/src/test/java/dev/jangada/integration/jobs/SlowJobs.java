@@ -17,7 +17,10 @@ public final class SlowJobs {
 
     private SlowJobs() {}
 
-    /** Has four steps and a join. The second step waits for a slow service, which answers once the file {@code gate} exists. */
+    /**
+     * Has four steps and a join. The second step waits for a slow service, which answers once the file {@code gate}
+     * exists.
+     */
     public static final class Orders implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -69,7 +72,10 @@ public final class SlowJobs {
         }
     }
 
-    /** A loop whose counter falls to 0 in the last iteration. The iteration {@code gateIteration} waits for the file {@code gate}. */
+    /**
+     * A loop whose counter falls to 0 in the last iteration. The iteration {@code gateIteration} waits for the file
+     * {@code gate}.
+     */
     public static final class Countdown implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

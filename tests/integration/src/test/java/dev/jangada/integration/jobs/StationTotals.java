@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sums the readings of each station with a read format, an operator and a write format of its own. With the argument {@code
- * counts=true} it also writes the number of readings of each station, which takes several steps.
+ * Sums the readings of each station with a read format, an operator and a write format of its own. With the argument
+ * {@code counts=true} it also writes the number of readings of each station, which takes several steps.
  */
 public final class StationTotals implements JobDefinition {
 

@@ -110,7 +110,10 @@ class BackupIT {
         }
     }
 
-    /** All three jobs are running at the backup. Two finish before the loss, and a later job replaces one of their outputs. */
+    /**
+     * All three jobs are running at the backup. Two finish before the loss, and a later job replaces one of their
+     * outputs.
+     */
     @Test
     void jobsThatWereRunningAtTheBackupGoOnOrSayWhatBecameOfTheirOutput() throws IOException {
         Path backup = directory.resolve("masters.zip");

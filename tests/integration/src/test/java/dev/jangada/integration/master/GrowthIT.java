@@ -31,8 +31,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Runs many small jobs, and prints the heap, threads, descriptors and disk use of each master and worker ten times.
- * {@code -Dgrowth.jobs=5000} sets the number of jobs. The retained jobs reach their limits after 4,000, so heap and disk
- * are checked only in a run of at least 5,000.
+ * {@code -Dgrowth.jobs=5000} sets the number of jobs. The retained jobs reach their limits after 4,000, so heap and
+ * disk are checked only in a run of at least 5,000.
  */
 @Tag("processes")
 @LongForm

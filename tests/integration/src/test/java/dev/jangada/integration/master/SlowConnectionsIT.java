@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests a cluster with certificates whose connections take longer to open than Netty allows a TLS handshake by default. */
+/**
+ * Tests a cluster with certificates whose connections take longer to open than Netty allows a TLS handshake by default.
+ */
 @Tag("processes")
 @LongForm
 class SlowConnectionsIT {

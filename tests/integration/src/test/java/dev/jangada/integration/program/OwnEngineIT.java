@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs staged operators from a user's source file on a cluster. {@code StagesTest} has the other breaches of the contract. */
+/**
+ * Runs staged operators from a user's source file on a cluster. {@code StagesTest} has the other breaches of the
+ * contract.
+ */
 @ExtendWith(SharedCluster.class)
 class OwnEngineIT {
     private static final String BROKEN = """

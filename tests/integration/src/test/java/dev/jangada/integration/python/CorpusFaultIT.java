@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the corpus pipeline of the examples on preemptible workers, breaks the cluster and the script, and resumes the job. */
+/**
+ * Runs the corpus pipeline of the examples on preemptible workers, breaks the cluster and the script, and resumes the
+ * job.
+ */
 @LongForm
 @Tag("processes")
 class CorpusFaultIT {
@@ -49,9 +52,8 @@ class CorpusFaultIT {
                 sed -i.fixed 's/len(document\\["text"\\])/len(document["txt"])/' corpus.py
                 JANGADA_PREEMPTIBLE=true jangada cluster start --dir cluster --slots 1 2>/dev/null
                 """.formatted(MEGABYTES)).strip();
-        String run =
-                "python3 corpus.py documents --output clean --hold-after 0s --attempts 2 --split-size %dMiB --masters %s"
-                        .formatted(Math.min(32, MEGABYTES / 10), masters);
+        String run = "python3 corpus.py documents --output clean --hold-after 0s --attempts 2 --split-size %dMiB"
+                + " --masters %s".formatted(Math.min(32, MEGABYTES / 10), masters);
         long documents =
                 Long.parseLong(shell().succeed("cat documents/* | wc -l").strip());
 

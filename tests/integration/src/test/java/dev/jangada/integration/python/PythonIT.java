@@ -182,9 +182,8 @@ class PythonIT {
                 import jangada, model
                 jangada.run(lambda job: job.of([1]).map(lambda n: print("function has run") or model.__version__).write_text())
                 """);
-        assertThat(
-                        shell().fail(
-                                        "chmod +x python; PYTHONPATH=$PYTHONPATH:mine/site-packages python3 job.py --python ./python"))
+        assertThat(shell().fail("chmod +x python; PYTHONPATH=$PYTHONPATH:mine/site-packages python3 job.py"
+                        + " --python ./python"))
                 .contains("submitted with model 2.1", "it is 1.9")
                 .doesNotContain("function has run");
     }

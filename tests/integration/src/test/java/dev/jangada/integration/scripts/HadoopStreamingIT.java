@@ -63,7 +63,8 @@ class HadoopStreamingIT {
     void pythonScriptsWithACombiner() {
         Tool.PYTHON3.require();
         assertThat(compare(
-                        "-mapper $EXAMPLES/streaming/map.py -combiner $EXAMPLES/streaming/reduce.py -reducer $EXAMPLES/streaming/reduce.py",
+                        "-mapper $EXAMPLES/streaming/map.py -combiner $EXAMPLES/streaming/reduce.py -reducer"
+                                + " $EXAMPLES/streaming/reduce.py",
                         "--mapper ./map.py --combiner reduce.py --reducer 'python3 reduce.py'"
                                 + " --file $EXAMPLES/streaming/map.py --file $EXAMPLES/streaming/reduce.py"))
                 .contains("be\t3", "or\t1");
@@ -84,7 +85,8 @@ class HadoopStreamingIT {
                         + " -Dstream.num.map.output.key.fields=2 -Dmapreduce.partition.keypartitioner.options=-k1,1"
                         + " -Dmapreduce.job.output.key.comparator.class=org.apache.hadoop.mapred.lib.KeyFieldBasedComparator"
                         + " '-Dmapreduce.partition.keycomparator.options=-k1,1r -k2,2nr'"
-                        + " -partitioner org.apache.hadoop.mapred.lib.KeyFieldBasedPartitioner -mapper cat -reducer cat",
+                        + " -partitioner org.apache.hadoop.mapred.lib.KeyFieldBasedPartitioner -mapper cat"
+                        + " -reducer cat",
                 "--mapper cat --reducer cat --separator , --key-fields 2 --partition-fields 1 --sort '-k1,1r -k2,2nr'");
     }
 

@@ -69,7 +69,8 @@ class ScriptFaultIT {
     @ParameterizedTest
     @CsvSource({
         "wordcount, python3 $EXAMPLES/python/wordcount.py --python $PWD/gated, text",
-        "visits-by-country, python3 $EXAMPLES/python/visits_by_country.py --python $PWD/gated, visits=visits users=users",
+        "visits-by-country, python3 $EXAMPLES/python/visits_by_country.py --python $PWD/gated, visits=visits"
+                + " users=users",
         "pagerank, python3 $EXAMPLES/python/pagerank.py --python $PWD/gated, links --arg iterations=3",
         "wordcount, jangada stream --mapper \"$PWD/gated map.py\" --reducer reduce.py --file $EXAMPLES/streaming/map.py"
                 + " --file $EXAMPLES/streaming/reduce.py, text"
@@ -128,10 +129,9 @@ class ScriptFaultIT {
     @Test
     void nodeRunsOnTheCluster() {
         Tool.NODE.require();
-        assertThat(
-                        shell.succeed(
-                                "export JANGADA_MASTERS=" + CLUSTER.masterAddresses()
-                                        + "; jangada data put ncdc $EXAMPLES/data/ncdc.txt --key-column 1; node $EXAMPLES/course/hottest-years.js"))
+        assertThat(shell.succeed("export JANGADA_MASTERS=" + CLUSTER.masterAddresses()
+                        + "; jangada data put ncdc $EXAMPLES/data/ncdc.txt --key-column 1; node"
+                        + " $EXAMPLES/course/hottest-years.js"))
                 .contains("[ { '1949': 111 }, { '1950': 22 } ]");
     }
 

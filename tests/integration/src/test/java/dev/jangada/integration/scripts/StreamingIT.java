@@ -32,9 +32,8 @@ class StreamingIT {
     void failingScriptShowsItsCommandExitCodeAndTraceback() throws IOException {
         Tool.PYTHON3.require();
         shell().write("map.py", "import sys\nfor line in sys.stdin:\n    print(1 // int(line))\n");
-        assertThat(
-                        shell().fail(
-                                        "seq 0 300000 > in; jangada stream in --output out --mapper 'python3 map.py' --file map.py"))
+        assertThat(shell().fail("seq 0 300000 > in; jangada stream in --output out --mapper 'python3"
+                        + " map.py' --file map.py"))
                 .contains(
                         "`python3 map.py` exited with code 1 on file in",
                         "| Traceback (most recent call last)",
@@ -65,11 +64,11 @@ class StreamingIT {
                 for (let i = 0; i < 300000; i++) console.log('line ' + i);
                 process.exit(0);
                 """);
-        shell().succeed(
-                        "echo a > in; jangada stream in --output out --mapper 'node map.js' --file map.js --reduce-tasks 0");
+        shell().succeed("echo a > in; jangada stream in --output out --mapper 'node map.js' --file map.js"
+                + " --reduce-tasks 0");
         assertThat(shell().lines("out").size()).isEqualTo(300_000);
-        shell().succeed(
-                        "jangada stream in --output words --mapper 'node map.js' --file $EXAMPLES/streaming/map.js --reducer sum");
+        shell().succeed("jangada stream in --output words --mapper 'node map.js' --file $EXAMPLES/streaming/map.js"
+                + " --reducer sum");
         assertThat(shell().lines("words")).containsExactly("a\t1");
     }
 
@@ -88,17 +87,17 @@ class StreamingIT {
                 os.wait()
                 os._exit(0)
                 """);
-        shell().succeed(
-                        "echo a > in; jangada stream in --output out --mapper 'python3 map.py' --file map.py --reduce-tasks 0"
-                                + " --file lib --env PYTHONPATH=lib");
+        shell().succeed("echo a > in; jangada stream in --output out --mapper 'python3 map.py' --file map.py"
+                + " --reduce-tasks 0"
+                + " --file lib --env PYTHONPATH=lib");
         assertThat(shell().lines("out")).hasSize(3000).doesNotHaveDuplicates();
     }
 
     @Test
     @LongForm
     void rowsOfTablesAreJson() {
-        shell().succeed(
-                        "printf 'a,b\\n1,\"x\\ny\"\\n' > in.csv; jangada stream in.csv --output out --mapper cat --rows-as-json --reduce-tasks 0");
+        shell().succeed("printf 'a,b\\n1,\"x\\ny\"\\n' > in.csv; jangada stream in.csv --output out --mapper cat"
+                + " --rows-as-json --reduce-tasks 0");
         assertThat(shell().lines("out")).containsExactly("{\"a\":\"1\",\"b\":\"x\\ny\"}");
     }
 

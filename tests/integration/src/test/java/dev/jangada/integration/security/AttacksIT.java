@@ -114,8 +114,8 @@ class AttacksIT {
     }
 
     /**
-     * Floods starve other tests of CPU, so they run only in the long form. Unit tests and transcripts check the same limits in
-     * {@code mvn verify}.
+     * Floods starve other tests of CPU, so they run only in the long form. Unit tests and transcripts check the same
+     * limits in {@code mvn verify}.
      */
     @TestFactory
     @LongForm

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Queries on a cluster with certificates and the sandbox give the same bytes after faults, and keep their finished work. */
+/**
+ * Queries on a cluster with certificates and the sandbox give the same bytes after faults, and keep their finished
+ * work.
+ */
 @LongForm
 @Tag("processes")
 class SqlClusterIT {
@@ -103,7 +106,10 @@ class SqlClusterIT {
         checkKills(5);
     }
 
-    /** Kills a worker and the leader when at least two tasks of a step have finished, and checks the output and the cost. */
+    /**
+     * Kills a worker and the leader when at least two tasks of a step have finished, and checks the output and the
+     * cost.
+     */
     private static void checkKills(int number) throws IOException {
         Job job;
         try (InputStream in =
@@ -150,7 +156,9 @@ class SqlClusterIT {
                 .isLessThanOrEqualTo(undisturbed.attempts().started() + 9);
     }
 
-    /** The join restores the order of its inputs, unless the functions state an order. Here that order has only ties. */
+    /**
+     * The join restores the order of its inputs, unless the functions state an order. Here that order has only ties.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void joinThatSpillsGivesTheSameBytesAfterKillsAndOnOtherWorkers(boolean statesOrder) throws Exception {

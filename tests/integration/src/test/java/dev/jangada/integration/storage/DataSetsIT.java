@@ -46,8 +46,8 @@ class DataSetsIT {
 
     @BeforeAll
     static void start() {
-        masters = succeed(
-                        "cluster start --master-count 1 --worker-count 1 --executor in-process --dir ~cluster --warehouse ~home")
+        masters = succeed("cluster start --master-count 1 --worker-count 1 --executor in-process --dir ~cluster"
+                        + " --warehouse ~home")
                 .strip();
         jangada = Jangada.connect(masters);
     }

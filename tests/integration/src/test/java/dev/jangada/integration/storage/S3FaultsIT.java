@@ -86,8 +86,8 @@ class S3FaultsIT extends StorageFaults {
                 .filteredOn(finding -> finding.startsWith("Finished tasks"))
                 .singleElement()
                 .asString()
-                .matches(
-                        "Finished tasks retried .*, [1-9][0-9]* after throttling and [1-9][0-9]* after a broken connection .*");
+                .matches("Finished tasks retried .*, [1-9][0-9]* after throttling and [1-9][0-9]* after a broken"
+                        + " connection .*");
     }
 
     @Test

@@ -98,7 +98,10 @@ class StoredOutputsIT {
         assertThat(repeated).isEqualTo(2);
     }
 
-    /** Sends SIGTERM to the only worker while the reduce runs, and starts a new process, which deletes the old one's files. */
+    /**
+     * Sends SIGTERM to the only worker while the reduce runs, and starts a new process, which deletes the old one's
+     * files.
+     */
     private long mapsRepeatedAfterDrain(String output, ThrowingConsumer<List<Path>> withStored) throws Exception {
         Path gate = directory.resolve("gate");
         Path text = Files.write(

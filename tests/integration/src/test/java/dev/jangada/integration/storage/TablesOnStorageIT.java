@@ -79,7 +79,8 @@ class TablesOnStorageIT {
         assertThat(commands.succeed("run", read, output))
                 .containsIgnoringWhitespaces("200000 " + 4 * 3 * (50_000L * 49_999 / 2));
         String query =
-                "-- A comment is no option.\nSELECT count(*) AS n FROM c JOIN j USING (id, text) JOIN p USING (id, text) WHERE p.kind = 'k:0'";
+                "-- A comment is no option.\nSELECT count(*) AS n FROM c JOIN j USING (id, text) JOIN p USING (id,"
+                        + " text) WHERE p.kind = 'k:0'";
         commands.succeed(
                 "sql",
                 query,

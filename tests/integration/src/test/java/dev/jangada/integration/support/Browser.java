@@ -106,12 +106,14 @@ public final class Browser implements AutoCloseable {
         OperatorSession.soon().untilAsserted(() -> assertThat(text(selector)).contains(texts));
     }
 
-    /** Waits for findings with these texts. Their rank depends on timing, so the minor ones count although they are folded. */
+    /**
+     * Waits for findings with these texts. Their rank depends on timing, so the minor ones count although they are
+     * folded.
+     */
     public void seesFindings(String... texts) {
         OperatorSession.soon()
-                .untilAsserted(() -> assertThat(
-                                script(
-                                        "return [...document.querySelectorAll('.findings')].map(each => each.textContent).join()"))
+                .untilAsserted(() -> assertThat(script("return [...document.querySelectorAll('.findings')].map(each =>"
+                                + " each.textContent).join()"))
                         .contains(texts));
     }
 

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code examples/jdbc} against a real PostgreSQL server, and makes an attempt fail after it has committed rows. */
+/**
+ * Runs {@code examples/jdbc} against a real PostgreSQL server, and makes an attempt fail after it has committed rows.
+ */
 @Tag("processes")
 class JdbcExampleIT {
 
@@ -80,10 +82,10 @@ class JdbcExampleIT {
 
             assertThat(number(sql, "SELECT last_value FROM writes")).isEqualTo(1_500 + 2_500);
             assertThat(number(sql, "SELECT count(*) FROM totals")).isEqualTo(2_500);
-            assertThat(
-                            number(
-                                    sql,
-                                    "SELECT count(*) FROM (SELECT customer, count(*), sum(amount) FROM orders WHERE id <= 9000 GROUP BY customer EXCEPT TABLE totals) wrong"))
+            assertThat(number(
+                            sql,
+                            "SELECT count(*) FROM (SELECT customer, count(*), sum(amount) FROM orders WHERE"
+                                    + " id <= 9000 GROUP BY customer EXCEPT TABLE totals) wrong"))
                     .isZero();
         } finally {
             postgres(programs.resolve("pg_ctl"), "-m", "immediate", "stop");

@@ -62,8 +62,8 @@ class StragglerIT {
     }
 
     /**
-     * Limits a process and its children to about 5% of a CPU until it is closed. A slice is measured in CPU time, because
-     * on a busy machine a process may not be scheduled at all within 50 ms.
+     * Limits a process and its children to about 5% of a CPU until it is closed. A slice is measured in CPU time,
+     * because on a busy machine a process may not be scheduled at all within 50 ms.
      */
     private static final class Throttle implements AutoCloseable {
         private static final long PAUSE_MILLIS = 950;

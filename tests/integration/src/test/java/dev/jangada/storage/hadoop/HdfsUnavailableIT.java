@@ -25,7 +25,8 @@ class HdfsUnavailableIT {
     void publisherFailsSoThatAnotherOneTries(@TempDir Path settings) throws IOException {
         Files.writeString(
                 settings.resolve("hdfs-site.xml"),
-                "<configuration><property><name>dfs.client.retry.policy.enabled</name><value>false</value></property></configuration>");
+                "<configuration><property><name>dfs.client.retry.policy.enabled</name><value>false</value></"
+                        + "property></configuration>");
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.put("HADOOP_CONF_DIR", settings.toString());
         JobIdentity job = new JobIdentity("c", "life", "job-1");

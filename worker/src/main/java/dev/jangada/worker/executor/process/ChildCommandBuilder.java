@@ -30,7 +30,10 @@ public final class ChildCommandBuilder {
     /** The system property that overrides the class-data archive of children. */
     public static final String ARCHIVE_PROPERTY = "jangada.executor.archive";
 
-    /** The ciphers use the processor's AES instructions only once C2 has compiled them. The launcher sets the same options. */
+    /**
+     * The ciphers use the processor's AES instructions only once C2 has compiled them. The launcher sets the same
+     * options.
+     */
     private static final List<String> EARLY_CIPHERS = List.of(
             "-XX:CompileCommand=quiet", "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02");
 
@@ -42,8 +45,8 @@ public final class ChildCommandBuilder {
     private static final long MIN_HEAP = 128L << 20;
     private static final long INITIAL_HEAP = 24L << 20;
     /**
-     * A heap of this size doubles when it grows, because on Java 17 each step costs a full collection. On the way to 3 GB,
-     * a synthetic program then had 8 of them instead of 27.
+     * A heap of this size doubles when it grows, because on Java 17 each step costs a full collection. On the way to 3
+     * GB, a synthetic program then had 8 of them instead of 27.
      */
     private static final long LARGE_HEAP = 8L << 30;
 

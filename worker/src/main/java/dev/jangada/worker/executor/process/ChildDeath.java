@@ -70,7 +70,8 @@ record ChildDeath(
             return outOfMemory("one of its attempts", "Java heap space");
         }
         if (strayOutput != null) {
-            return "the worker ended the executor, which wrote something to its standard output that is not a message: \""
+            return "the worker ended the executor, which wrote something to its standard output that is not a"
+                    + " message: \""
                     + strayOutput + "\" (check for native code or JVM options that print)";
         }
         if (exitCode > SIGNALLED) {
@@ -84,7 +85,8 @@ record ChildDeath(
         return "the executor ended with exit code " + exitCode
                 + (hasRunCode
                         ? " and without notice: user code called Runtime.halt, or the JVM crashed"
-                        : " before it ran any of the job's code, and its log says why; if this worker's program was moved,"
+                        : " before it ran any of the job's code, and its log says why; if this worker's"
+                                + " program was moved,"
                                 + " replaced or removed since it started, restart the worker");
     }
 }

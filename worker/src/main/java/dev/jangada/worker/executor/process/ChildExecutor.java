@@ -253,8 +253,9 @@ public final class ChildExecutor implements Executor {
     }
 
     /**
-     * A confined child may not publish or abort, so this process does. The committer of a runtime job without an output is
-     * user code, and always runs in a child. Uploads read files where jobs can plant links, so they stay in the sandbox.
+     * A confined child may not publish or abort, so this process does. The committer of a runtime job without an output
+     * is user code, and always runs in a child. Uploads read files where jobs can plant links, so they stay in the
+     * sandbox.
      */
     private boolean runsInWorker(Assignment assignment) {
         AttemptRef attempt = assignment.getAttempt();
@@ -348,8 +349,8 @@ public final class ChildExecutor implements Executor {
     }
 
     /**
-     * Returns the longest time for which a child of this process has not reported. Call it once per second: it counts the
-     * calls, so that a pause of this process is not blamed on its children.
+     * Returns the longest time for which a child of this process has not reported. Call it once per second: it counts
+     * the calls, so that a pause of this process is not blamed on its children.
      */
     public static Duration checkSilence() {
         ChildProcess.SILENT_CHECKS.replaceAll((pid, checks) -> checks + 1);

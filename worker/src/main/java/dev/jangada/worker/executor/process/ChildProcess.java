@@ -83,7 +83,9 @@ final class ChildProcess {
         this.allEnded = process.onExit().thenRunAsync(() -> StartedProcesses.killMarked(environment));
     }
 
-    /** Returns whether the worker's mounts are as they were at the child's start. A sandbox may not see later changes. */
+    /**
+     * Returns whether the worker's mounts are as they were at the child's start. A sandbox may not see later changes.
+     */
     boolean hasCurrentMounts() {
         return mounts == MountNamespace.version();
     }

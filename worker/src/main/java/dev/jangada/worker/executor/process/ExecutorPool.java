@@ -120,9 +120,9 @@ final class ExecutorPool implements ChildProcess.Owner {
     }
 
     /**
-     * Stops children that have been idle too long, or that hang. The timeout is shorter while the worker is busy and needs the
-     * memory. On an idle worker, the most recently used child stays longer: interactive jobs arrive minutes apart, and
-     * that child has already compiled their code. It took a word count of 1 GB from 3.75 s to 3.2 s.
+     * Stops children that have been idle too long, or that hang. The timeout is shorter while the worker is busy and
+     * needs the memory. On an idle worker, the most recently used child stays longer: interactive jobs arrive minutes
+     * apart, and that child has already compiled their code. It took a word count of 1 GB from 3.75 s to 3.2 s.
      */
     synchronized void retire(boolean isQuiet) {
         long now = System.nanoTime();

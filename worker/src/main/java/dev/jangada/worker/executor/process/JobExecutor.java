@@ -64,7 +64,9 @@ final class JobExecutor implements ChildProcess.Owner {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final JobLauncher launcher;
 
-    /** The thread dumps that the child has been asked for, by the id of the query. The caller's timeout removes them. */
+    /**
+     * The thread dumps that the child has been asked for, by the id of the query. The caller's timeout removes them.
+     */
     private final Map<Long, CompletableFuture<InspectionAnswer>> dumps = new ConcurrentHashMap<>();
     /** The most recently described step. It has the current request of the job. */
     private JobDescription description;

@@ -16,8 +16,8 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Builds the file system of a confined executor. It starts empty and read-only, and each path that is added has the same
- * name and the same links as on the host. Owned by one thread.
+ * Builds the file system of a confined executor. It starts empty and read-only, and each path that is added has the
+ * same name and the same links as on the host. Owned by one thread.
  */
 final class MountTable {
     private static final Path ROOT = Path.of("/");
@@ -43,7 +43,10 @@ final class MountTable {
     /** Sorted, so that a directory is mounted before its contents. */
     private final Map<Path, Kind> entries = new TreeMap<>();
 
-    /** Adds the target of an absolute path, and the links that lead to it. Returns the target, or empty if there is none. */
+    /**
+     * Adds the target of an absolute path, and the links that lead to it. Returns the target, or empty if there is
+     * none.
+     */
     Optional<Path> add(Path path, Kind kind) throws IOException {
         List<Path> rest = new ArrayList<>();
         path.forEach(rest::add);
@@ -77,7 +80,10 @@ final class MountTable {
         }
     }
 
-    /** Replaces the deepest entries with their directories, read-only, until at most {@code limit} are left. Returns those directories. */
+    /**
+     * Replaces the deepest entries with their directories, read-only, until at most {@code limit} are left. Returns
+     * those directories.
+     */
     Set<Path> widen(int limit) {
         Set<Path> added = new TreeSet<>();
         for (dropCovered(); entries.size() > limit; dropCovered()) {
@@ -152,7 +158,10 @@ final class MountTable {
         return options;
     }
 
-    /** Returns the entry of /tmp or /dev/shm that holds a path. Both are private and writable, for programs that ignore TMPDIR. */
+    /**
+     * Returns the entry of /tmp or /dev/shm that holds a path. Both are private and writable, for programs that ignore
+     * TMPDIR.
+     */
     private static Optional<Path> belowScratch(Path path) {
         return Stream.of(TMP, Path.of("/dev/shm"))
                 .filter(scratch -> path.startsWith(scratch) && !path.equals(scratch))

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 
 /**
  * Isolates executors with bubblewrap. It hides the worker's key, other configured directories, other jobs' files, and
- * all other processes. An executor of built-in jobs sees everything else as the worker does. An executor of user code runs in a
- * second sandbox inside this one, which has only the paths of its {@link JobScope}. Its mounts are resolved in the first,
- * so no link can lead them to a hidden path. Thread-safe.
+ * all other processes. An executor of built-in jobs sees everything else as the worker does. An executor of user code
+ * runs in a second sandbox inside this one, which has only the paths of its {@link JobScope}. Its mounts are resolved
+ * in the first, so no link can lead them to a hidden path. Thread-safe.
  */
 public final class Sandbox {
 
@@ -166,9 +166,9 @@ public final class Sandbox {
         String warning = keys.stream()
                 .filter(path -> sandbox.warning.isEmpty() && Files.isWritable(path))
                 .findFirst()
-                .map(
-                        path -> "the worker may write to " + path
-                                + ", and jobs can exploit that with symbolic links; make another user its owner, or mount it read-only")
+                .map(path -> "the worker may write to " + path
+                        + ", and jobs can exploit that with symbolic links; make another user its owner, or"
+                        + " mount it read-only")
                 .orElse(sandbox.warning);
         return new Sandbox(sandbox.wrapper, warning, sandbox.isEnabled, hidden, Storage.Access.NONE);
     }

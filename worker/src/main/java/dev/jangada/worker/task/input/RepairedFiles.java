@@ -11,8 +11,8 @@ import java.util.Map;
 /**
  * The input files that changed after a step was planned and before any committed task read them.
  *
- * <p>The planned boundaries within such a file may no longer be valid. The task that had the start of the file therefore
- * reads all of it, and the others read none of it. Task numbers and the order of the records stay the same.
+ * <p>The planned boundaries within such a file may no longer be valid. The task that had the start of the file
+ * therefore reads all of it, and the others read none of it. Task numbers and the order of the records stay the same.
  */
 public record RepairedFiles(Map<String, RepairedFile> byPath) {
     /** Returns the files that were repaired during a step. Later steps are planned with the new files. */

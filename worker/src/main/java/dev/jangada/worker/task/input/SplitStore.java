@@ -14,8 +14,9 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Keeps the file names of a large plan out of the replicated state. The encoded splits are written in pages to the job's
- * write-once store, and the masters get a reference to each: a mark, the digest of the page, an offset and a length.
+ * Keeps the file names of a large plan out of the replicated state. The encoded splits are written in pages to the
+ * job's write-once store, and the masters get a reference to each: a mark, the digest of the page, an offset and a
+ * length.
  *
  * <p>A page is named by its digest. Planning attempts therefore cannot mix up their pages, and a reader detects damage.
  */
@@ -34,7 +35,10 @@ public final class SplitStore {
 
     private SplitStore() {}
 
-    /** Returns the bytes that the masters keep for each split. A job without output has no store, so its splits stay inline. */
+    /**
+     * Returns the bytes that the masters keep for each split. A job without output has no store, so its splits stay
+     * inline.
+     */
     public static List<byte[]> encode(List<Split> splits, OutputArea area) throws StorageException {
         List<byte[]> encoded =
                 new ArrayList<>(splits.stream().map(Split::encode).toList());

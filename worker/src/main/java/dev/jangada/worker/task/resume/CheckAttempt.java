@@ -90,9 +90,9 @@ public final class CheckAttempt {
             throw new UnsharedPathException(
                     job.output()
                             .whyFinished()
-                            .orElseGet(
-                                    () -> "worker " + job.context().worker().getWorker()
-                                            + " does not see the job's staging directory: mount it there or, if it was deleted, run the job again"),
+                            .orElseGet(() -> "worker " + job.context().worker().getWorker()
+                                    + " does not see the job's staging directory: mount it there or, if it"
+                                    + " was deleted, run the job again"),
                     null);
         }
         JobCode code = job.classes().code(graph, job.request());

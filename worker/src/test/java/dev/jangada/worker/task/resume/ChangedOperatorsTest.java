@@ -10,7 +10,10 @@ import dev.jangada.planner.JobGraph;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests changes after which a resumed job must start again. The planner sees the names of operators only from outside its package. */
+/**
+ * Tests changes after which a resumed job must start again. The planner sees the names of operators only from outside
+ * its package.
+ */
 class ChangedOperatorsTest {
     private static void assertDiffer(JobDefinition before, JobDefinition after) {
         List<Integer> signature = GraphSignature.of(JobGraph.of(before, Arguments.none()));

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Decides which links workers probe, and which links are down. A link is down after {@link #FAILURES_TO_MARK_DOWN} failures in
- * a row, and up again after {@link #SUCCESSES_TO_MARK_UP} successes in a row. The table holds only links that have failed. It
- * is not replicated: a new leader starts with an empty one. Not thread-safe.
+ * Decides which links workers probe, and which links are down. A link is down after {@link #FAILURES_TO_MARK_DOWN}
+ * failures in a row, and up again after {@link #SUCCESSES_TO_MARK_UP} successes in a row. The table holds only links
+ * that have failed. It is not replicated: a new leader starts with an empty one. Not thread-safe.
  */
 public final class LinkTable {
     /** Failures in a row after which a link is down. */
@@ -72,7 +72,9 @@ public final class LinkTable {
         }
     }
 
-    /** Returns the time between the starts of two rounds of {@code from}. It is shorter while a link may be changing. */
+    /**
+     * Returns the time between the starts of two rounds of {@code from}. It is shorter while a link may be changing.
+     */
     public long intervalMillis(WorkerId from) {
         return row(from).isSettled() ? QUIET_INTERVAL_MILLIS : UNSETTLED_INTERVAL_MILLIS;
     }

@@ -94,8 +94,8 @@ final class HadoopWriteChannel extends HadoopChannel {
     }
 
     /**
-     * Checks that the stream is healthy, or closes it in the background. Closing a failed stream joins Hadoop's streamer
-     * thread, which can hang for minutes after a DataNode has restarted.
+     * Checks that the stream is healthy, or closes it in the background. Closing a failed stream joins Hadoop's
+     * streamer thread, which can hang for minutes after a DataNode has restarted.
      */
     private void flushOrAbandon(FSDataOutputStream to) throws IOException {
         try {

@@ -138,7 +138,8 @@ public final class S3Errors {
             return "it is archived; restore it, and run the job again";
         }
         if (isRefused) {
-            return "access is denied for the credentials of this process; grant the permission, or choose another location";
+            return "access is denied for the credentials of this process; grant the permission, or choose"
+                    + " another location";
         }
         return status == HttpURLConnection.HTTP_NOT_FOUND
                 ? "it does not exist; check its name"
@@ -159,7 +160,8 @@ public final class S3Errors {
         if (String.valueOf(e.getMessage()).contains("Unable to load credentials")) {
             return StorageException.permanent(
                     tried
-                            + ": this process has no credentials for S3; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a"
+                            + ": this process has no credentials for S3; set AWS_ACCESS_KEY_ID and"
+                            + " AWS_SECRET_ACCESS_KEY, a"
                             + " profile or a role for all workers.",
                     e);
         }

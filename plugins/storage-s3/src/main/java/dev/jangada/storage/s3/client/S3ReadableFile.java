@@ -173,9 +173,9 @@ public final class S3ReadableFile implements ReadableFile {
             Matcher range = RANGE.matcher(String.valueOf(answer.response().contentRange()));
             if (!range.matches() || Long.parseLong(range.group(1)) != from) {
                 end();
-                throw StorageException.permanent(
-                        "Cannot read " + location
-                                + ": this store does not support range requests (it ignores Range); copy the object elsewhere.");
+                throw StorageException.permanent("Cannot read " + location
+                        + ": this store does not support range requests (it ignores Range); copy the"
+                        + " object elsewhere.");
             }
             position = from;
             bodyEnd = Long.parseLong(range.group(2)) + 1;
@@ -185,7 +185,8 @@ public final class S3ReadableFile implements ReadableFile {
             if (S3Errors.isConditionFailed(e)) {
                 throw StorageException.permanent(
                         location
-                                + " changed while the job was reading it: run the job again when no other program is writing there.",
+                                + " changed while the job was reading it: run the job again when no other program"
+                                + " is writing there.",
                         e);
             }
             if (S3Errors.isAbsent(e)) {

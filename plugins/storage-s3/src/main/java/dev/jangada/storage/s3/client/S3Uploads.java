@@ -138,7 +138,8 @@ public final class S3Uploads {
                     throw S3Errors.isAbsent(e)
                             ? StorageException.temporary(
                                     "Cannot write " + upload.location()
-                                            + ": its upload is gone; the job has ended, or a lifecycle rule of the bucket removes uploads"
+                                            + ": its upload is gone; the job has ended, or a lifecycle rule of the"
+                                            + " bucket removes uploads"
                                             + " too early.",
                                     e)
                             : S3Errors.failure("Cannot write " + upload.location(), upload.location(), e);

@@ -24,8 +24,8 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
 /**
  * Serves credentials to executors on the loopback address, in the protocol of AWS for containers. Every AWS SDK reads
- * and renews them by itself, so they also reach Hadoop and scripts. Each executor has a token of its own, which is valid
- * until it exits. Thread-safe.
+ * and renews them by itself, so they also reach Hadoop and scripts. Each executor has a token of its own, which is
+ * valid until it exits. Thread-safe.
  */
 public final class CredentialServer {
     /** How long credentials are served again. The SDKs renew them during their last 15 minutes. */

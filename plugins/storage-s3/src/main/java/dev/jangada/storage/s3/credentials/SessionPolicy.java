@@ -23,7 +23,9 @@ public final class SessionPolicy {
     /** A reader checks a listing against these objects, which may be above its input. */
     private static final List<String> MARKERS = List.of("*/_claim", "*/_manifest", "*/_SUCCESS");
 
-    /** The publisher trusts these objects. A job that wrote them could forge an owner, or have other objects deleted. */
+    /**
+     * The publisher trusts these objects. A job that wrote them could forge an owner, or have other objects deleted.
+     */
     private static final List<String> OF_THE_PUBLISHER =
             List.of("*/_claim", "*/_manifest", "*/.jangada-*/job", "*/.jangada-*/replaced/*", "*/.jangada-after-*");
 

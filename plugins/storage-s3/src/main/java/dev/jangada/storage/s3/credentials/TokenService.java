@@ -82,7 +82,9 @@ public final class TokenService {
         return warning;
     }
 
-    /** Returns credentials with the given access. They are the worker's own if it is empty, or if the store has no STS. */
+    /**
+     * Returns credentials with the given access. They are the worker's own if it is empty, or if the store has no STS.
+     */
     AwsCredentials issue(Optional<Storage.Access> access) throws StorageException {
         try {
             AwsCredentials worker = own.resolveCredentials();

@@ -293,9 +293,9 @@ final class S3Publication {
                         || (layout.isAuxiliary(object)
                                 && !object.key().equals(layout.success().key()));
                 if (bytes == null ? !isOther : !bytes.equals(object.size())) {
-                    throw layout.failed(
-                            layout.output().with(object.key()) + " is there with " + object.size()
-                                    + " bytes, which the job has not written; find out which program wrote it, and run the job again.");
+                    throw layout.failed(layout.output().with(object.key()) + " is there with " + object.size()
+                            + " bytes, which the job has not written; find out which program wrote it, and"
+                            + " run the job again.");
                 }
             }
         } catch (SdkException e) {

@@ -116,7 +116,8 @@ final class S3ReplacedOutput {
     private StorageException unsettled() {
         return StorageException.permanent("The output " + layout.displayAs()
                 + " is not complete: wait for the publishing job, which " + layout.claim()
-                + " names. If that job was killed, choose another output, or delete this one when you no longer need it. If it has a "
+                + " names. If that job was killed, choose another output, or delete this one when you no longer"
+                + " need it. If it has a "
                 + OutputArea.MANIFEST + ", jobs can still read it.");
     }
 }
