@@ -114,9 +114,9 @@ final class HtmlPage {
                 if (entry.kind() == lane.kind()) {
                     long x = LEFT + millis(entry) * (WIDTH - LEFT) / span;
                     long end = entry.kind() == Kind.FAULT ? LEFT + healed(entries, i) * (WIDTH - LEFT) / span : x;
-                    svg.append("<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"18\" rx=\"2\""
-                            + " fill=\"var(--%s)\"><title>%s</title></rect>\n"
-                                    .formatted(x, y + 5, Math.max(4, end - x), lane.color(), escape(entry.toString())));
+                    svg.append(("<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"18\" rx=\"2\""
+                                    + " fill=\"var(--%s)\"><title>%s</title></rect>\n")
+                            .formatted(x, y + 5, Math.max(4, end - x), lane.color(), escape(entry.toString())));
                 }
             }
         }

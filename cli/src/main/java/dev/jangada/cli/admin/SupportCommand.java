@@ -76,7 +76,8 @@ public final class SupportCommand implements Callable<Integer> {
             Map<String, Message> answers = new LinkedHashMap<>();
             StatusResponse status = cluster.status();
             answers.put("status", status);
-            Redactor redactor = new Redactor(status.getMastersCount() == 0 ? List.of() : collect(cluster, answers));
+            List<JobInfo> jobs = status.getMastersCount() == 0 ? List.of() : collect(cluster, answers);
+            Redactor redactor = new Redactor(jobs, answers.values());
             Map<String, String> texts = new LinkedHashMap<>();
             texts.put(
                     "version.txt",

@@ -70,7 +70,8 @@ public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable
                                     batch.term(),
                                     moved.to(),
                                     moved.failureCause()
-                                            .map(CauseText.DETAILED::of)
+                                            .map(cause -> (cause.task().isPresent() ? "error=" : "")
+                                                    + CauseText.DETAILED.of(cause))
                                             .orElse(""));
                 } else if (traces != null) {
                     TraceExporter exporter = traces;

@@ -3,11 +3,13 @@ package dev.jangada.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -266,5 +268,40 @@ class UserCodeChecksTest {
     void messageNamesTheCheckAndTheAnnotationSuppressesIt(String job) throws Exception {
         assertThatThrownBy(() -> run(ALL.indexOf(job))).hasMessageContaining("@SuppressCheck(Check." + checkOf(job));
         run(ALL.size() + ALL.indexOf(job));
+    }
+
+    @Test
+    void countingDoesNotRepeatAnEffectOnAnotherSystem(@TempDir Path directory) throws Exception {
+        LocalRun.of(new Sender(directory.resolve("plain").toString(), 0))
+                .input(INPUT)
+                .run();
+        LocalRun.of(new Sender(directory.resolve("counted").toString(), 1))
+                .input(INPUT)
+                .run();
+
+        assertThat(directory.resolve("counted")).hasSameTextualContentAs(directory.resolve("plain"));
+    }
+
+    private static final class Sender implements JobDefinition {
+        private final String file;
+        private final int step;
+        private int sent;
+
+        Sender(String file, int step) {
+            this.file = file;
+            this.step = step;
+        }
+
+        @Override
+        public void define(JobBuilder job) {
+            job.readText()
+                    .map(word -> {
+                        sent += step;
+                        Files.writeString(
+                                Path.of(file), word + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                        return sent < 0 ? "" : word;
+                    })
+                    .writeText();
+        }
     }
 }

@@ -147,14 +147,14 @@ public final class StagePlanner extends StageSources implements StagePlanning {
         for (InputFile file : skipped) {
             if (!included.contains(file.identity())) {
                 throw new FormatException(
-                        "the pattern %s matches %s, but a name that starts with an underscore is usually not data:"
-                                + " write '%s' to leave it out, or add '%s=%s' to read it"
-                                        .formatted(
-                                                input.displayName(),
-                                                file.displayName(),
-                                                withPrefix.apply("[!_]"),
-                                                input.name(),
-                                                withPrefix.apply("_")));
+                        ("the pattern %s matches %s, but a name that starts with an underscore is usually not data:"
+                                        + " write '%s' to leave it out, or add '%s=%s' to read it")
+                                .formatted(
+                                        input.displayName(),
+                                        file.displayName(),
+                                        withPrefix.apply("[!_]"),
+                                        input.name(),
+                                        withPrefix.apply("_")));
             }
         }
     }

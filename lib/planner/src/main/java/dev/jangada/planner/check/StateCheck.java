@@ -7,6 +7,8 @@ import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.Values;
+import dev.jangada.planner.check.classfile.OwnClasses;
+import dev.jangada.planner.check.code.Effects;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
@@ -43,6 +45,9 @@ public final class StateCheck {
     private int samples;
     private int trials;
     private long untilSample;
+
+    /** Whether further calls would do harm, because they reach another system or load something large. */
+    private boolean isOver;
 
     private StateCheck(Replay function, CallSite site, BooleanSupplier isChecked) {
         this.function = function;
@@ -179,11 +184,13 @@ public final class StateCheck {
             return;
         }
         Copies now = newCopies(site);
-        boolean hasChanged = atStart.isPresent() && hasChanged(function, now);
+        boolean hasChanged = !isOver && atStart.isPresent() && hasChanged(function, now);
+        isOver |= hasChanged && usesOtherSystems();
         // Each new copy would load a model or a large table again.
         boolean hasLoaded = !Collections.disjoint(now.omitted, copies.unset);
         for (Sample sample : pending) {
             if (hasChanged
+                    && !isOver
                     && !(hasLoaded && trials++ > 0)
                     && Trial.disagreement(() -> results(sample), Object::equals).isPresent()) {
                 throw site.refusal(
@@ -194,6 +201,14 @@ public final class StateCheck {
             }
         }
         pending.clear();
+    }
+
+    /** A repeated call would send its record twice. */
+    private boolean usesOtherSystems() {
+        return site.instruction()
+                .map(at -> new OwnClasses(at.type()))
+                .filter(own -> copies.functions.stream().anyMatch(each -> Effects.usesOtherSystems(each, own)))
+                .isPresent();
     }
 
     private boolean hasChanged(Object current, Copies now) {
@@ -210,8 +225,12 @@ public final class StateCheck {
     private List<Object> results(Sample sample) throws Exception {
         Object fresh = copy(atStart.orElseThrow()).orElseThrow();
         List<Object> results = List.of(result(fresh, sample), result(fresh, sample), result(fresh, sample));
+        Copies used = newCopies(site);
+        boolean hasChanged = hasChanged(fresh, used);
+        // A field that was omitted from the copy is omitted again only if the copy has filled it itself.
+        isOver |= !Collections.disjoint(used.omitted, copies.omitted);
         // A function that only reads the container may get a value of the same record from an earlier function.
-        if (results.stream().distinct().count() > 1 || !hasChanged(fresh, newCopies(site))) {
+        if (results.stream().distinct().count() > 1 || !hasChanged) {
             return results;
         }
         Object late = result(copy(function).orElse(fresh), sample);

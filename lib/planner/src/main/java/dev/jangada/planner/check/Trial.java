@@ -29,7 +29,7 @@ final class Trial {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
-        } catch (Exception | AssertionError e) {
+        } catch (Exception | AssertionError | OutOfMemoryError e) {
             return Optional.empty(); // The job itself does not make this call, so its failure proves nothing.
         }
     }

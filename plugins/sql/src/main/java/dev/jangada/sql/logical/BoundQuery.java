@@ -86,12 +86,10 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
                     if (DuckErrors.namesTextType(e)
                             && text.toLowerCase(Locale.ROOT).contains(column.toLowerCase(Locale.ROOT))) {
                         throw new FormatException(
-                                "the column %s is VARCHAR only because its type could not be detected: %s (--read"
-                                        + " on the command line). %s"
-                                                .formatted(
-                                                        identifier(column),
-                                                        table.remedyForUndetected(column),
-                                                        e.getMessage()),
+                                ("the column %s is VARCHAR only because its type could not be detected: %s (--read"
+                                                + " on the command line). %s")
+                                        .formatted(
+                                                identifier(column), table.remedyForUndetected(column), e.getMessage()),
                                 e);
                     }
                 }

@@ -97,19 +97,17 @@ final class AddedFields {
                 check(type, field.getValue(), name + ".");
             } else if (isWhole && !table.comesFromPath(name)) {
                 throw new FormatException(
-                        "file %s has the field %s, which would be lost because %s: give the option %s.%s (--read on"
-                                + " the command line)"
-                                        .formatted(
-                                                file,
-                                                name,
-                                                isJson
-                                                        ? "the sampled rows lack it"
-                                                        : "the first file of its table lacks it",
-                                                table.name(),
-                                                isJson
-                                                        ? "sample_size=-1, or choose the fields with " + table.name()
-                                                                + ".columns"
-                                                        : "union_by_name=true"));
+                        ("file %s has the field %s, which would be lost because %s: give the option %s.%s (--read on"
+                                        + " the command line)")
+                                .formatted(
+                                        file,
+                                        name,
+                                        isJson ? "the sampled rows lack it" : "the first file of its table lacks it",
+                                        table.name(),
+                                        isJson
+                                                ? "sample_size=-1, or choose the fields with " + table.name()
+                                                        + ".columns"
+                                                : "union_by_name=true"));
             }
         }
     }

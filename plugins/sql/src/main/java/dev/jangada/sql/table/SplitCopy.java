@@ -104,9 +104,9 @@ public final class SplitCopy {
         Optional<List<String>> asText = digest(copy, unquoted);
         if (asText.isPresent() && !asText.equals(digest(copy, table.options()))) {
             throw new FormatException(
-                    "file %1$s has double quotes, but the first rows of its table have none: give the option"
-                            + " %2$s.quote='\"' if they enclose fields, or %2$s.quote='' if they are text (--read on the command line)"
-                                    .formatted(copy.original(), table.name()));
+                    ("file %1$s has double quotes, but the first rows of its table have none: give the option"
+                                    + " %2$s.quote='\"' if they enclose fields, or %2$s.quote='' if they are text (--read on the command line)")
+                            .formatted(copy.original(), table.name()));
         }
     }
 
@@ -329,14 +329,14 @@ public final class SplitCopy {
             if (!ofValues.get().get(i).equals(ofText.orElseThrow().get(i))) {
                 Column column = detected.get(changed[i]);
                 throw new FormatException(
-                        "the cast of the column %1$s to %2$s gives another result for the text of a field than for"
-                                + " its %3$s value: give the option %4$s.types={%5$s: 'VARCHAR'} to cast the text, or {%5$s: '%3$s'} to cast the value (--read on the command line)"
-                                        .formatted(
-                                                column.sql(),
-                                                retyped.get(changed[i]).type(),
-                                                column.type(),
-                                                table.name(),
-                                                literal(column.name())));
+                        ("the cast of the column %1$s to %2$s gives another result for the text of a field than for"
+                                        + " its %3$s value: give the option %4$s.types={%5$s: 'VARCHAR'} to cast the text, or {%5$s: '%3$s'} to cast the value (--read on the command line)")
+                                .formatted(
+                                        column.sql(),
+                                        retyped.get(changed[i]).type(),
+                                        column.type(),
+                                        table.name(),
+                                        literal(column.name())));
             }
         }
     }

@@ -69,8 +69,8 @@ public record Table(
 
     /** Returns what a user can do about a column in {@link #undetected}. */
     public String remedyForUndetected(String column) {
-        return "give its type, as in %1$s.types={%2$s: 'DOUBLE'} or 'VARCHAR'. For detection, give"
-                + " %1$s.sample_size=-1 if its first rows are empty, or %1$s.union_by_name=true if the files order their columns differently"
+        return ("give its type, as in %1$s.types={%2$s: 'DOUBLE'} or 'VARCHAR'. For detection, give"
+                                + " %1$s.sample_size=-1 if its first rows are empty, or %1$s.union_by_name=true if the files order their columns differently")
                         .formatted(name, literal(column))
                 + (options.has(ReaderOption.NULLSTR)
                         ? ". If empty fields are null too, list them, as in " + name + ".nullstr=['NA', '']"

@@ -52,8 +52,9 @@ class CorpusFaultIT {
                 sed -i.fixed 's/len(document\\["text"\\])/len(document["txt"])/' corpus.py
                 JANGADA_PREEMPTIBLE=true jangada cluster start --dir cluster --slots 1 2>/dev/null
                 """.formatted(MEGABYTES)).strip();
-        String run = "python3 corpus.py documents --output clean --hold-after 0s --attempts 2 --split-size %dMiB"
-                + " --masters %s".formatted(Math.min(32, MEGABYTES / 10), masters);
+        String run = ("python3 corpus.py documents --output clean --hold-after 0s --attempts 2 --split-size %dMiB"
+                        + " --masters %s")
+                .formatted(Math.min(32, MEGABYTES / 10), masters);
         long documents =
                 Long.parseLong(shell().succeed("cat documents/* | wc -l").strip());
 

@@ -159,7 +159,7 @@ final class FakeMaster extends ClientImplBase {
         }
         JobInfo cancelled = job.toBuilder()
                 .setState(JobPhase.CANCELLED)
-                .setReason("cancelled: " + request.getReason())
+                .setReason(request.getReason())
                 .build();
         all.replace(cancelled);
         answer(
