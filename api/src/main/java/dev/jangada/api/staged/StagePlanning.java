@@ -63,7 +63,7 @@ public interface StagePlanning extends StageContext {
     /**
      * Returns the number of partitions that the submitter has asked for, or 0.
      *
-     * @return the value of {@code --reducers}
+     * @return the value of {@code --reduce-tasks}
      */
     int fixedPartitions();
 

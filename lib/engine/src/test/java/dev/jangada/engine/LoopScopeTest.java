@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
@@ -184,12 +184,13 @@ class LoopScopeTest {
     @EnumSource
     void functionKeepsNoStateBetweenIterations(ProgramRunner runner) throws Exception {
         Result result = run(runner, job -> {
-            LongAdder calls = new LongAdder(); // The engine cannot copy it, so it does not refuse this function.
+            // The engine cannot copy it, so it does not refuse this function.
+            DoubleAdder calls = new DoubleAdder();
             ten(job).iterate(
                             3,
                             (now, round) -> now.map(n -> {
-                                calls.increment();
-                                return n + calls.sum();
+                                calls.add(1);
+                                return n + calls.longValue();
                             }))
                     .writeText();
         });

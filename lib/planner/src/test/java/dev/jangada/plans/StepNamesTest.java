@@ -8,6 +8,11 @@ import dev.jangada.api.DataSet;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Tsv;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.staged.StagePlan;
+import dev.jangada.api.staged.StagePlanning;
+import dev.jangada.api.staged.StagedOperator;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 import dev.jangada.planner.GraphSignature;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PlanPrinter;
@@ -94,5 +99,28 @@ class StepNamesTest {
         assertThatThrownBy(() -> JobGraph.of(definition, Arguments.none()))
                 .isInstanceOf(JobDefinitionException.class)
                 .hasMessageContaining("1 to 60 characters");
+    }
+
+    @Test
+    void callThatThePlannerMakesInAStreamHasThePlaceOfTheUsersCall() {
+        StagedOperator operator = new StagedOperator() {
+            @Override
+            public byte[] plan(byte[] state, StagePlanning planning) {
+                return state;
+            }
+
+            @Override
+            public StagePlan stage(byte[] plan) {
+                return StagePlan.of("nothing", 1, task -> {});
+            }
+        };
+        JobDefinition definition =
+                job -> job.runStages(operator, List.of(job.readText().map(Utf8::of)), Type.STRING)
+                        .writeText();
+        JobGraph graph = JobGraph.of(definition, Arguments.none());
+
+        assertThat(graph.nodes())
+                .extracting(node -> graph.callSite(node).line())
+                .allMatch(line -> line.isEmpty() || line.startsWith("StepNamesTest.java"));
     }
 }

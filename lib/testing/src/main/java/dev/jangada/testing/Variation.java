@@ -55,6 +55,6 @@ record Variation(boolean tasks, boolean combining, boolean order, boolean buffer
                     + " in a variable, a field or a collection, and other tasks do not see that state";
         }
         return "the execution was identical, so the result depends on the time, on random numbers"
-                + " or on a static field: if that is intended, call job.nonDeterministic()";
+                + " or on a static field, or the job object keeps a value from the first run: if that is intended, call job.nonDeterministic()";
     }
 }

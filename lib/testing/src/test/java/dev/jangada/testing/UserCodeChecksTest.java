@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -43,6 +44,18 @@ class UserCodeChecksTest {
     private static final List<String> CORRECT = jobs("""
             ~ System.out.println("defined at " + Instant.now())
             ~ LOG.info(String.format("defined at %tT", new Date()))
+            static class Meter { final long start = System.nanoTime(); long n; \
+                void tick() { if (n++ % 5 == 0) LOG.fine(n + " in " + (System.nanoTime() - start)); } } \
+                ~ Meter m = new Meter(); all = all.map(w -> { m.tick(); return w; })
+            ~ all = all.map(w -> { if (System.getenv("DEBUG") != null) LOG.fine("" + Arrays.asList(w)); return w; })
+            java.text.Collator c = java.text.Collator.getInstance(Locale.ROOT); Map<String, String> m = new HashMap<>(); \
+                String of(String w) { try { return c.getCollationKey(w).getSourceString(); } \
+                catch (Exception e) { return "?"; } } ~ all = all.map(w -> m.computeIfAbsent(w, this::of))
+            static final ThreadLocal<List<String>> B = ThreadLocal.withInitial(ArrayList::new); long n; \
+                ~ all = all.flatMap(w -> Collections.nCopies(100, w)).keyBy(w -> 0).flatMapGroups((k, group) -> { \
+                n++; List<String> b = B.get(); b.clear(); group.forEach(b::add); Collections.sort(b); \
+                for (int i = 0; i < b.size() / 100; i++) b.set(i, b.get(100 * i)); \
+                b.subList(b.size() / 100, b.size()).clear(); return b; }).values()
             ~ LOG.fine(() -> "defined at " + LocalDateTime.now())
             ~ System.getLogger("job").log(System.Logger.Level.DEBUG, "at {0}", System.currentTimeMillis())
             ~ long t = System.nanoTime(); all = all.map(String::trim); LOG.fine("took " + (System.nanoTime() - t))
@@ -139,6 +152,9 @@ class UserCodeChecksTest {
                 .mapToObj(i -> w + i + Math.random()).toList()).filter(w -> seen.add(w))
             static class F implements FilterFunction<String> { Set<String> seen = new HashSet<>(); \
                 public boolean test(String w) { return seen.add(w); } } ~ all = all.filter(new F())
+            Set<String> seen = new HashSet<>(); boolean debugs; ~ all = all.filter(w -> seen.add(w)).filter(w -> { \
+                if (debugs) java.nio.file.Files.writeString(java.nio.file.Path.of("debug"), w); return true; })
+            Locale l = Locale.ROOT; Set<String> seen = new HashSet<>(); ~ all = all.filter(w -> seen.add(w.toLowerCase(l)))
             static class Ids { long next; } ~ Ids ids = new Ids(); all = all.map(w -> w + ids.next++)
             """);
 
@@ -282,13 +298,24 @@ class UserCodeChecksTest {
         assertThat(directory.resolve("counted")).hasSameTextualContentAs(directory.resolve("plain"));
     }
 
+    private interface Sink {
+        void send(String word) throws IOException;
+    }
+
+    private record FileSink(String file) implements Sink {
+        @Override
+        public void send(String word) throws IOException {
+            Files.writeString(Path.of(file), word + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        }
+    }
+
     private static final class Sender implements JobDefinition {
-        private final String file;
+        private final Sink sink;
         private final int step;
         private int sent;
 
         Sender(String file, int step) {
-            this.file = file;
+            this.sink = new FileSink(file);
             this.step = step;
         }
 
@@ -297,8 +324,7 @@ class UserCodeChecksTest {
             job.readText()
                     .map(word -> {
                         sent += step;
-                        Files.writeString(
-                                Path.of(file), word + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                        sink.send(word);
                         return sent < 0 ? "" : word;
                     })
                     .writeText();

@@ -299,9 +299,7 @@ public final class JobView {
                 ? CauseText.comment(cancelled)
                 : CauseText.DETAILED.of(cause);
         info.setReason(reason)
-                .setFailure(Codecs.FAILURE_CAUSE.encode(cause).toBuilder()
-                        .clearLogTail()
-                        .clearException())
+                .setFailure(Codecs.FAILURE_CAUSE.encode(cause.withoutEvidence()))
                 .setFailureLogTail(cause.logTail());
         cause.task().ifPresent(task -> info.setTaskError(CauseText.DETAILED.of(task.cause())));
         job.recentFailures().stream()

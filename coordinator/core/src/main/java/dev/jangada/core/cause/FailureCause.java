@@ -8,19 +8,41 @@ import java.util.Optional;
  * The reason why a job failed, was cancelled or is held, with the evidence.
  *
  * @param isOutcomeUnknown whether the job was stopped while publishing, and no cleanup has checked its output
- * @param logTail the last output of the attempt that failed; otherwise empty
- * @param exception what that attempt threw, in a form that the core does not read; empty if it threw nothing
+ * @param evidence what the attempt that failed has left; histories and the journal do not keep it
  */
-public record FailureCause(StopReason reason, boolean isOutcomeUnknown, String logTail, Blob exception) {
+public record FailureCause(StopReason reason, boolean isOutcomeUnknown, Optional<Evidence> evidence) {
+
+    /**
+     * What a failed attempt has left.
+     *
+     * @param logTail its last output
+     * @param exception what it threw, in a form that the core does not read; empty if it threw nothing
+     */
+    public record Evidence(String logTail, Blob exception) {}
 
     /** Returns a cause without evidence. */
     public static FailureCause of(StopReason reason) {
-        return new FailureCause(reason, false, "", Blob.EMPTY);
+        return new FailureCause(reason, false, Optional.empty());
     }
 
     /** Returns this cause for a job whose output may be published. */
     public FailureCause withUnknownOutcome() {
-        return new FailureCause(reason, true, logTail, exception);
+        return new FailureCause(reason, true, evidence);
+    }
+
+    /** Returns this cause without its evidence. */
+    public FailureCause withoutEvidence() {
+        return new FailureCause(reason, isOutcomeUnknown, Optional.empty());
+    }
+
+    /** Returns the last output of the attempt that failed, or an empty string. */
+    public String logTail() {
+        return evidence.map(Evidence::logTail).orElse("");
+    }
+
+    /** Returns what the attempt that failed has thrown, or an empty blob. */
+    public Blob exception() {
+        return evidence.map(Evidence::exception).orElse(Blob.EMPTY);
     }
 
     /** Returns this cause without its evidence and with a shorter error, as histories and the journal keep it. */
@@ -33,7 +55,7 @@ public record FailureCause(StopReason reason, boolean isOutcomeUnknown, String l
                         task.count(),
                         task.cause().brief())
                 : reason;
-        return new FailureCause(brief, isOutcomeUnknown, "", Blob.EMPTY);
+        return new FailureCause(brief, isOutcomeUnknown, Optional.empty());
     }
 
     /** Returns whether the job was cancelled, and is known to have published nothing. */

@@ -93,7 +93,10 @@ final class JobTermination {
     }
 
     private static FailureCause withDetails(FailureCause failureCause, RecordedFailure failure) {
-        return new FailureCause(failureCause.reason(), false, failure.logTail(), failure.exception());
+        return new FailureCause(
+                failureCause.reason(),
+                false,
+                Optional.of(new FailureCause.Evidence(failure.logTail(), failure.exception())));
     }
 
     private static void failTask(CommandContext context, Job job, TaskId task, FailureCause failureCause) {

@@ -14,6 +14,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.charset.Charset;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * collections of the JDK. Owned by one thread.
  *
  * <p>A function may also hold the job and other objects of the user's classes. A field of these that cannot be copied
- * is null in the copy. A call that needs it then throws and proves nothing, and any other call can be checked.
+ * is null in the copy. Such a copy stands only for a function that never reads the field.
  */
 final class Copies {
     /** With more, a check would take longer than a small task. */
@@ -54,8 +55,9 @@ final class Copies {
 
     private static final int MAX_DEPTH = 32;
     private static final int TEXT_PER_ELEMENT = 100;
-    private static final Pattern IMMUTABLE = Pattern.compile("java\\.(time\\..*|math\\..*|util\\.(UUID|regex\\.Pattern)"
-            + "|lang\\.(String|Boolean|Character|Byte|Short|Integer|Long|Float|Double))");
+    private static final Pattern IMMUTABLE =
+            Pattern.compile("java\\.(time\\..*|math\\..*|net\\.URI" + "|util\\.(UUID|Locale|regex\\.Pattern)"
+                    + "|lang\\.(String|Boolean|Character|Byte|Short|Integer|Long|Float|Double))");
     private static final Pattern LOGGER = Pattern.compile(
             "(org\\.slf4j|ch\\.qos|org\\.apache\\.log\\w+|java\\.util\\.logging|sun|jdk)\\..*Logger\\w*");
 
@@ -76,6 +78,9 @@ final class Copies {
 
     /** The paths of the fields that could not be copied. */
     final Set<Integer> omitted = new HashSet<>();
+
+    /** The same fields by their declarations. */
+    final Set<Field> omittedFields = new HashSet<>();
 
     final IdentityHashMap<Object, Object> containers = new IdentityHashMap<>();
     private final Predicate<Class<?>> isOwn;
@@ -154,6 +159,7 @@ final class Copies {
     static boolean isConstant(@Nullable Object value) {
         return value == null
                 || value instanceof Enum<?>
+                || value instanceof Charset
                 || IMMUTABLE.matcher(value.getClass().getName()).matches();
     }
 
@@ -185,6 +191,7 @@ final class Copies {
                 copy = copy(original, own, depth);
             } catch (InstantiationException | IllegalAccessException | RuntimeException e) {
                 omitted.add(own);
+                omittedFields.add(field);
                 parts.subList(known, parts.size()).clear();
                 if (e instanceof TooLargeException) {
                     noted("too large", own); // It has changed if it was small before.

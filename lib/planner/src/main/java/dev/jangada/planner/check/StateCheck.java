@@ -8,7 +8,7 @@ import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.Values;
 import dev.jangada.planner.check.classfile.OwnClasses;
-import dev.jangada.planner.check.code.Effects;
+import dev.jangada.planner.check.code.FunctionCode;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +47,8 @@ public final class StateCheck {
     private int trials;
     private long untilSample;
 
-    /** Whether further calls would do harm, because they reach another system or load something large. */
-    private boolean isOver;
+    /** Null until the task has changed the function. Most never do, and need no analysis of their code. */
+    private @Nullable Boolean isRepeatable;
 
     private StateCheck(Replay function, CallSite site, BooleanSupplier isChecked) {
         this.function = function;
@@ -184,13 +185,12 @@ public final class StateCheck {
             return;
         }
         Copies now = newCopies(site);
-        boolean hasChanged = !isOver && atStart.isPresent() && hasChanged(function, now);
-        isOver |= hasChanged && usesOtherSystems();
+        boolean isSuspect = atStart.isPresent() && hasChanged(function, now) && isRepeatable();
         // Each new copy would load a model or a large table again.
         boolean hasLoaded = !Collections.disjoint(now.omitted, copies.unset);
         for (Sample sample : pending) {
-            if (hasChanged
-                    && !isOver
+            if (isSuspect
+                    && isComplete(sample)
                     && !(hasLoaded && trials++ > 0)
                     && Trial.disagreement(() -> results(sample), Object::equals).isPresent()) {
                 throw site.refusal(
@@ -203,12 +203,37 @@ public final class StateCheck {
         pending.clear();
     }
 
-    /** A repeated call would send its record twice. */
-    private boolean usesOtherSystems() {
-        return site.instruction()
-                .map(at -> new OwnClasses(at.type()))
-                .filter(own -> copies.functions.stream().anyMatch(each -> Effects.usesOtherSystems(each, own)))
-                .isPresent();
+    /**
+     * Returns whether a copy behaves like the function, and changes nothing else. A copy that lacked a field could log
+     * errors, exit or fill a static cache wrongly. One that used another system would send its record twice.
+     */
+    private boolean isRepeatable() {
+        if (isRepeatable == null) {
+            List<Object> parts = new ArrayList<>(copies.functions);
+            parts.addAll(copies.containers.keySet());
+            isRepeatable = site.instruction()
+                    .map(at -> new FunctionCode(
+                            new OwnClasses(at.type()),
+                            classes -> classes.call(at.type().getName().replace('.', '/'), at.method(), at.offset()),
+                            parts))
+                    .filter(code -> code.reads(copies.omittedFields) || code.usesOtherSystems())
+                    .isEmpty();
+        }
+        return isRepeatable;
+    }
+
+    /**
+     * A call with a part of its group is not repeated. Otherwise:
+     *
+     * <ol>
+     *   <li>A function sorts its group in a thread's buffer, and returns that buffer.
+     *   <li>The copy fills the same buffer with the first values, before the engine has read the result.
+     * </ol>
+     */
+    private static boolean isComplete(Sample sample) {
+        return Stream.of(sample.first(), sample.second())
+                .noneMatch(argument ->
+                        argument instanceof Sample.Group group && group.read().size() >= MAX_VALUES);
     }
 
     private boolean hasChanged(Object current, Copies now) {
@@ -225,12 +250,8 @@ public final class StateCheck {
     private List<Object> results(Sample sample) throws Exception {
         Object fresh = copy(atStart.orElseThrow()).orElseThrow();
         List<Object> results = List.of(result(fresh, sample), result(fresh, sample), result(fresh, sample));
-        Copies used = newCopies(site);
-        boolean hasChanged = hasChanged(fresh, used);
-        // A field that was omitted from the copy is omitted again only if the copy has filled it itself.
-        isOver |= !Collections.disjoint(used.omitted, copies.omitted);
         // A function that only reads the container may get a value of the same record from an earlier function.
-        if (results.stream().distinct().count() > 1 || !hasChanged) {
+        if (results.stream().distinct().count() > 1 || !hasChanged(fresh, newCopies(site))) {
             return results;
         }
         Object late = result(copy(function).orElse(fresh), sample);

@@ -120,17 +120,24 @@ public record CallSite(
         }
     }
 
+    /** Finds the first frame outside the planner. The frames of a stream that the planner itself runs do not count. */
     private static CallSite of(Iterator<StackFrame> frames) {
         String method = "";
+        StackFrame frame = null;
         while (frames.hasNext()) {
-            StackFrame frame = frames.next();
-            if (!isOurs(frame)) {
+            StackFrame next = frames.next();
+            if (isOurs(next) && !(frame != null && isRunner(next))) {
+                method = next.getMethodName();
+                frame = null;
+                continue;
+            }
+            frame = frame == null ? next : frame;
+            if (next.getDeclaringClass().getClassLoader() != null) {
                 String file = frame.getFileName();
                 String line = file == null ? "" : file + ":" + frame.getLineNumber();
                 return new CallSite(
-                        method, line, Optional.of(Instruction.of(frame)), CODE.get(), suppressed(frame, frames));
+                        method, line, Optional.of(Instruction.of(frame)), CODE.get(), suppressed(next, frames));
             }
-            method = frame.getMethodName();
         }
         return new CallSite(method, "", Optional.empty(), CODE.get(), Set.of());
     }

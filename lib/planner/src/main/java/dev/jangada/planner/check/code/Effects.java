@@ -34,44 +34,7 @@ public final class Effects {
     private static final Pattern CONTAINER =
             Pattern.compile("\\[.*|Ljava/(util/\\w*(List|Set|Map|ue|Collection)|.*Builder);");
 
-    /** The methods of the JDK that use the network, a database or a process, or that change a file. */
-    private static final Pattern OUTSIDE = Pattern.compile("java/(net/(http/|\\w*Socket|\\w*Connection|URL\\.open)"
-            + "|sql/\\w*(Connection|Statement|DriverManager)|lang/(Process|Runtime\\.exec)|io/File(OutputStream|Writer)"
-            + "|nio/file/Files\\.(write|create|delete|move|copy|newOutput|newBufferedWriter)).*");
-
     private Effects() {}
-
-    /**
-     * Returns whether a lambda or a function object of the user is known to use another system. That is so if it calls
-     * the JDK for that purpose, or a library's object that must be closed, such as a client.
-     */
-    public static boolean usesOtherSystems(Object function, OwnClasses own) {
-        Class<?> type = function.getClass();
-        if (!own.contains(type.getNestHost())) {
-            return false;
-        }
-        ClassFiles classes = own.files();
-        List<MethodInsnNode> roots =
-                type.isHidden() ? bodies(classes, function) : List.of(ReachableCode.root(type, "<init>()V"));
-        return Stream.concat(
-                        roots.stream(),
-                        ReachableCode.of(classes, Check.STATE, Phase.FUNCTION, roots).stream()
-                                .filter(site -> site.phase() != Phase.SETUP
-                                        && !site.method().node().name.equals("<clinit>"))
-                                .flatMap(site -> site.callee().stream()))
-                .anyMatch(call -> OUTSIDE.matcher(call.owner + "." + call.name).matches()
-                        || (classes.type(call.owner).isEmpty() && isClient(call.owner, type.getClassLoader())));
-    }
-
-    private static boolean isClient(String name, ClassLoader loader) {
-        try {
-            return !name.startsWith("java/")
-                    && !COMPUTING.matcher(name).matches()
-                    && AutoCloseable.class.isAssignableFrom(Class.forName(name.replace('/', '.'), false, loader));
-        } catch (ClassNotFoundException | LinkageError e) {
-            return false; // The function cannot call it either.
-        }
-    }
 
     /**
      * Returns whether a function is certain to reach no other system and no static variable. Its fields are not
@@ -154,6 +117,13 @@ public final class Effects {
 
     /** Returns the methods that a lambda may stand for. Only a serializable one is known among those of its class. */
     private static List<MethodInsnNode> bodies(ClassFiles classes, Object lambda) {
+        return creations(classes, lambda).stream()
+                .flatMap(site -> site.callee().stream())
+                .toList();
+    }
+
+    /** Returns the instructions that may have created a lambda. */
+    static List<Site> creations(ClassFiles classes, Object lambda) {
         SerializedLambda known = Signatures.describe(lambda);
         Type[] captured = Stream.of(lambda.getClass().getDeclaredFields())
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
@@ -164,8 +134,9 @@ public final class Effects {
         return classes.methods(Type.getInternalName(lambda.getClass()).replaceFirst("\\$\\$Lambda.*", ""))
                 .flatMap(Site::all)
                 .filter(site -> site.instruction() instanceof InvokeDynamicInsnNode each && each.desc.equals(creation))
-                .flatMap(site -> site.callee().stream())
-                .filter(body -> known == null || body.name.equals(known.getImplMethodName()))
+                .filter(site -> site.callee()
+                        .filter(body -> known == null || body.name.equals(known.getImplMethodName()))
+                        .isPresent())
                 .toList();
     }
 

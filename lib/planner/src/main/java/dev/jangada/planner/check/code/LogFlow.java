@@ -48,7 +48,7 @@ final class LogFlow {
             + "|dev/jangada/api/Arguments)\\.(?!getChars|parse(?!Boolean)|decode|require|(valueOf|of)\\(Ljava/lang/S)"
             + "|java/lang/System\\.(nanoTime|currentTimeMillis|getenv|getProperty)|java/lang/Thread\\.currentThread"
             + "|java/util/(?!function/)[\\w/]+\\.(size|isEmpty|get|getOrDefault|contains|containsKey|sum)\\("
-            + "|java/text/\\w+\\.format\\([^;]*;?\\)|java/util/Arrays\\.toString"
+            + "|java/text/\\w+\\.format\\([^;]*;?\\)|java/util/(Arrays\\.(toString|asList)|List\\.of)"
             + "|[^(]*\\.(toString|length|get(Message|Name|SimpleName|Class)|context|file|offset|lineNumber)\\(\\)");
 
     /** The methods that change nothing but their receiver. */
@@ -211,11 +211,15 @@ final class LogFlow {
                 || (opcode == Opcodes.INVOKESTATIC && source.calls(KEEPS));
     }
 
-    /** Follows a field to its reads. The engine or a library may read the fields of plain objects by reflection. */
+    /**
+     * Follows a field to its reads. The engine or a library may read the fields of plain objects by reflection. An
+     * object that logs, such as a progress meter, is not taken for data.
+     */
     private boolean field(Site access, boolean isChanged) {
         Optional<Field> field = classes.field(access.instruction())
                 .filter(each -> access.opcode() <= Opcodes.PUTSTATIC
-                        || (classes.implementsApi(each.owner().name) && each.owner().recordComponents == null));
+                        || ((classes.implementsApi(each.owner().name) || logs(each.owner().name))
+                                && each.owner().recordComponents == null));
         code().filter(site ->
                         field.isPresent() && classes.field(site.instruction()).equals(field))
                 .forEach(site -> {
@@ -238,6 +242,10 @@ final class LogFlow {
                                 .flatMap(call -> classes.method(call.owner, call.name, call.desc))
                                 .equals(Optional.of(method)))
                 .toList();
+    }
+
+    private boolean logs(String type) {
+        return classes.methods(type).flatMap(Site::all).anyMatch(site -> site.calls(LOGS) || site.calls(PRINTS));
     }
 
     private Stream<Site> code() {
