@@ -82,7 +82,7 @@ public record Loss(Kind kind, int count, Set<String> workers, boolean isGivenUp,
         Set<String> workers = Stream.concat(holders.stream(), workersIn(cause).stream())
                 .map(worker -> worker.worker().value())
                 .collect(Collectors.toSet());
-        boolean isGivenUp = cause instanceof Cause.WorkerLost lost && lost.verdict() == Cause.Verdict.GIVEN_UP;
+        boolean isGivenUp = cause instanceof Cause.WorkerLost lost && lost.handling() == Cause.Handling.GIVEN_UP;
         return new Loss(kind, count, workers, isGivenUp, text);
     }
 

@@ -117,7 +117,7 @@ class CostLedgerTest {
         WorkerRef other = new WorkerRef(new WorkerId("w2"), 1);
         TaskId reduce = new TaskId(new JobId("job-1"), TaskKind.REDUCE, 1);
         Cause fetch = new Cause.FetchFailed(holder, reduce.attempt(0), other, "the checksum is wrong");
-        Cause givenUp = new Cause.WorkerLost(holder, Cause.Verdict.GIVEN_UP, WorkerLoss.silentFor(5_000));
+        Cause givenUp = new Cause.WorkerLost(holder, Cause.Handling.GIVEN_UP, WorkerLoss.silentFor(5_000));
         Set<String> both = Set.of("w10", "w2");
 
         assertThat(read(new JobHistoryEvent.OutputsLost(StepId.parse("job-1"), holder, 1_200, List.of(1), fetch)))

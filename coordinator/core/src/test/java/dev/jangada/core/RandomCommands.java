@@ -74,7 +74,7 @@ final class RandomCommands {
                 .map(Attempt::id)
                 .toList();
         return new Command.AssignAttempt(
-                assign.task(), assign.worker(), AssignmentReason.MOST_FREE_SLOTS, false, victims);
+                assign.task(), assign.worker(), AssignmentReason.MAX_FREE_SLOTS, false, victims);
     }
 
     Command next() {
@@ -163,7 +163,7 @@ final class RandomCommands {
     private Optional<Command> speculativeAssignment() {
         return liveAttempt()
                 .map(attempt -> new Command.AssignAttempt(
-                        attempt.id().task(), anyWorker(), AssignmentReason.MOST_FREE_SLOTS, true));
+                        attempt.id().task(), anyWorker(), AssignmentReason.MAX_FREE_SLOTS, true));
     }
 
     /** Returns a live attempt, if there is one. */
@@ -285,7 +285,7 @@ final class RandomCommands {
         WorkerRef worker = anyWorker();
         AttemptId other = new TaskId(attempt.task().step(), TaskKind.MAP, random.nextInt(4)).attempt(random.nextInt(3));
         return switch (random.nextInt(8)) {
-            case 0 -> new Command.AssignAttempt(attempt.task(), worker, AssignmentReason.MOST_FREE_SLOTS);
+            case 0 -> new Command.AssignAttempt(attempt.task(), worker, AssignmentReason.MAX_FREE_SLOTS);
             case 1 -> new Command.StartAttempt(attempt, worker);
             case 2 -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done());
             case 3 -> new Command.FailAttempt(attempt, worker, failure());

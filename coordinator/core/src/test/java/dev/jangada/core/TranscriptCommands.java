@@ -82,10 +82,10 @@ final class TranscriptCommands {
             case "fence" -> new Command.FenceWorker(worker(rest.get(0)), SILENT);
             case "retire" -> new Command.RetireWorker(new WorkerId(rest.get(0)));
             case "assign" ->
-                new Command.AssignAttempt(task(rest.get(0)), worker(rest.get(1)), AssignmentReason.MOST_FREE_SLOTS);
+                new Command.AssignAttempt(task(rest.get(0)), worker(rest.get(1)), AssignmentReason.MAX_FREE_SLOTS);
             case "speculate" ->
                 new Command.AssignAttempt(
-                        task(rest.get(0)), worker(rest.get(1)), AssignmentReason.MOST_FREE_SLOTS, true);
+                        task(rest.get(0)), worker(rest.get(1)), AssignmentReason.MAX_FREE_SLOTS, true);
             case "lost" -> lost(rest, FetchErrorKind.MISSING);
             case "corrupt" -> lost(rest, FetchErrorKind.CORRUPT);
             case "cut-off" -> lost(rest, FetchErrorKind.CUT_OFF);

@@ -3,7 +3,7 @@ package dev.jangada.core;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.FailureCause;
-import dev.jangada.core.cause.KeptWork;
+import dev.jangada.core.cause.RetainedWork;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.event.HistoryEntry;
@@ -126,7 +126,7 @@ final class TranscriptFormatter {
 
     /** The most common facts have short forms, which keep the transcripts readable. */
     private static String valueOfFact(Record fact) {
-        if (fact.equals(AssignmentReason.MOST_FREE_SLOTS)) {
+        if (fact.equals(AssignmentReason.MAX_FREE_SLOTS)) {
             return "free";
         }
         if (fact instanceof WorkerLoss loss) {
@@ -135,7 +135,7 @@ final class TranscriptFormatter {
         if (fact instanceof Cause.Failed failed) {
             return "'" + failed.error() + "'";
         }
-        if (fact instanceof KeptWork kept) {
+        if (fact instanceof RetainedWork kept) {
             return "(keeps " + kept.steps() + " steps, and of step " + kept.currentStep() + " maps " + kept.keptMaps()
                     + "/" + kept.maps() + " reduces " + kept.keptReduces() + "/" + kept.reduces() + ")";
         }

@@ -126,17 +126,17 @@ final class CommandFuzzer {
         JobId job = core.state().nextJobId();
         apply(submit(JOBS, false));
         AttemptId plan = new TaskId(job, TaskKind.PLAN, 0).attempt(0);
-        apply(new Command.AssignAttempt(plan.task(), worker, AssignmentReason.MOST_FREE_SLOTS));
+        apply(new Command.AssignAttempt(plan.task(), worker, AssignmentReason.MAX_FREE_SLOTS));
         PlanSummary nothing = new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, 0);
         apply(new Command.CommitAttempt(
                 plan, worker, new AttemptResult.Planned(nothing, Optional.empty(), CounterSet.EMPTY)));
         if (random.nextInt(4) > 0) {
             apply(new Command.AssignAttempt(
-                    new TaskId(job, TaskKind.PUBLISH, 0), worker, AssignmentReason.MOST_FREE_SLOTS));
+                    new TaskId(job, TaskKind.PUBLISH, 0), worker, AssignmentReason.MAX_FREE_SLOTS));
         }
         apply(new Command.CancelJob(job, "fuzzed"));
         AttemptId abort = new TaskId(job, TaskKind.ABORT, 0).attempt(0);
-        apply(new Command.AssignAttempt(abort.task(), worker, AssignmentReason.MOST_FREE_SLOTS));
+        apply(new Command.AssignAttempt(abort.task(), worker, AssignmentReason.MAX_FREE_SLOTS));
         apply(anyOf(
                 new Command.CommitAttempt(abort, worker, new AttemptResult.Cleaned(true)),
                 new Command.CommitAttempt(abort, worker, new AttemptResult.Cleaned(false)),
@@ -302,7 +302,7 @@ final class CommandFuzzer {
         int at = wantsReady ? stage.nextReady(0) : running(stage);
         boolean isSpeculative = stage.state(at) == TaskState.RUNNING && random.nextInt(5) > 0;
         WorkerRef worker = ref(new WorkerId("w" + random.nextInt(WORKERS)));
-        apply(new Command.AssignAttempt(stage.id(at), worker, AssignmentReason.MOST_FREE_SLOTS, isSpeculative));
+        apply(new Command.AssignAttempt(stage.id(at), worker, AssignmentReason.MAX_FREE_SLOTS, isSpeculative));
     }
 
     /** Returns the index of a running task if there is one, and otherwise a random index. */

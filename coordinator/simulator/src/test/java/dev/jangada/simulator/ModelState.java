@@ -159,7 +159,7 @@ final class ModelState {
         WorkerRef first = new WorkerRef(new WorkerId("w0"), 1);
         core.apply(
                 new EntryPosition(1, 1, 1, LogFormat.latest()),
-                new Command.AssignAttempt(plan.task(), first, AssignmentReason.MOST_FREE_SLOTS));
+                new Command.AssignAttempt(plan.task(), first, AssignmentReason.MAX_FREE_SLOTS));
         core.apply(
                 new EntryPosition(1, 1, 1, LogFormat.latest()),
                 new Command.AddSplits(plan, first, 0, List.of(Blob.EMPTY, Blob.EMPTY)));
@@ -211,7 +211,7 @@ final class ModelState {
                 for (Worker worker : state.workers()) {
                     if (worker.state() == WorkerState.ACTIVE && worker.live().isEmpty()) {
                         next.add(after(
-                                new Command.AssignAttempt(stage.id(i), worker.ref(), AssignmentReason.MOST_FREE_SLOTS),
+                                new Command.AssignAttempt(stage.id(i), worker.ref(), AssignmentReason.MAX_FREE_SLOTS),
                                 environment));
                     }
                 }

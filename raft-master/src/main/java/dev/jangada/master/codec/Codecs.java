@@ -12,8 +12,8 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.FailureCause;
-import dev.jangada.core.cause.KeptWork;
 import dev.jangada.core.cause.ResumeAnswer;
+import dev.jangada.core.cause.RetainedWork;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.cluster.DateOffsets;
 import dev.jangada.core.command.Command;
@@ -52,7 +52,6 @@ import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.JournalFact;
-import dev.jangada.protocol.v1.KeptWorkFact;
 import dev.jangada.protocol.v1.LoggedCommand;
 import dev.jangada.protocol.v1.MeasuredSize;
 import dev.jangada.protocol.v1.OutputTarget;
@@ -61,6 +60,7 @@ import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.ReduceSlice;
 import dev.jangada.protocol.v1.ResumeChanges;
 import dev.jangada.protocol.v1.ResumeFact;
+import dev.jangada.protocol.v1.RetainedWorkFact;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SharedDirectory;
 import dev.jangada.protocol.v1.StoredResult;
@@ -87,7 +87,8 @@ public final class Codecs {
             of(ResumeRequest.class, ResumeChanges.getDefaultInstance());
     public static final Codec<ResumeAnswer, ResumeFact> RESUME_ANSWER =
             of(ResumeAnswer.class, ResumeFact.getDefaultInstance());
-    public static final Codec<KeptWork, KeptWorkFact> KEPT_WORK = of(KeptWork.class, KeptWorkFact.getDefaultInstance());
+    public static final Codec<RetainedWork, RetainedWorkFact> RETAINED_WORK =
+            of(RetainedWork.class, RetainedWorkFact.getDefaultInstance());
     public static final Codec<FailureCause, FailureFact> FAILURE_CAUSE =
             of(FailureCause.class, FailureFact.getDefaultInstance());
     public static final Codec<Cause, CauseFact> CAUSE = of(Cause.class, CauseFact.getDefaultInstance());

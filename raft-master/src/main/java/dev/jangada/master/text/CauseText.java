@@ -223,12 +223,12 @@ public final class CauseText {
     }
 
     private String workerLost(Cause.WorkerLost cause) {
-        String verdict = switch (cause.verdict()) {
+        String handling = switch (cause.handling()) {
             case SUSPECTED -> " was lost: ";
             case GIVEN_UP -> " did not return in time: ";
             case FENCED -> " was fenced: ";
         };
-        return "worker " + name(cause.worker()) + verdict + of(cause.loss());
+        return "worker " + name(cause.worker()) + handling + of(cause.loss());
     }
 
     private String restartedWithoutOutput(Cause.RestartedWithoutOutput cause) {
@@ -262,8 +262,8 @@ public final class CauseText {
 
     private static String placed(AssignmentReason.Rule rule) {
         return switch (rule) {
-            case MOST_FREE_SLOTS -> "most free slots";
-            case MOST_FREE_SLOTS_OF_SUITABLE -> "most free slots among workers where it has not failed or lagged";
+            case MAX_FREE_SLOTS -> "most free slots";
+            case MAX_FREE_SLOTS_OF_SUITABLE -> "most free slots among workers where it has not failed or lagged";
             case NEAR_DATA -> "it has or caches the input";
             case WHERE_PLANNED -> "the job was planned there";
             case LAST_RESORT -> "no better worker has a free slot";

@@ -3,8 +3,8 @@ package dev.jangada.master.text;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.cause.ChangeReason;
-import dev.jangada.core.cause.KeptWork;
 import dev.jangada.core.cause.ResumeAnswer;
+import dev.jangada.core.cause.RetainedWork;
 import dev.jangada.core.cause.SuspensionChange;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.ResumePoint;
@@ -82,7 +82,7 @@ public final class ResumeText {
         return CHANGES.apply(CauseText.DETAILED, change);
     }
 
-    private static String of(KeptWork work) {
+    private static String of(RetainedWork work) {
         List<String> kept = new ArrayList<>();
         if (work.steps() > 0) {
             kept.add(work.steps() == 1 ? "step 1" : "steps 1 to " + work.steps());

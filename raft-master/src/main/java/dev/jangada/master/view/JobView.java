@@ -143,7 +143,7 @@ public final class JobView {
                         .setSinceMillis(suspension.sinceMillis())
                         .setHeldUntilMillis(job.heldUntilMillis().orElse(0L))
                         .setFinishedWork(ResumeText.finishedWork(job))
-                        .setKept(Codecs.KEPT_WORK.encode(ResumePoint.finishedWork(job)))
+                        .setKept(Codecs.RETAINED_WORK.encode(ResumePoint.finishedWork(job)))
                         .setUnstoredOutputs(StoredOutputs.unstored(job))
                         .addAllArtifacts(job.spec().artifacts())
                         .setWorkerOptions(BlobCodec.encode(job.spec().workerOptions()))));

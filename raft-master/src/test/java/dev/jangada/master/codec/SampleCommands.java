@@ -138,7 +138,7 @@ public final class SampleCommands {
                                 List.of(new JobSpec.Argument("script", "fixed")),
                                 Blob.copyOf(new byte[] {8, 1}))),
                 new Command.AssignAttempt(
-                        MAP_ATTEMPT.task(), REF, AssignmentReason.MOST_FREE_SLOTS, true, List.of(REDUCE_ATTEMPT)),
+                        MAP_ATTEMPT.task(), REF, AssignmentReason.MAX_FREE_SLOTS, true, List.of(REDUCE_ATTEMPT)),
                 new Command.StartAttempt(MAP_ATTEMPT, REF),
                 new Command.RequestCommit(MAP_ATTEMPT, REF),
                 new Command.AddSplits(MAP_ATTEMPT, REF, 4, List.of(Blob.copyOf(new byte[] {9}), Blob.EMPTY)),

@@ -106,7 +106,7 @@ public final class SampleSteps {
         AttemptId second = new TaskId(StepId.parse(job + "-2"), TaskKind.REDUCE, 0).attempt(0);
         commands.add(new Command.ReportUpload(second, W1, UploadResult.REFUSED, "no rights"));
         TaskId reader = new TaskId(StepId.parse(job + "-3"), TaskKind.PLAN, 0);
-        commands.add(new Command.AssignAttempt(reader, W1, AssignmentReason.MOST_FREE_SLOTS));
+        commands.add(new Command.AssignAttempt(reader, W1, AssignmentReason.MAX_FREE_SLOTS));
         commands.add(new Command.ReportOutputLost(reader.attempt(0), W1, second, FetchErrorKind.MISSING, "not there"));
     }
 
@@ -136,14 +136,14 @@ public final class SampleSteps {
 
     private void fail(StepId step) {
         TaskId reduce = new TaskId(step, TaskKind.REDUCE, 0);
-        commands.add(new Command.AssignAttempt(reduce, W1, AssignmentReason.MOST_FREE_SLOTS));
+        commands.add(new Command.AssignAttempt(reduce, W1, AssignmentReason.MAX_FREE_SLOTS));
         commands.add(new Command.FailAttempt(
                 reduce.attempt(0), W1, new Failure(Failure.Kind.USER_CODE, "no number", "last words")));
     }
 
     private void plan(StepId step, int maps, int reduces, Optional<NextStep> next) {
         AttemptId plan = new TaskId(step, TaskKind.PLAN, 0).attempt(0);
-        commands.add(new Command.AssignAttempt(plan.task(), W1, AssignmentReason.MOST_FREE_SLOTS));
+        commands.add(new Command.AssignAttempt(plan.task(), W1, AssignmentReason.MAX_FREE_SLOTS));
         commands.add(new Command.AddSplits(plan, W1, 0, Collections.nCopies(maps, Blob.copyOf(new byte[] {1}))));
         PlanSummary summary = new PlanSummary(maps, reduces, true, true, Blob.EMPTY, 1, 1)
                 .withLabel(Optional.of(new StepLabel("count (Visits.java:18)", Optional.of(5), 0, 0)));
@@ -152,7 +152,7 @@ public final class SampleSteps {
 
     private void commit(StepId step, TaskKind kind, int index, WorkerRef by, AttemptResult result) {
         TaskId task = new TaskId(step, kind, index);
-        commands.add(new Command.AssignAttempt(task, by, AssignmentReason.MOST_FREE_SLOTS));
+        commands.add(new Command.AssignAttempt(task, by, AssignmentReason.MAX_FREE_SLOTS));
         commands.add(new Command.CommitAttempt(task.attempt(0), by, result, SampleCommands.STATISTICS));
     }
 

@@ -100,7 +100,7 @@ class StepSummariesTest {
     }
 
     private void run(TaskId task, long millis, AttemptResult result) {
-        apply(new Command.AssignAttempt(task, WORKER, AssignmentReason.MOST_FREE_SLOTS));
+        apply(new Command.AssignAttempt(task, WORKER, AssignmentReason.MAX_FREE_SLOTS));
         nowMillis += millis;
         apply(new Command.CommitAttempt(
                 task.attempt(0),

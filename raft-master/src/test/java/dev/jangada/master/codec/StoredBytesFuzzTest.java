@@ -56,11 +56,11 @@ class StoredBytesFuzzTest {
         return List.of(
                 new Command.RegisterWorker(SampleCommands.WORKER, "a", SampleCommands.profile(), 0, List.of()),
                 new Command.SubmitJob("t", SampleCommands.spec("words")),
-                new Command.AssignAttempt(plan.task(), WORKER, AssignmentReason.MOST_FREE_SLOTS),
+                new Command.AssignAttempt(plan.task(), WORKER, AssignmentReason.MAX_FREE_SLOTS),
                 new Command.AddSplits(plan, WORKER, 0, List.of(Blob.EMPTY, Blob.EMPTY)),
                 new Command.CommitAttempt(
                         plan, WORKER, new AttemptResult.Planned(planned, Optional.empty(), CounterSet.EMPTY)),
-                new Command.AssignAttempt(new TaskId(JOB, TaskKind.MAP, 0), WORKER, AssignmentReason.MOST_FREE_SLOTS));
+                new Command.AssignAttempt(new TaskId(JOB, TaskKind.MAP, 0), WORKER, AssignmentReason.MAX_FREE_SLOTS));
     }
 
     static Stream<byte[]> entries() {

@@ -105,7 +105,7 @@ public final class SampleCluster {
                 "count", JobSpec.Program.builtIn("d"), List.of(), List.of(), List.of(), Optional.empty(), options);
         apply(
                 new Command.SubmitJob(id.value(), spec.with(new JobOrigin(submitter, new TreeMap<>(labels)))),
-                new Command.AssignAttempt(plan, W1, AssignmentReason.MOST_FREE_SLOTS),
+                new Command.AssignAttempt(plan, W1, AssignmentReason.MAX_FREE_SLOTS),
                 new Command.CommitAttempt(
                         plan.attempt(0),
                         W1,
@@ -120,7 +120,7 @@ public final class SampleCluster {
         TaskId task = new TaskId(job.id(), TaskKind.REDUCE, reduce);
         AttemptId attempt = task.attempt(job.task(task).map(Task::started).orElse(0));
         apply(
-                new Command.AssignAttempt(task, worker, AssignmentReason.MOST_FREE_SLOTS),
+                new Command.AssignAttempt(task, worker, AssignmentReason.MAX_FREE_SLOTS),
                 new Command.StartAttempt(attempt, worker));
         return attempt;
     }

@@ -45,7 +45,7 @@ class FactsTest {
     @Test
     void onlyHistoriesNameEpochs() {
         WorkerRef worker = new WorkerRef(new WorkerId("w1"), 3);
-        Cause cause = new Cause.WorkerLost(worker, Cause.Verdict.FENCED, WorkerLoss.silentFor(5_001));
+        Cause cause = new Cause.WorkerLost(worker, Cause.Handling.FENCED, WorkerLoss.silentFor(5_001));
 
         assertThat(CauseText.DETAILED.of(cause)).isEqualTo("worker w1@3 was fenced: silent for 5001 ms");
         assertThat(CauseText.PLAIN.of(cause)).isEqualTo("worker w1 was fenced: silent for 5001 ms");

@@ -85,7 +85,7 @@ class JobDiagnosisTest {
                 new JobSpec.Options(2, 9, true, 0, 0, 0, 0, new HoldPolicy(0, 1_000)));
         cluster.apply(
                 new Command.SubmitJob("held", spec),
-                new Command.AssignAttempt(plan, W1, AssignmentReason.MOST_FREE_SLOTS),
+                new Command.AssignAttempt(plan, W1, AssignmentReason.MAX_FREE_SLOTS),
                 new Command.CommitAttempt(
                         plan.attempt(0),
                         W1,
@@ -93,7 +93,7 @@ class JobDiagnosisTest {
                                 new PlanSummary(0, 1, true, true, Blob.EMPTY, 1, 1),
                                 Optional.empty(),
                                 CounterSet.EMPTY)),
-                new Command.AssignAttempt(reduce, W1, AssignmentReason.MOST_FREE_SLOTS));
+                new Command.AssignAttempt(reduce, W1, AssignmentReason.MAX_FREE_SLOTS));
         cluster.pass(60_000);
         cluster.apply(
                 new Command.FailAttempt(reduce.attempt(0), W1, new Failure(Failure.Kind.PERMANENT, "no number.", "")));

@@ -65,7 +65,7 @@ class JobExplanationTest {
     }
 
     private static Command assign(TaskId task, WorkerRef worker) {
-        return new Command.AssignAttempt(task, worker, AssignmentReason.MOST_FREE_SLOTS);
+        return new Command.AssignAttempt(task, worker, AssignmentReason.MAX_FREE_SLOTS);
     }
 
     private static Command commitMap(int number, int attempt, WorkerRef worker) {

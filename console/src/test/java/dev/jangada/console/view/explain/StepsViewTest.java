@@ -78,7 +78,7 @@ class StepsViewTest {
     private void run(TaskId task, WorkerRef worker, AttemptResult result) {
         int attempt = task(task);
         after(
-                new Command.AssignAttempt(task, worker, AssignmentReason.MOST_FREE_SLOTS),
+                new Command.AssignAttempt(task, worker, AssignmentReason.MAX_FREE_SLOTS),
                 new Command.CommitAttempt(task.attempt(attempt), worker, result));
     }
 
@@ -88,7 +88,7 @@ class StepsViewTest {
 
     private void plan(StepId step, boolean goesOn) {
         TaskId plan = new TaskId(step, TaskKind.PLAN, 0);
-        after(new Command.AssignAttempt(plan, ONE, AssignmentReason.MOST_FREE_SLOTS));
+        after(new Command.AssignAttempt(plan, ONE, AssignmentReason.MAX_FREE_SLOTS));
         after(
                 new Command.AddSplits(plan.attempt(0), ONE, 0, List.of(Blob.EMPTY)),
                 new Command.CommitAttempt(
@@ -206,7 +206,7 @@ class StepsViewTest {
     void failuresOfALaterStepAreToldWhenThatIsGone() {
         plan(SECOND, true);
         after(
-                new Command.AssignAttempt(map(SECOND), ONE, AssignmentReason.MOST_FREE_SLOTS),
+                new Command.AssignAttempt(map(SECOND), ONE, AssignmentReason.MAX_FREE_SLOTS),
                 new Command.FailAttempt(
                         map(SECOND).attempt(0), ONE, new Failure(Failure.Kind.USER_CODE, "no number", "last words")));
         run(map(SECOND), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0));
@@ -289,7 +289,7 @@ class StepsViewTest {
     void lossOfAWorkerNamesTheFinishedStepsThatWentWithIt() {
         plan(SECOND, false);
         after(
-                new Command.AssignAttempt(map(SECOND), TWO, AssignmentReason.MOST_FREE_SLOTS),
+                new Command.AssignAttempt(map(SECOND), TWO, AssignmentReason.MAX_FREE_SLOTS),
                 new Command.FenceWorker(TWO, WorkerLoss.silentFor(5_000)));
         assertThat(explained().getFindingsList())
                 .anyMatch(finding -> finding.contains("the results of finished steps and 1 running attempt"));

@@ -180,7 +180,7 @@ final class TimedRun {
                 TaskId task = stage.id(stage.nextReady(0));
                 AttemptId attempt =
                         task.attempt(job.task(task).map(Task::started).orElse(0));
-                cluster.apply(new Command.AssignAttempt(task, worker, AssignmentReason.MOST_FREE_SLOTS));
+                cluster.apply(new Command.AssignAttempt(task, worker, AssignmentReason.MAX_FREE_SLOTS));
                 long mean = task.kind() == TaskKind.MAP
                         ? current().mapMillis
                         : task.kind() == TaskKind.REDUCE ? current().reduceMillis : TICK;

@@ -8,7 +8,7 @@ import java.util.Optional;
 public sealed interface AssignmentReason {
 
     /** The most common reason. */
-    AssignmentReason MOST_FREE_SLOTS = new Placed(Rule.MOST_FREE_SLOTS);
+    AssignmentReason MAX_FREE_SLOTS = new Placed(Rule.MAX_FREE_SLOTS);
 
     /** The attempt took a free slot. */
     record Placed(Rule rule) implements AssignmentReason {}
@@ -38,9 +38,9 @@ public sealed interface AssignmentReason {
     /** The rule of placement that chose a worker. */
     enum Rule {
         /** The worker had the most free slots. */
-        MOST_FREE_SLOTS,
+        MAX_FREE_SLOTS,
         /** It had the most free slots among the workers on which the task had not failed or lagged. */
-        MOST_FREE_SLOTS_OF_SUITABLE,
+        MAX_FREE_SLOTS_OF_SUITABLE,
         /** It has or caches the input. */
         NEAR_DATA,
         /** The job was planned there, so its cleanup must run there. */

@@ -81,7 +81,7 @@ public sealed interface Cause {
     record JobStopped() implements Cause {}
 
     /** The work was lost with its worker. */
-    record WorkerLost(WorkerRef worker, Verdict verdict, WorkerLoss loss) implements Cause {}
+    record WorkerLost(WorkerRef worker, Handling handling, WorkerLoss loss) implements Cause {}
 
     /** The worker left while no task needed its outputs. */
     record WorkerLeft(WorkerRef worker) implements Cause {}
@@ -135,7 +135,7 @@ public sealed interface Cause {
     }
 
     /** What the masters had decided about a lost worker when the work was lost. */
-    enum Verdict {
+    enum Handling {
         /** It was suspected, which ends its attempts. */
         SUSPECTED,
         /** The job stopped waiting for it, which gives up its outputs. */

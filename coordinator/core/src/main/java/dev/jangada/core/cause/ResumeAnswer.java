@@ -16,11 +16,11 @@ public sealed interface ResumeAnswer {
      * @param ignoredChange a change that affects the kept work, if the request asked to keep it anyway
      * @param repetition the finished work that runs again, if any
      */
-    record Accepted(KeptWork kept, Optional<ChangeReason> ignoredChange, Optional<Repetition> repetition)
+    record Accepted(RetainedWork kept, Optional<ChangeReason> ignoredChange, Optional<Repetition> repetition)
             implements ResumeAnswer {
 
         /** Returns the answer for a job whose finished work no change affects. */
-        public static Accepted keeping(KeptWork kept) {
+        public static Accepted keeping(RetainedWork kept) {
             return new Accepted(kept, Optional.empty(), Optional.empty());
         }
     }
@@ -56,6 +56,6 @@ public sealed interface ResumeAnswer {
             int firstStep,
             int lastStep,
             boolean isOfReduces,
-            Optional<KeptWork> alternative,
+            Optional<RetainedWork> alternative,
             long repeatedMillis) {}
 }

@@ -49,7 +49,7 @@ final class LossDecisions {
     static void fence(CommandContext context, Worker worker, WorkerLoss reason) {
         WorkerRef ref = worker.ref();
         context.emit(new Event.WorkerFenced(ref, reason, worker.isSuspected()));
-        Cause cause = new Cause.WorkerLost(ref, Cause.Verdict.FENCED, reason);
+        Cause cause = new Cause.WorkerLost(ref, Cause.Handling.FENCED, reason);
         RecoveryDecisions.releaseUndoneOn(context, ref);
         loseAttempts(context, worker, cause, List.of());
         for (Job job : List.copyOf(context.state().liveJobs())) {
@@ -60,7 +60,7 @@ final class LossDecisions {
     /** Takes the live attempts from a worker that may be dead, and records their log tails. It keeps its outputs. */
     static void suspect(CommandContext context, Worker worker, WorkerLoss reason, List<LogTail> logs) {
         context.emit(new Event.WorkerSuspected(worker.ref(), reason));
-        loseAttempts(context, worker, new Cause.WorkerLost(worker.ref(), Cause.Verdict.SUSPECTED, reason), logs);
+        loseAttempts(context, worker, new Cause.WorkerLost(worker.ref(), Cause.Handling.SUSPECTED, reason), logs);
     }
 
     private static void loseAttempts(CommandContext context, Worker worker, Cause cause, List<LogTail> logs) {

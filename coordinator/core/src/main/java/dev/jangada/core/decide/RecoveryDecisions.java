@@ -57,7 +57,7 @@ final class RecoveryDecisions {
             context.emit(new Event.UndoneStepsKept(job.id()));
         }
         Cause cause = new Cause.WorkerLost(
-                command.worker(), Cause.Verdict.GIVEN_UP, holder.get().loss().orElseThrow());
+                command.worker(), Cause.Handling.GIVEN_UP, holder.get().loss().orElseThrow());
         LossDecisions.loseOutputs(context, job, holder.get(), output -> true, cause);
         return CommandContext.accepted();
     }

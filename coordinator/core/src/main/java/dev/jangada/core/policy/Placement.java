@@ -366,8 +366,8 @@ public final class Placement {
         }
         candidates.addAll(passed);
         AssignmentReason.Rule rule = passed.isEmpty()
-                ? AssignmentReason.Rule.MOST_FREE_SLOTS
-                : AssignmentReason.Rule.MOST_FREE_SLOTS_OF_SUITABLE;
+                ? AssignmentReason.Rule.MAX_FREE_SLOTS
+                : AssignmentReason.Rule.MAX_FREE_SLOTS_OF_SUITABLE;
         if (chosen == null && lastResort != null) {
             candidates.remove(lastResort);
             chosen = lastResort;

@@ -109,9 +109,9 @@ public final class ResumeChoice {
         ResumePoint point = point();
         Optional<Change> cause = firstLoss(false);
         return keepsResults
-                ? new ResumeAnswer.Accepted(point.keptWork(job), cause.map(this::reason), Optional.empty())
+                ? new ResumeAnswer.Accepted(point.retainedWork(job), cause.map(this::reason), Optional.empty())
                 : new ResumeAnswer.Accepted(
-                        point.keptWork(job), Optional.empty(), cause.map(change -> repetition(point, change)));
+                        point.retainedWork(job), Optional.empty(), cause.map(change -> repetition(point, change)));
     }
 
     private ResumeAnswer.Repetition repetition(ResumePoint point, Change cause) {
@@ -121,7 +121,7 @@ public final class ResumeChoice {
                 point.keptSteps() + 1,
                 job.position(),
                 point.keepsCurrentStep(),
-                firstLoss(true).isPresent() ? Optional.empty() : Optional.of(wanted.keptWork(job)),
+                firstLoss(true).isPresent() ? Optional.empty() : Optional.of(wanted.retainedWork(job)),
                 point.millisUntil(job, wanted));
     }
 

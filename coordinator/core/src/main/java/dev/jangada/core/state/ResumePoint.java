@@ -2,7 +2,7 @@ package dev.jangada.core.state;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.cause.KeptWork;
+import dev.jangada.core.cause.RetainedWork;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.report.AttemptResult.Checked.Change;
 import dev.jangada.core.summary.StepSummary;
@@ -137,15 +137,15 @@ public record ResumePoint(int keptSteps, Blob from, boolean keepsCurrentStep, bo
     }
 
     /** Returns all the finished work of a job. */
-    public static KeptWork finishedWork(Job job) {
-        return current(job).keptWork(job);
+    public static RetainedWork finishedWork(Job job) {
+        return current(job).retainedWork(job);
     }
 
     /** Returns the finished work that this position keeps. */
-    public KeptWork keptWork(Job job) {
+    public RetainedWork retainedWork(Job job) {
         Optional<Stage> maps = job.currentStep().stage(TaskKind.MAP);
         Optional<Stage> reduces = job.currentStep().stage(TaskKind.REDUCE);
-        return new KeptWork(
+        return new RetainedWork(
                 keptSteps,
                 job.position(),
                 maps.map(Stage::size).orElse(0),

@@ -117,7 +117,7 @@ class PlacementTest {
         JobId job = world.planned(w1, 2, 1);
         TaskId map = new TaskId(job, TaskKind.MAP, 0);
         world.run(map, w1);
-        world.apply(new Command.AssignAttempt(map, w2, AssignmentReason.MOST_FREE_SLOTS, true));
+        world.apply(new Command.AssignAttempt(map, w2, AssignmentReason.MAX_FREE_SLOTS, true));
         world.commitMap(map.attempt(1), w2);
         assertThat(assign(new FreeCapacity(w1, 5), new FreeCapacity(w2, 1))).containsExactly("job-1/map/1 w1@1");
         world.apply(new Command.CancelJob(job, ""));

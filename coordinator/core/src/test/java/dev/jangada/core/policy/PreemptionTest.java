@@ -143,7 +143,7 @@ class PreemptionTest {
     void speculativeDuplicateGoesBeforeAYoungerAttempt() {
         JobId ana = job("ana", 3);
         world.run(map(ana, 0), w1);
-        world.apply(new Command.AssignAttempt(map(ana, 0), w2, AssignmentReason.MOST_FREE_SLOTS, true));
+        world.apply(new Command.AssignAttempt(map(ana, 0), w2, AssignmentReason.MAX_FREE_SLOTS, true));
         world.apply(new Command.StartAttempt(map(ana, 0).attempt(1), w2));
         world.at(now += 1_000);
         world.run(map(ana, 1), w1);

@@ -123,7 +123,7 @@ final class TestCluster {
     }
 
     void assign(TaskId task, WorkerRef worker) {
-        apply(new Command.AssignAttempt(task, worker, AssignmentReason.MOST_FREE_SLOTS));
+        apply(new Command.AssignAttempt(task, worker, AssignmentReason.MAX_FREE_SLOTS));
     }
 
     /** Assigns a task's next attempt, and starts it. */

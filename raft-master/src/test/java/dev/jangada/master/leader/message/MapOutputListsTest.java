@@ -88,7 +88,7 @@ class MapOutputListsTest {
 
     private AttemptId assign(TaskKind kind, int task, WorkerRef to, int number) {
         TaskId id = new TaskId(job, kind, task);
-        apply(new Command.AssignAttempt(id, to, AssignmentReason.MOST_FREE_SLOTS));
+        apply(new Command.AssignAttempt(id, to, AssignmentReason.MAX_FREE_SLOTS));
         return id.attempt(number);
     }
 

@@ -8,4 +8,4 @@ package dev.jangada.core.cause;
  * @param keptMaps how many of the {@code maps} map tasks of that step need not run again
  * @param keptReduces how many of its {@code reduces} reduce tasks need not run again
  */
-public record KeptWork(int steps, int currentStep, int maps, int keptMaps, int reduces, int keptReduces) {}
+public record RetainedWork(int steps, int currentStep, int maps, int keptMaps, int reduces, int keptReduces) {}
