@@ -168,6 +168,26 @@ class MergeCheckTest(unittest.TestCase):
             run_local(lambda job: define(job, file.name))
             self.assertEqual(os.path.getsize(file.name), 9)
 
+    def test_message_names_the_check_that_suppresses_only_itself(self):
+        for kind, name, other in ("mean", "MERGE", "STATE"), ("seen", "STATE", "MERGE"):
+            with self.subTest(kind):
+                run_local(lambda job: jobs.silent_mistake(job.suppress_check(name)), args={"kind": kind})
+                with self.assertRaisesRegex(DefinitionError, rf'suppress_check\("{name}"\)'):
+                    run_local(lambda job: jobs.silent_mistake(job.suppress_check(other)), args={"kind": kind})
+        with self.assertRaisesRegex(DefinitionError, "there is no check 'state'"):
+            run_local(lambda job: job.suppress_check("state"))
+
+    def test_checks_of_the_definition_can_be_suppressed(self):
+        def define(job, *names):
+            limit = 1
+            numbers = job.suppress_check(*names).of([1, 2, 3]).filter(lambda n: n > limit)
+            limit = 2
+            numbers.order_by(lambda n: n).distinct().write_text()
+
+        self.assertEqual(list(run_local(lambda job: define(job, "CAPTURE", "LOST_ORDER")).output), ["3"])
+        with self.assertRaisesRegex(DefinitionError, "LOST_ORDER"):
+            run_local(lambda job: define(job, "CAPTURE"))
+
     def test_non_deterministic_turns_the_checks_off(self):
         for kind in ("mean", "seen"):
             with self.subTest(kind):

@@ -19,7 +19,7 @@ from typing import (
 )
 
 from .._errors import DefinitionError, describe
-from .._operators import _calls, _functions, _task
+from .._operators import _calls, _checks, _functions, _task
 from .._operators._functions import Function
 from .._operators._task import Counter
 from .._records import _text, _values
@@ -70,6 +70,7 @@ class Sources:
 
     def __init__(self) -> None:
         self._options: dict[str, bool] = {}
+        self._suppressed: set[str] = set()
         self._loop: Node | None = None
 
     def _inputs(self, inputs: Sequence[Any]) -> dict[str, Any]:
@@ -314,6 +315,14 @@ class Sources:
         self._options["non_deterministic"] = True  # type: ignore[attr-defined]
         return self
 
+    def suppress_check(self: T, *names: str) -> T:
+        """Turns off checks for all operators. The message of a check gives its name, such as ``"STATE"``."""
+        for name in names:
+            if name not in _checks.NAMES:
+                raise DefinitionError(f"there is no check {describe(name)}: use one of {', '.join(_checks.NAMES)}")
+        self._suppressed.update(names)  # type: ignore[attr-defined]
+        return self
+
     def in_memory(self: T) -> T:
         """Asks workers to keep intermediate data in memory while they have room. This does not change the result."""
         self._options["in_memory"] = True  # type: ignore[attr-defined]
@@ -439,4 +448,4 @@ def build(define: Callable[[JobBuilder], object], arguments: Mapping[str, str]) 
                 f"the result of {node.label} is never used: each operator returns a new data set, so write it or"
                 " remove the call"
             )
-    return _plan.Plan(job._sinks, not job._options.get("non_deterministic")), job._options
+    return _plan.Plan(job._sinks, not job._options.get("non_deterministic"), job._suppressed), job._options

@@ -237,7 +237,7 @@ class _Elements:
         #: A node with the same records as Arrow tables, if they come from such tables.
         self._batches: Node | None = None
 
-    def _watched(self: E, watch: Callable) -> E:
+    def _watched(self: E, watch: _checks.Watch) -> E:
         if self._node.function and (self._node.function.caller is None or self._node.function.caller.is_plain()):
             self._node.function = self._node.function._replace(watch=watch)
         return self

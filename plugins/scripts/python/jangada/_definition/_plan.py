@@ -7,7 +7,7 @@ import itertools
 import os
 import sys
 import types
-from typing import Any, Iterator, NamedTuple, Sequence
+from typing import Any, Callable, Collection, Iterator, NamedTuple, Sequence
 
 from .. import _package
 from .._errors import DefinitionError
@@ -132,7 +132,7 @@ class Plan:
         nodes: The JSON of each node. The member ``functions`` of a call is an index into `chains`.
     """
 
-    def __init__(self, sinks: Sequence[Node], is_checked: bool) -> None:
+    def __init__(self, sinks: Sequence[Node], is_checked: bool, suppressed: Collection[str]) -> None:
         self.nodes: list[dict[str, Any]] = []
         self.chains: list[Chain] = []
         self._is_checked = is_checked
@@ -141,11 +141,16 @@ class Plan:
         order = ancestors(sinks)
         readers: dict[Node, list[Node]] = {node: [] for node in order}
         for node in order:
-            check_variables(node.variables, node.line)
+            if "CAPTURE" not in suppressed:
+                check_variables(node.variables, node.line, functools.partial(_checks.refusal, "CAPTURE"))
             for source in node.inputs + node.sides:
                 readers[source].append(node)
-        _checks.check_order(list(sinks), readers)
+        if "LOST_ORDER" not in suppressed:
+            _checks.check_order(list(sinks), readers)
         self._functions = {node: node.function for node in order if node.function}
+        for node, function in self._functions.items():
+            if function.watch and function.watch.name in suppressed:
+                self._functions[node] = function._replace(watch=None)
         if any(sink.op != "discard" for sink in sinks):  # A job without an output has no store.
             for join in (node for node in order if node.op == "join"):
                 self._check_keys(join)
@@ -250,12 +255,14 @@ def _may_share(chain: list[Node], reader: Node) -> bool:
     return reader.op == "call" and reader.loop is chain[-1].loop and not (_needs(reader) and any(map(_needs, chain)))
 
 
-def check_variables(captured: Sequence[_Variable], line: str) -> None:
+def check_variables(
+    captured: Sequence[_Variable], line: str, refusal: Callable[[str], Exception] = DefinitionError
+) -> None:
     """Refuses a variable that was assigned after a function captured it, such as the variable of a for loop."""
     for variable in captured:
         if variable.is_assigned():
             name = variable.name
-            raise DefinitionError(
+            raise refusal(
                 f"the function at {line} uses the variable '{name}', which was assigned again: functions run later and"
                 " see only its last value, so call the operator again, or bind the value, as in lambda record,"
                 f" {name}={name}: ..."

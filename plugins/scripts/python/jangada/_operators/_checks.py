@@ -14,6 +14,9 @@ from .._errors import DefinitionError, describe
 from .._records import _keys
 from . import _copies
 
+#: The names that messages show and that `suppress_check` takes. They are those of the Java API.
+NAMES = ("STATE", "MERGE", "CAPTURE", "LOST_ORDER")
+
 _STATE_RECORDS = 8
 _MAX_RESULTS = 100
 _MERGE_RECORDS = 1000
@@ -30,6 +33,22 @@ _UNORDERED = frozenset(
 )
 
 
+def refusal(check: str, problem: str) -> DefinitionError:
+    """Returns the error with which a check refuses a job."""
+    return DefinitionError(f'{problem}. If this is intended, call job.suppress_check("{check}")')
+
+
+class Watch(NamedTuple):
+    """A check that watches the records of a function.
+
+    Attributes:
+        run: Receives a `Context`, the records and the values of the broadcast variables, and returns the same records.
+    """
+
+    name: str
+    run: Callable[..., Iterator[Any]]
+
+
 def check_order(sinks: list, readers: dict) -> None:
     """Refuses the last sort before an output if nothing uses its order. The rule is that of the planner's LostOrder."""
     # Each node on the way to an output, with the later node that discards its order, if there is one.
@@ -38,9 +57,10 @@ def check_order(sinks: list, readers: dict) -> None:
         node, loss = pending.pop()
         if node.op == "sort":
             if loss is not None and node.members["limit"] is None:
-                raise DefinitionError(
+                raise refusal(
+                    "LOST_ORDER",
                     f"{node.label} has no effect, because {loss.label} does not keep the order:"
-                    " sort once, with all sort keys, after the other operators"
+                    " sort once, with all sort keys, after the other operators",
                 )
             loss = node
         elif node.method in _UNORDERED or node.method in ("map_partitions", "map_batches") or node.op != "call":
@@ -67,7 +87,7 @@ def several(results: Iterable[Any]) -> list:
     return list(itertools.islice(results, _MAX_RESULTS))
 
 
-def state_of_groups(function: Any, outcome: Callable = lambda result: result) -> Callable:
+def state_of_groups(function: Any, outcome: Callable = lambda result: result) -> Watch:
     """Like `state`, for a function of a key and its values. The copy gets the first values of a group."""
     return state(
         lambda key, values, *sides: function(key, iter(values), *sides),
@@ -78,7 +98,7 @@ def state_of_groups(function: Any, outcome: Callable = lambda result: result) ->
 
 def state(
     function: Any, arguments: Callable = lambda record: (record,), outcome: Callable = lambda result: result
-) -> Callable:
+) -> Watch:
     """Returns a check that fails a task if a function has changed its variables, and gives two results for one record.
 
     Args:
@@ -113,16 +133,17 @@ def state(
             except Exception:
                 return
             if found:
-                raise DefinitionError(
+                raise refusal(
+                    "STATE",
                     f"the function of {context.call} remembers earlier records, so its result depends on the splits:"
                     f" the same record gives {describe(found[0])} and then {describe(found[1])}; use distinct,"
-                    " map_groups or map_partitions, or job.non_deterministic() if this is intended"
+                    " map_groups or map_partitions",
                 )
             yield from ()
 
         return itertools.chain(head(), records, tail()) if before.has_state else records
 
-    return watch
+    return Watch("STATE", watch)
 
 
 def _differ(first: Any, second: Any) -> bool:
@@ -140,7 +161,7 @@ def _has_changed(before: _copies.Copier, original: Any) -> bool:
     return after.contents != before.contents
 
 
-def merge_of_pairs(merge: Any) -> Callable:
+def merge_of_pairs(merge: Any) -> Watch:
     """Returns a check that `merge` is associative for consecutive values of a key among the first pairs."""
 
     def watch(context: Context, pairs: Iterator[tuple], sides: list) -> Iterator[tuple]:
@@ -165,10 +186,10 @@ def merge_of_pairs(merge: Any) -> Callable:
 
         return itertools.chain(head(), pairs) if trials.remaining else pairs
 
-    return watch
+    return Watch("MERGE", watch)
 
 
-def merge_of_groups(merge: Any) -> Callable:
+def merge_of_groups(merge: Any) -> Watch:
     """Returns a check that `merge` is associative for the first values of the first groups."""
 
     def watch(context: Context, groups: Iterator[tuple], sides: list) -> Iterator[tuple]:
@@ -183,7 +204,7 @@ def merge_of_groups(merge: Any) -> Callable:
 
         return itertools.chain(head(), groups) if trials.remaining else groups
 
-    return watch
+    return Watch("MERGE", watch)
 
 
 class _MergeTrials:
@@ -213,10 +234,11 @@ class _MergeTrials:
                 return
         except Exception:
             return
-        raise DefinitionError(
+        raise refusal(
+            "MERGE",
             f"the function of {self._call} is not associative, so its result depends on the splits: the values"
             f" {describe(values)} give {describe(left)} or {describe(right)}; use count, sum or"
-            " average, or map_groups to process the values one by one"
+            " average, or map_groups to process the values one by one",
         )
 
 

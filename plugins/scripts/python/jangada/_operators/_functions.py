@@ -12,7 +12,7 @@ from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple, Seque
 
 from .._errors import DefinitionError, advise, describe
 from .._records import _keys, _text, _values
-from . import _calls, _task
+from . import _calls, _checks, _task
 
 Stage = Callable[..., Iterable[Any]]
 
@@ -36,8 +36,7 @@ class Function(NamedTuple):
             records.
         pack: Converts an output record to bytes. It matters only for the last function of a process.
         sides: For each broadcast variable, the function that computes its value from its records.
-        watch: Receives the input records and the values of the broadcast variables, and returns the same records. It
-            checks the job's function on a few of them.
+        watch: Checks the job's function on a few records.
         caller: Has the options of the call, if there are any.
         skips: Whether the function may add rejects.
         uses_store: Whether the function needs the job's store.
@@ -46,7 +45,7 @@ class Function(NamedTuple):
     stage: Stage
     pack: Callable[[Any], bytes]
     sides: tuple = ()
-    watch: Callable[..., Iterator[Any]] | None = None
+    watch: _checks.Watch | None = None
     caller: _calls.Caller | None = None
     skips: bool = False
     uses_store: bool = False
@@ -70,8 +69,6 @@ class Chain(NamedTuple):
         self, batches: Iterable[tuple[list, Sequence[int]]], sides: Sequence[list], samples: dict
     ) -> Iterator[bytes]:
         """Passes batches of encoded records and their offsets through the functions, and yields encoded records."""
-        from . import _checks
-
         task = _task.current()
         decode = DECODERS[self.reads]
         records: Iterator[Any]
@@ -84,7 +81,7 @@ class Chain(NamedTuple):
         for function, label in zip(self.functions, self.labels):
             values = [convert(next(side_records)) for convert in function.sides]
             if function.watch is not None and self.is_checked:
-                records = function.watch(_checks.Context(label, samples), records, values)
+                records = function.watch.run(_checks.Context(label, samples), records, values)
             records = iter(function.stage(records, *values))
             stages.append(records)
         pack = self.functions[-1].pack

@@ -3,7 +3,6 @@ package dev.jangada.console.http;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.ErrorCode;
-import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.security.Access;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.Identity;
@@ -22,6 +21,7 @@ import java.util.function.BiConsumer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates HTTP requests by a bearer {@link LoginToken} or a client certificate. Cookies are not used.
@@ -32,7 +32,7 @@ import org.eclipse.jetty.server.Request;
  */
 public final class HttpAuthenticator {
     private static final String BEARER = "Bearer ";
-    private static final String NOT_LOGGED_IN = "you are not logged in";
+
     private static final int REMEMBERED_MAX = 1_000;
     private static final long REMEMBERED_NANOS = 10_000_000_000L;
 
@@ -96,28 +96,34 @@ public final class HttpAuthenticator {
             return caller;
         } catch (StatusRuntimeException e) {
             Errors.detailOf(e)
-                    .filter(why -> !isBeforeLogin(request, why))
+                    .filter(why -> !isBeforeLogin(request))
                     .ifPresent(why -> refusals.refused(call + " by HTTP from " + Request.getRemoteAddr(request), why));
             throw e;
         }
     }
 
     /** A browser that opens the console before its user has logged in is no problem for an operator to look into. */
-    private static boolean isBeforeLogin(Request request, ErrorDetail why) {
-        return why.getMessage().equals(NOT_LOGGED_IN) && request.getHeaders().contains("Sec-Fetch-Mode");
+    private static boolean isBeforeLogin(Request request) {
+        EndPoint.SslSessionData tls = tlsOf(request);
+        return !request.getHeaders().contains(HttpHeader.AUTHORIZATION)
+                && (tls == null || tls.peerCertificates() == null)
+                && request.getHeaders().contains("Sec-Fetch-Mode");
+    }
+
+    private static EndPoint.@Nullable SslSessionData tlsOf(Request request) {
+        return request.getConnectionMetaData().getConnection().getEndPoint().getSslSessionData();
     }
 
     private Identity identify(Request request, Credentials own) {
         String header = request.getHeaders().get(HttpHeader.AUTHORIZATION);
-        EndPoint.SslSessionData tls =
-                request.getConnectionMetaData().getConnection().getEndPoint().getSslSessionData();
+        EndPoint.SslSessionData tls = tlsOf(request);
         try {
             if (header != null && header.startsWith(BEARER)) {
                 return bearer(header.substring(BEARER.length()), own);
             } else if (tls != null && tls.peerCertificates() != null) {
                 return own.verify(tls.sslSession());
             }
-            throw new CertificateException(NOT_LOGGED_IN);
+            throw new CertificateException("you are not logged in");
         } catch (CertificateException e) {
             throw Errors.exception(ErrorCode.UNAUTHENTICATED, String.valueOf(e.getMessage()));
         }
