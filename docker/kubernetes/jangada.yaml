@@ -130,7 +130,7 @@ data:
   
     for app in "$@"; do
       begun=false
-      while read -r step rest < <(next_step "$app") && [ "$step" != done ]; do
+      while read -r step rest < <(next_step "$app") && [ "$step" != 'done' ]; do
         if [ "$step" = evict ]; then
           begun=true pod=${rest% *}
           # An eviction respects the disruption budget. The uid keeps it from hitting the pod's successor.
@@ -146,7 +146,7 @@ data:
         fi
         sleep 2
       done
-      [ "$step" = done ] || { echo "cannot tell the state of $app"; exit 1; }
+      [ "$step" = 'done' ] || { echo "cannot tell the state of $app"; exit 1; }
       say "$app is up to date"
     done
 ---
