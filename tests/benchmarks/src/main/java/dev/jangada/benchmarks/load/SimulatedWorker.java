@@ -10,6 +10,7 @@ import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.MapOutcome;
+import dev.jangada.protocol.v1.MeasuredSize;
 import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.Part;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedWorker {
     private static final long SPLIT_BYTES = 64L << 20;
+
+    /** The masters choose the reduce tasks from the reported sizes. This one gives each partition its own task. */
+    private static final long SHUFFLED_BYTES = 512L << 20;
 
     private final WorkerCore core;
     private final int number;
@@ -242,6 +246,7 @@ final class SimulatedWorker {
         if (attempt.getStage() == TaskStage.MAP) {
             count(result, index, Counter.MAP_INPUT_RECORDS, Counter.SPILLED_BYTES);
             return result.setMapped(MapOutcome.newBuilder().setOutputBytes(SPLIT_BYTES / 2 + index))
+                    .setShuffled(MeasuredSize.newBuilder().setBytes(SHUFFLED_BYTES))
                     .build();
         }
         if (attempt.getStage() == TaskStage.REDUCE) {
