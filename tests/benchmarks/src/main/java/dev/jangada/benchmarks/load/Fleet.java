@@ -12,9 +12,14 @@ import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.security.Security;
 import dev.jangada.worker.session.WorkerCore;
+import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientResponseObserver;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +38,9 @@ import java.util.function.Function;
  */
 final class Fleet implements AutoCloseable {
     private static final int SESSIONS_PER_CONNECTION = 100;
+    /** A master accepts 1,024 connections from one address, so the workers use several loopback addresses. */
+    private static final int WORKERS_PER_ADDRESS = 500;
+
     private static final int HEARTBEAT_MILLIS = 1_000;
     /** The pause that a real worker makes after trying all masters without finding a leader. */
     private static final int ROUND_PAUSE_MILLIS = 50;
@@ -70,10 +78,25 @@ final class Fleet implements AutoCloseable {
                             NettyChannelBuilder.forTarget("dns:///" + address)
                                     .directExecutor()
                                     .disableRetry()
+                                    .localSocketPicker(sourceOf(worker))
                                     .maxInboundMessageSize(MESSAGE_BYTES),
                             security));
             WorkerGrpc.newStub(connection).session(session);
         }
+    }
+
+    private static NettyChannelBuilder.LocalSocketPicker sourceOf(int worker) {
+        return new NettyChannelBuilder.LocalSocketPicker() {
+            @Override
+            public SocketAddress createSocketAddress(SocketAddress remote, Attributes attributes) {
+                byte[] address = {127, 0, 0, (byte) (1 + worker / WORKERS_PER_ADDRESS)};
+                try {
+                    return new InetSocketAddress(InetAddress.getByAddress(address), 0);
+                } catch (UnknownHostException e) {
+                    throw new AssertionError("four bytes are a valid address", e);
+                }
+            }
+        };
     }
 
     /** Creates a fleet without workers. */
