@@ -91,6 +91,27 @@ class UserCodeChecksTest {
             int a, b = 7; ~ a = 1; all = all.filter(w -> w.length() == a); b = 1; all = all.map(w -> w.repeat(b))
             ~ Counter c = job.counter("c"); all = all.map(w -> { c.add(1); return w; })
             Counter c; int n; ~ c = job.counter("c"); all = all.map(w -> { c.add(1); n++; return w; })
+            ~ LOG.setLevel(Level.parse(System.getenv().getOrDefault("JOB_LEVEL", "INFO")))
+            ~ int n; try { n = Integer.parseInt(System.getenv("T")); } catch (RuntimeException e) { n = 2; } \
+                LOG.fine("" + n)
+            ~ Optional.ofNullable(System.getenv("T")).ifPresent(t -> LOG.fine("on " + t))
+            ~ LOG.fine(java.text.MessageFormat.format("at {0}", Instant.now()))
+            static class Watch { final long start = System.nanoTime(); long read() { return System.nanoTime() - start; \
+                } } ~ Watch t = new Watch(); all = all.map(w -> { LOG.fine("at " + t.read()); return w; })
+            record Run(Instant at) {} ~ Run r = new Run(Instant.now()); LOG.fine(r + " " + r.at())
+            static String text(Object o) { return "" + o; } ~ LOG.fine(text(Instant.now())); all = all.map(w -> text(w))
+            ~ int[] n = {0}; for (; n[0] < 2; n[0]++) all = all.map(w -> { LOG.fine("step " + n[0]); return w; })
+            ~ List<String> b = new ArrayList<>(), view = Collections.unmodifiableList(b); \
+                all = all.map(w -> { b.clear(); b.add(w); return String.join("", view); })
+            Map<Integer, String> m = new HashMap<>(); Collection<String> view = m.values(); \
+                ~ all = all.map(w -> { m.put(0, w); return String.join("", view); })
+            VAR int every = Optional.ofNullable(System.getenv("EVERY")).map(Integer::parseInt).orElse(5); \
+                ~ all = all.map(w -> { if (w.hashCode() % every == 0) LOG.fine(w); return w; })
+            VAR int[] n = {0}; ~ all = all.filter(w -> { if (w.length() == 1) return true; \
+                if (n[0]++ > 3) return false; LOG.fine(w); return false; })
+            VAR int[] n = {0}; ~ all = all.map(w -> { if (n[0]++ > 3) return w; LOG.fine(w); return w; })
+            VAR int[] n = {0}; ~ all = all.flatMap(w -> { if (w.length() == 1) return List.of(w); \
+                if (n[0]++ > 3) return List.<String>of(); LOG.fine(w); return List.<String>of(); })
             VAR Instant start = Instant.now(); ~ all = all.map(w -> { \
                 LOG.fine("after " + Duration.between(start, Instant.now()).toMillis()); return w; })
             VAR String run = UUID.randomUUID().toString(); ~ all = all.map(w -> { LOG.fine(run + w); return w; })
@@ -168,6 +189,24 @@ class UserCodeChecksTest {
             ~ String a = "a", s = "b"; if (System.getenv("T") != null) { LOG.fine(a); s = a; } all = \
                 all.union(job.of(List.of(s)))
             ~ if (System.getenv("T") != null) { LOG.fine("t"); all = all.distinct(); }
+            ~ int n = 1; try { LOG.fine("" + Long.parseLong(System.getenv("T"))); } catch (RuntimeException e) { \
+                n = 2; } all = all.limit(n)
+            static void log() { LOG.fine("" + Long.parseLong(System.getenv("T"))); } \
+                ~ try { log(); all = all.distinct(); } catch (RuntimeException e) { LOG.fine("no"); }
+            ~ TimeZone.setDefault(TimeZone.getTimeZone(System.getenv("T")))
+            ~ List<String> l = new ArrayList<>(); LOG.fine("" + Collections.addAll(l, System.getenv("T"))); \
+                all = all.map(w -> w + l)
+            ~ List<String> l = new ArrayList<>(); Optional.ofNullable(System.getenv("T")).ifPresent(l::add); \
+                all = all.map(w -> w + l)
+            String s; ~ Optional.ofNullable(System.getenv("T")).ifPresent(t -> s = t); all = all.map(w -> w + s)
+            ~ Random r = new Random(1); if (System.getenv("T") != null) LOG.fine("" + r.nextInt()); \
+                all = all.limit(r.nextInt(9))
+            static class Box { long t = System.nanoTime(); } ~ Box b = new Box(); all = all.map(w -> w + b.t)
+            record Row(String host) {} ~ all = all.map(w -> new Row(System.getenv("T"))).distinct().map(r -> "")
+            static String text(Object o) { return "" + o; } \
+                ~ Instant t = Instant.now(); LOG.fine(text(t)); all = all.map(w -> text(t))
+            ~ all = all.map(w -> { String s = w.trim(); if (System.getenv("T") != null) return s; return w; })
+            ~ all = all.map(w -> { if (System.getenv("T") != null) return 1L; return 0L; }).map(n -> "" + n)
             ~ if (System.getenv("T") != null) throw new IllegalStateException()
             ~ int n = 1; try { Long.parseLong(System.getenv("T")); } catch (RuntimeException e) { n = 2; } all = \
                 all.limit(n)
@@ -185,6 +224,8 @@ class UserCodeChecksTest {
             /*STATE*/ static int n; ~ all = all.filter(w -> n++ >= 0)
             /*STATE*/ ~ int[] n = {0}; all = all.map(w -> "" + n[0]++).filter(String::isEmpty)
             /*CAPTURE*/ ~ for (int[] n = {1}; n[0] < 3; n[0]++) { int[] k = n; all = all.map(w -> w + k[0]); }
+            /*CAPTURE*/ ~ int[] n = {1}; for (; n[0] < 3; n[0]++) \
+                all = all.map(w -> w + n[0]).filter(w -> { LOG.fine("" + n[0]); return true; })
             /*CAPTURE*/ int n; ~ for (n = 1; n < 3; n++) all = all.map(w -> w + n)
             /*MERGE*/ ~ all = all.keyBy(w -> w).mapValues(w -> 1L).reduce((a, b) -> a - b).map((w, n) -> w)
             /*COMBINER*/ int n; ~ all = all.keyBy(w -> w).mapValues(w -> 2L).combine((w, v, out) -> out.emit(1L)) \

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,8 +48,14 @@ public final class Captures {
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     private int checkedNodes;
 
-    /** {@code constants} are the function's other variables, which may select its own entry of a table. */
-    private record Capture(Object function, List<?> constants, Set<?> contents, CallSite call) {}
+    /**
+     * The latest capture of an object.
+     *
+     * @param constants the function's other variables, which may select its own entry of a table
+     * @param functionsWithContents all functions that have captured the object since it last changed
+     */
+    private record Capture(
+            Object function, List<?> constants, Set<?> contents, CallSite call, List<Object> functionsWithContents) {}
 
     /** Checks the functions of the nodes that were added since the last call. */
     public void check(NodeTable nodes) {
@@ -134,13 +141,20 @@ public final class Captures {
                         Copies.isConstant(field) || field instanceof Record ? field : System.identityHashCode(field));
             }
         }
-        Capture now = new Capture(function, constants, new HashSet<>(copies.parts), call);
-        Capture before =
-                latest.computeIfAbsent(captured, absent -> new HashMap<>()).put(name, now);
+        Map<String, Capture> captures = latest.computeIfAbsent(captured, absent -> new HashMap<>());
+        Capture before = captures.get(name);
+        Set<?> contents = new HashSet<>(copies.parts);
+        List<Object> functions = before != null && before.contents().equals(contents)
+                ? before.functionsWithContents()
+                : new ArrayList<>();
+        functions.add(function);
+        Capture now = new Capture(function, constants, contents, call, functions);
+        captures.put(name, now);
         if (before != null
-                && !before.contents().equals(now.contents())
+                && !before.contents().equals(contents)
                 && !isFilled(value, before, now)
-                && (part == null || (Effects.uses(before.function(), part) && Effects.uses(function, part)))) {
+                && isUsed(before, captured, part)
+                && (part == null || Effects.uses(function, part))) {
             throw call.refusal(
                     Check.CAPTURE,
                     "the functions of " + before.call() + " and " + call + " capture the same "
@@ -148,6 +162,24 @@ public final class Captures {
                             + " with different contents, but both would see only its last contents: give each function"
                             + " its own copy, or fill it before the first function captures it");
         }
+    }
+
+    /** Returns whether a function needs the contents at the time of a capture for more than a log. */
+    private static boolean isUsed(Capture capture, Object captured, @Nullable Field part)
+            throws IllegalAccessException {
+        for (Object function : capture.functionsWithContents()) {
+            if (part == null ? !onlyLogs(function, captured) : Effects.uses(function, part)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean onlyLogs(Object function, Object captured) throws IllegalAccessException {
+        List<?> variables = Copies.fields(function);
+        return IntStream.range(0, variables.size())
+                .filter(index -> variables.get(index) == captured)
+                .allMatch(index -> Effects.onlyLogs(function, index));
     }
 
     /** Returns whether a table has only gained entries that the earlier function may need, or may never look at. */

@@ -58,11 +58,16 @@ final class Copies {
     private static final Pattern IMMUTABLE =
             Pattern.compile("java\\.(time\\..*|math\\..*|net\\.URI" + "|util\\.(UUID|Locale|regex\\.Pattern)"
                     + "|lang\\.(String|Boolean|Character|Byte|Short|Integer|Long|Float|Double))");
+    private static final Pattern VIEW =
+            Pattern.compile("java\\.util\\..*(Unmodifiable\\w+|KeySet|Values|EntrySet|SubList|Arrays\\$ArrayList)");
     private static final Pattern LOGGER = Pattern.compile(
             "(org\\.slf4j|ch\\.qos|org\\.apache\\.log\\w+|java\\.util\\.logging|sun|jdk)\\..*Logger\\w*");
 
     /** The constants that were copied. They describe the originals, and are equal if those have equal contents. */
     final List<Part> parts = new ArrayList<>();
+
+    /** Those of the parts that were read through a view. The copy of a view does not follow the container behind it. */
+    final List<Part> viewedParts = new ArrayList<>();
 
     /** The originals of the copied objects that may be functions. */
     final List<Object> functions = new ArrayList<>();
@@ -151,7 +156,11 @@ final class Copies {
             copyFields(value, path, depth + 1);
         } else if (!containers.containsKey(value)) {
             isMutable |= !value.getClass().getName().contains("Immutable");
+            int known = parts.size();
             containers.put(value, copyContainer(value, path, depth + 1));
+            if (VIEW.matcher(value.getClass().getName()).matches()) {
+                viewedParts.addAll(parts.subList(known, parts.size()));
+            }
         }
         return containers.get(value);
     }

@@ -69,12 +69,18 @@ public final class Operands {
         return parameters;
     }
 
-    /** Returns the instructions that run or do not run depending on a branch: those before its paths join again. */
-    public Set<AbstractInsnNode> controlledBy(AbstractInsnNode branch) {
-        Set<AbstractInsnNode> all = after(branch, null);
+    /**
+     * Returns the instructions that run or do not run depending on a branch: those before its paths join again.
+     *
+     * @param handlers further targets, if the branch is a call that may fail
+     */
+    public Set<AbstractInsnNode> controlledBy(AbstractInsnNode branch, List<AbstractInsnNode> handlers) {
+        List<AbstractInsnNode> starts = new ArrayList<>(handlers);
+        starts.add(branch);
+        Set<AbstractInsnNode> all = after(starts, null);
         if (!successors.keySet().containsAll(all)) { // An endless loop has no point that all paths must pass.
             for (AbstractInsnNode join : all) {
-                Set<AbstractInsnNode> before = after(branch, join);
+                Set<AbstractInsnNode> before = after(starts, join);
                 if (successors.keySet().containsAll(before)) { // None of them leaves the method.
                     return before;
                 }
@@ -83,10 +89,10 @@ public final class Operands {
         return all;
     }
 
-    /** Returns the instructions that can follow one without passing another, the nearest first. */
-    private Set<AbstractInsnNode> after(AbstractInsnNode start, @Nullable AbstractInsnNode end) {
+    /** Returns the instructions that can follow some without passing another, the nearest first. */
+    private Set<AbstractInsnNode> after(List<AbstractInsnNode> starts, @Nullable AbstractInsnNode end) {
         Set<AbstractInsnNode> found = new LinkedHashSet<>();
-        List<AbstractInsnNode> pending = new ArrayList<>(List.of(start));
+        List<AbstractInsnNode> pending = new ArrayList<>(starts);
         for (int i = 0; i < pending.size(); i++) {
             for (AbstractInsnNode next : successors.getOrDefault(pending.get(i), Set.of())) {
                 if (!next.equals(end) && found.add(next)) {

@@ -68,6 +68,19 @@ public final class Effects {
                                 onlyReads(classes, Check.CAPTURE, body, field).isPresent());
     }
 
+    /** Returns whether a lambda is certain to use the captured variable with this index for nothing but a log. */
+    public static boolean onlyLogs(Object lambda, int variable) {
+        ClassFiles classes = new OwnClasses(lambda.getClass().getNestHost()).files();
+        List<MethodInsnNode> bodies = lambda.getClass().isHidden() ? bodies(classes, lambda) : List.of();
+        LogFlow logs = new LogFlow(classes, ReachableCode.of(classes, Check.CAPTURE, Phase.FUNCTION, bodies));
+        return !bodies.isEmpty()
+                && bodies.stream()
+                        .allMatch(body -> classes.method(body.owner, body.name, body.desc)
+                                .filter(method -> logs.isOnlyLogged(
+                                        method, method.operands().parameters().get(variable)))
+                                .isPresent());
+    }
+
     /** Returns the line at which the stages of an operator use a field that they do not fill themselves. */
     public static Optional<String> useInStages(StagedOperator operator, Field field) {
         MethodInsnNode stage =

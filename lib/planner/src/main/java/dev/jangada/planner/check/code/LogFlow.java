@@ -6,24 +6,32 @@ import dev.jangada.planner.check.classfile.Method;
 import dev.jangada.planner.check.classfile.Operands;
 import dev.jangada.planner.check.classfile.Operands.Parameter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * Decides whether a value affects nothing but a log. It follows the value through variables, fields, lambdas and the
  * job's own methods, and through the code that runs or does not run because of it. A use that it does not know counts
- * as a result, so a gap here can only refuse a job. Not thread-safe.
+ * as a result. It makes one assumption: a library method whose result is used changes nothing but its operands. Not
+ * thread-safe.
  */
 final class LogFlow {
     /** Bounds the time for one value. */
@@ -35,6 +43,13 @@ final class LogFlow {
     /** In place of an operand's index: the value changes the object that the instruction gives. */
     private static final int CHANGED = -2;
 
+    /** In place of an operand's index: the value decides whether the call throws an exception. */
+    private static final int FAILS = -3;
+
+    /** The types of arguments that a library method does not change. */
+    private static final Pattern READ_ONLY = Pattern.compile(
+            ".|\\[?Ljava/lang/(Object|String|CharSequence|Throwable|Class);|Ljava/(time/.*|util/(Date|Locale);)");
+
     /** Each pattern matches the start of {@code owner.name(descriptor)}. */
     private static final Pattern LOGS = Pattern.compile(
             "(org/(slf4j|apache/(logging/log4j|log4j|commons/logging))|java/util/logging)/(spi/)?(Log|MDC)\\w*\\."
@@ -42,7 +57,7 @@ final class LogFlow {
 
     private static final Pattern PRINTS = Pattern.compile("java/io/PrintStream\\.(print|format|flush)");
 
-    /** The methods that only compute. Parsers are left out, because a handler can turn a failure into a result. */
+    /** The methods that only compute. Parsers are left out, because their failures must be followed too. */
     private static final Pattern COMPUTES = Pattern.compile("(java/(lang/(String|Math|Boolean|Character|Integer|Long"
             + "|Float|Double)|(time|math)/[\\w/]+|util/(Objects|UUID|concurrent/TimeUnit)|net/InetAddress)"
             + "|dev/jangada/api/Arguments)\\.(?!getChars|parse(?!Boolean)|decode|require|(valueOf|of)\\(Ljava/lang/S)"
@@ -60,8 +75,11 @@ final class LogFlow {
     private final Set<Step> seen = new HashSet<>();
     private final Queue<Step> pending = new ArrayDeque<>();
 
+    /** The calls through which the value has entered the method of the current step, the innermost last. */
+    private List<Site> stack = List.of();
+
     /** An instruction that the value reaches, with the index of the operand. */
-    private record Step(Site site, int index) {}
+    private record Step(Site site, int index, List<Site> stack) {}
 
     /** Creates the analysis for all code that a job can run. */
     LogFlow(ClassFiles classes, Set<Site> code) {
@@ -71,21 +89,78 @@ final class LogFlow {
 
     /** Returns whether the result of a call, or the value of a field that is read, affects nothing but a log. */
     boolean isOnlyLogged(Site source) {
+        // A call that stands for a method reference is in no method, so its uses are not known.
+        return source.instruction().getNext() != null && followAll(() -> add(source, 0));
+    }
+
+    /** Returns whether a parameter of a method affects nothing but a log. */
+    boolean isOnlyLogged(Method method, Parameter parameter) {
+        return followAll(() -> addUsers(method, Set.of(parameter)));
+    }
+
+    private boolean followAll(Runnable addFirstSteps) {
         seen.clear();
         pending.clear();
-        add(source, 0);
+        within(List.of(), addFirstSteps);
         while (!pending.isEmpty()) {
-            Step step = pending.remove();
-            if (seen.size() > MAX_STEPS || !(step.index == CHANGED ? change(step.site) : use(step.site, step.index))) {
+            if (seen.size() > MAX_STEPS || !follow(pending.remove())) {
                 return false;
             }
         }
-        // A call that stands for a method reference is in no method, so its uses are not known.
-        return source.instruction().getNext() != null;
+        return true;
+    }
+
+    /** Follows one step. This method and those that it calls return false if a result may be affected. */
+    private boolean follow(Step step) {
+        stack = step.stack;
+        return switch (step.index) {
+            case CHANGED -> change(step.site);
+            case FAILS -> fail(step.site);
+            default -> use(step.site, step.index);
+        };
+    }
+
+    private void within(List<Site> calls, Runnable addSteps) {
+        List<Site> before = stack;
+        stack = calls;
+        addSteps.run();
+        stack = before;
+    }
+
+    /** A recursive call forgets how it was reached, so that the number of stacks is finite. */
+    private void inCallee(Site call, Runnable addSteps) {
+        within(
+                stack.contains(call)
+                        ? List.of()
+                        : Stream.concat(stack.stream(), Stream.of(call)).toList(),
+                addSteps);
+    }
+
+    /**
+     * Continues at the call through which the value has entered a method, or else at all its calls. One helper can thus
+     * format both a logged value and a result.
+     *
+     * @return false if a library may call the method too
+     */
+    private boolean inCallers(Method method, Consumer<Site> addSteps) {
+        if (!stack.isEmpty()) {
+            Site call = stack.get(stack.size() - 1);
+            within(stack.subList(0, stack.size() - 1), () -> addSteps.accept(call));
+            return true;
+        }
+        List<Site> calls = code().filter(site -> site.callee()
+                        .filter(call -> call.name.equals(method.node().name))
+                        .flatMap(call -> classes.method(call.owner, call.name, call.desc))
+                        .equals(Optional.of(method)))
+                .toList();
+        calls.forEach(addSteps);
+        return !calls.isEmpty()
+                && !classes.overrides(method.owner().name).contains(method)
+                && method.owner().recordComponents == null;
     }
 
     private void add(Site site, int index) {
-        Step step = new Step(site, index);
+        Step step = new Step(site, index, stack);
         if (seen.add(step)) {
             pending.add(step);
         }
@@ -111,29 +186,73 @@ final class LogFlow {
         site.operand(index).forEach(source -> add(source, CHANGED));
     }
 
-    /** Follows one use. This method and the following ones return false if a result may be affected. */
     private boolean use(Site site, int index) {
         int opcode = site.opcode();
         if (site.callee().isPresent()) {
             return call(site, index);
         } else if (opcode == Opcodes.PUTSTATIC || opcode == Opcodes.PUTFIELD) {
-            return methods.contains(site.method()) && field(site, false);
+            if (!field(site, false)) {
+                addChanged(site, 0); // The whole object now stands for the value, as a stopwatch does.
+                return opcode == Opcodes.PUTFIELD && methods.contains(site.method());
+            }
+            return methods.contains(site.method());
         } else if (site.storesElement()) {
             addChanged(site, 0);
         } else if (index == RUNS) {
             return opcode != Opcodes.ATHROW;
         } else if (returnsValue(site)) {
-            List<Site> callers = callers(site.method());
-            callers.forEach(this::addUsers);
-            return !callers.isEmpty();
+            return inCallers(site.method(), this::addUsers);
         } else if ((opcode >= Opcodes.IFEQ && opcode <= Opcodes.LOOKUPSWITCH) || opcode >= Opcodes.IFNULL) {
-            Set<AbstractInsnNode> controlled = site.method().operands().controlledBy(site.instruction());
-            controlled.stream().map(site::at).forEach(each -> add(each, returnsValue(each) ? 0 : RUNS));
-            addUsers(site.method(), controlled);
+            addControlled(site, List.of());
         } else {
             addUsers(site);
         }
         return opcode != Opcodes.ATHROW;
+    }
+
+    /** A handler can turn the failure of a parser into a result. */
+    private boolean fail(Site call) {
+        List<AbstractInsnNode> handlers = call.handlers();
+        if (!handlers.isEmpty()) {
+            addControlled(call, handlers);
+        }
+        inCallers(call.method(), caller -> add(caller, FAILS));
+        return true;
+    }
+
+    /** Follows a choice to the code that it controls. A choice between equal results does not change the result. */
+    private void addControlled(Site branch, List<AbstractInsnNode> handlers) {
+        Set<AbstractInsnNode> controlled = branch.method().operands().controlledBy(branch.instruction(), handlers);
+        List<Site> sites = controlled.stream().map(branch::at).toList();
+        List<Object> results = sites.stream()
+                .filter(LogFlow::returnsValue)
+                .map(each -> valueOf(each, 0, controlled))
+                .toList();
+        boolean isSame = results.size() > 1 && Set.copyOf(results).size() == 1;
+        sites.forEach(each -> add(each, returnsValue(each) && !isSame ? 0 : RUNS));
+        addUsers(branch.method(), controlled);
+    }
+
+    /** Returns an object that is equal for two operands only if they have equal values on all controlled paths. */
+    private static Object valueOf(Site user, int index, Set<AbstractInsnNode> controlled) {
+        List<Site> producers = user.operand(index)
+                .filter(each -> each.opcode() != Opcodes.ALOAD)
+                .toList();
+        if (producers.size() != 1) {
+            return new Object();
+        }
+        Site producer = producers.get(0);
+        AbstractInsnNode instruction = producer.instruction();
+        if (!controlled.contains(instruction)) {
+            return instruction;
+        } else if (instruction instanceof MethodInsnNode call && call.getOpcode() == Opcodes.INVOKESTATIC) {
+            return call.owner.startsWith("java/") && call.desc.matches("\\(.?\\).*")
+                    ? List.of(call.owner, call.name, call.desc.startsWith("()") ? "" : valueOf(producer, 0, controlled))
+                    : new Object();
+        } else if (instruction instanceof LdcInsnNode constant) {
+            return List.of(constant.cst);
+        }
+        return producer.opcode() <= Opcodes.DCONST_1 ? (Object) producer.opcode() : new Object();
     }
 
     private static boolean returnsValue(Site site) {
@@ -148,7 +267,7 @@ final class LogFlow {
         } else if (index != RUNS) {
             addUsers(site);
         }
-        if (site.calls(LOGS) || (call.owner + call.name).equals("java/lang/Object<init>")) {
+        if (site.calls(LOGS) || (call.owner + call.name).matches("java/lang/(Object|Record)<init>")) {
             return true;
         } else if (site.calls(PRINTS)) {
             // The standard output of main is the result of a program.
@@ -160,11 +279,60 @@ final class LogFlow {
         } else if (call.name.equals("<init>") || (!site.calls(COMPUTES) && call.getOpcode() != Opcodes.INVOKESTATIC)) {
             addChanged(site, 0);
         }
-        return (site.calls(COMPUTES) || site.calls(KEEPS))
-                && (!call.desc.contains("Ljava/util/function/")
-                        || site.operands()
-                                .anyMatch(each ->
-                                        each.instruction() instanceof InvokeDynamicInsnNode && each.calls(COMPUTES)));
+        return (site.calls(COMPUTES) || site.calls(KEEPS) || convert(site, call)) && callBack(site, call);
+    }
+
+    /** Follows a value through a library method that is called for its result, such as a parser or a formatter. */
+    private boolean convert(Site site, MethodInsnNode call) {
+        add(site, FAILS);
+        arguments(site, call).forEach((index, type) -> {
+            if (!READ_ONLY.matcher(type).matches() && !isFunction(type)) {
+                addChanged(site, index);
+            }
+        });
+        int next = site.instruction().getNext().getOpcode();
+        boolean isUsed = (call.name.equals("<init>") || !call.desc.endsWith(")V"))
+                && next != Opcodes.POP
+                && next != Opcodes.POP2;
+        // An interface of the job's own may stand for any of its methods.
+        return isUsed
+                && !call.owner.matches("dev/jangada/.*|java/(util/function|lang/(reflect|invoke))/.*")
+                && classes.type(call.owner).isEmpty();
+    }
+
+    /** Follows a value into the functions that a library method gets with it, as in {@code Optional.map}. */
+    private boolean callBack(Site site, MethodInsnNode call) {
+        List<Site> functions = arguments(site, call).entrySet().stream()
+                .filter(argument -> isFunction(argument.getValue()))
+                .flatMap(argument -> site.operand(argument.getKey()))
+                .toList();
+        for (Site function : functions) {
+            if (!(function.instruction() instanceof InvokeDynamicInsnNode)
+                    || function.callee().isEmpty()) {
+                return false;
+            }
+            add(function, RUNS);
+            int captured = function.method().operands().count(function.instruction());
+            int last = Type.getArgumentCount(function.callee().orElseThrow().desc);
+            IntStream.rangeClosed(captured, last).forEach(index -> add(function, index));
+        }
+        return true;
+    }
+
+    private static boolean isFunction(String descriptor) {
+        return descriptor.startsWith("Ljava/util/function/");
+    }
+
+    /** Returns the descriptors of a call's arguments, by the index of their operand. A method reference has none. */
+    private static Map<Integer, String> arguments(Site site, MethodInsnNode call) {
+        Map<Integer, String> arguments = new LinkedHashMap<>();
+        if (site.instruction() instanceof MethodInsnNode) {
+            int index = call.getOpcode() == Opcodes.INVOKESTATIC ? 0 : 1;
+            for (Type type : Type.getArgumentTypes(call.desc)) {
+                arguments.put(index++, type.getDescriptor());
+            }
+        }
+        return arguments;
     }
 
     /** Follows a value into one of the job's own methods. */
@@ -172,10 +340,10 @@ final class LogFlow {
         boolean isLambda = site.instruction() instanceof InvokeDynamicInsnNode;
         List<Parameter> parameters = callee.operands().parameters();
         if (index == RUNS || (index == 0 && !isLambda && site.opcode() != Opcodes.INVOKESTATIC)) {
-            Site.all(callee).forEach(each -> add(each, RUNS));
+            inCallee(site, () -> Site.all(callee).forEach(each -> add(each, RUNS)));
         }
         if (index != RUNS && index < parameters.size()) {
-            addUsers(callee, Set.of(parameters.get(index)));
+            inCallee(site, () -> addUsers(callee, Set.of(parameters.get(index))));
         }
         boolean isOverridden = !callee.node().name.equals("<init>")
                 && methods.stream()
@@ -194,15 +362,21 @@ final class LogFlow {
         int opcode = source.opcode();
         addUsers(source);
         if (source.instruction() instanceof Parameter parameter) {
-            List<Site> callers = callers(source.method());
-            callers.forEach(caller -> addChanged(caller, parameter.index));
-            return !callers.isEmpty()
+            List<Site> callers = new ArrayList<>();
+            boolean areKnown = inCallers(source.method(), caller -> {
+                callers.add(caller);
+                addChanged(caller, parameter.index);
+            });
+            return areKnown
                     && callers.stream()
                             .allMatch(caller ->
                                     caller.operand(parameter.index).findAny().isPresent());
         } else if (source.instruction() instanceof FieldInsnNode) {
             return field(source, true);
-        } else if (source.calls(KEEPS) && source.callee().orElseThrow().name.equals("append")) {
+        } else if (source.instruction() instanceof MethodInsnNode call
+                && opcode != Opcodes.INVOKESTATIC
+                && call.desc.endsWith(")L" + call.owner + ";")
+                && classes.type(call.owner).isEmpty()) { // It may return its receiver, as append does.
             addChanged(source, 0);
             return true;
         }
@@ -222,26 +396,14 @@ final class LogFlow {
                                 && each.owner().recordComponents == null));
         code().filter(site ->
                         field.isPresent() && classes.field(site.instruction()).equals(field))
-                .forEach(site -> {
+                .forEach(site -> within(List.of(), () -> {
                     if (site.opcode() == Opcodes.GETSTATIC || site.opcode() == Opcodes.GETFIELD) {
                         addUsers(site);
                     } else if (isChanged) {
                         addChanged(site, site.opcode() == Opcodes.PUTSTATIC ? 0 : 1);
                     }
-                });
+                }));
         return field.isPresent();
-    }
-
-    /** Returns the calls of a method and the lambdas that stand for it, or none if a library may call it too. */
-    private List<Site> callers(Method method) {
-        boolean isOpen =
-                classes.overrides(method.owner().name).contains(method) || method.owner().recordComponents != null;
-        return code().filter(site -> !isOpen
-                        && site.callee()
-                                .filter(call -> call.name.equals(method.node().name))
-                                .flatMap(call -> classes.method(call.owner, call.name, call.desc))
-                                .equals(Optional.of(method)))
-                .toList();
     }
 
     private boolean logs(String type) {

@@ -78,6 +78,16 @@ record Site(Method method, AbstractInsnNode instruction, Phase phase) {
         return type.name.replace('/', '.') + "." + method.node().name;
     }
 
+    /** Returns the starts of the exception handlers that cover this instruction. */
+    List<AbstractInsnNode> handlers() {
+        InsnList order = method.node().instructions;
+        int at = order.indexOf(instruction);
+        return method.node().tryCatchBlocks.stream()
+                .filter(block -> order.indexOf(block.start) <= at && at < order.indexOf(block.end))
+                .<AbstractInsnNode>map(block -> block.handler)
+                .toList();
+    }
+
     boolean storesElement() {
         return opcode() >= Opcodes.IASTORE && opcode() <= Opcodes.SASTORE;
     }
