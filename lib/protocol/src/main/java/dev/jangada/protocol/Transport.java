@@ -142,7 +142,9 @@ public final class Transport {
                                 + " it runs with --security none and must be named without a profile");
             }
         }
-        return String.valueOf(status.getDescription()).contains(WANTS_TLS) ? Optional.of(WANTS_TLS) : Optional.empty();
+        return status.getCode() == Status.Code.UNAUTHENTICATED
+                ? Optional.ofNullable(status.getDescription())
+                : Optional.empty();
     }
 
     /** A separate class, so that a process without certificates loads no TLS classes. */

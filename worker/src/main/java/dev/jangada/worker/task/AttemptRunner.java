@@ -464,7 +464,7 @@ public final class AttemptRunner {
 
     private Outcome failed(FailureKind kind, String message) {
         boolean mayBeHidden = System.getProperty(MountNamespace.PROPERTY) != null
-                && message.matches("(?s).*(Read-only file|[Pp]ermission denied|AccessDenied|broken symbolic link).*");
+                && message.matches("(?s).*(Read-only file|[Pp]ermission denied|AccessDenied).*");
         String hint = " (the job sandbox also blocks access to the cluster's own files)";
         return Outcomes.failed(attempt, kind, mayBeHidden ? message.replaceFirst("\\.?$", hint) : message, log.tail());
     }

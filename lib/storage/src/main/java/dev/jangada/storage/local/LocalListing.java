@@ -346,7 +346,9 @@ final class LocalListing {
 
     private StorageException brokenLink(Path path, IOException e) {
         return StorageException.permanent(
-                "The input " + display(path) + " is a broken symbolic link; remove it or restore its target.", e);
+                "The input " + display(path)
+                        + " is a broken symbolic link; remove it, or restore its target where the job may read it.",
+                e);
     }
 
     /** Walks a directory tree and follows symbolic links. Skips hidden names and link cycles. */
