@@ -71,7 +71,7 @@ public final class Benchmarks {
 
     @Command(
             name = "scale",
-            description = "Simulate a sort of sparse files on many workers, with 400 MB of heap for each master.")
+            description = "Simulate a sort of sparse files on many workers, with 768 MiB of heap for each master.")
     int scale(
             @Option(
                             names = "--terabytes",

@@ -37,8 +37,14 @@ public final class ScaleBenchmark {
     /** The workers share one machine, on which more simultaneous TLS handshakes would time out. */
     private static final int WORKERS_AT_ONCE = 25;
 
-    /** 398 MB. The JVM applies the same limit to network buffers. */
-    private static final String HEAP = "-Xmx380m";
+    /** The JVM applies the same limit to network buffers. */
+    private static final String HEAP = "-Xmx768m";
+
+    /**
+     * Measuring the heap stops the leader for longer than the default election timeout. All workers would then open
+     * their connections at once, on one machine.
+     */
+    private static final String TIMEOUT_SCALE = "10";
 
     /** The working directory, on a file system with sparse files. */
     private final Path directory;
@@ -63,7 +69,13 @@ public final class ScaleBenchmark {
         }
         AtomicInteger reduces = new AtomicInteger(Integer.MAX_VALUE);
         try (BenchmarkCluster cluster = BenchmarkCluster.start(
-                        home, options, Map.of("JANGADA_JAVA_OPTS", HEAP + " -XX:-DisableAttachMechanism"));
+                        home,
+                        options,
+                        Map.of(
+                                "JANGADA_JAVA_OPTS",
+                                HEAP + " -XX:-DisableAttachMechanism",
+                                "JANGADA_TIMEOUT_SCALE",
+                                TIMEOUT_SCALE));
                 Jangada jangada = Jangada.connect(cluster.masters());
                 Fleet fleet = new Fleet(cluster.masters(), (job, assignment) -> {
                     RealPlanner.Result plan = RealPlanner.plan(job, assignment, directory);
@@ -73,8 +85,8 @@ public final class ScaleBenchmark {
                 })) {
             attach(fleet, workers, new CertificateAuthority(home.resolve("security")));
             out.printf(
-                    "%d masters with %s, %,d simulated workers with %d slots, certificates: %s%n",
-                    masters, HEAP, workers, SLOTS, hasCertificates);
+                    "%d masters with %s and --timeout-scale %s, %,d simulated workers with %d slots, certificates: %s%n",
+                    masters, HEAP, TIMEOUT_SCALE, workers, SLOTS, hasCertificates);
             List<ProcessHandle> processes = new ArrayList<>();
             for (int i = 1; i <= masters; i++) {
                 processes.add(cluster.process("m" + i));
