@@ -59,6 +59,7 @@ record HttpReply(int status, String type, ByteBuffer body) {
             case INVALID -> error.apply(400, "Correct the request; see /v1/openapi.json.");
             case WRONG_STATE, TOKEN_CONFLICT, OUTPUT_IN_USE, MISSING_ARTIFACT, WRONG_CLUSTER, SUPERSEDED ->
                 error.apply(409, "Nothing was changed. Check the current state.");
+            case NOT_ELECTED -> error.apply(409, "Repeat the request.");
             case LIMIT, NO_SPACE, OVERLOADED -> error.apply(429, "Try again later.");
             case NOT_LEADER, NOT_READY ->
                 error.apply(503, "Try again in a moment; 'jangada status' shows why there is no leader.");

@@ -59,7 +59,7 @@ public final class Errors {
             case INVALID -> Status.INVALID_ARGUMENT;
             case LIMIT, NO_SPACE, OVERLOADED -> Status.RESOURCE_EXHAUSTED;
             case DATA_LOSS -> Status.DATA_LOSS;
-            case SUPERSEDED -> Status.ABORTED;
+            case SUPERSEDED, NOT_ELECTED -> Status.ABORTED;
             case UNAUTHENTICATED -> Status.UNAUTHENTICATED;
             case FORBIDDEN -> Status.PERMISSION_DENIED;
             case INTERNAL -> Status.INTERNAL;

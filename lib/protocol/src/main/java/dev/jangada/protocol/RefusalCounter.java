@@ -69,6 +69,7 @@ public final class RefusalCounter {
                     UNKNOWN_WORKER,
                     MISSING_ARTIFACT,
                     WRONG_STATE,
+                    NOT_ELECTED,
                     ERROR_CODE_UNSPECIFIED,
                     UNRECOGNIZED -> false;
         };

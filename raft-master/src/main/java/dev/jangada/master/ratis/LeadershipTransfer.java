@@ -1,6 +1,7 @@
 package dev.jangada.master.ratis;
 
 import dev.jangada.master.ratis.config.RaftPeers;
+import dev.jangada.master.replication.NotElectedException;
 import dev.jangada.master.replication.NotLeadingException;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
@@ -29,6 +31,9 @@ import org.slf4j.LoggerFactory;
 final class LeadershipTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** Ratis times a transfer by another clock, which counts whole milliseconds. */
+    private static final long TIMER_SLACK_MILLIS = 10;
 
     /** A follower that has been silent for this long is not chosen as the successor. */
     private static final Duration SILENCE = Duration.ofSeconds(1);
@@ -47,19 +52,23 @@ final class LeadershipTransfer {
     /** Gives the current length of a timeout, from its usual length. */
     private final UnaryOperator<Duration> scaled;
 
+    private final LongSupplier nanoClock;
+
     LeadershipTransfer(
             RaftServer server,
             RaftServer.Division division,
             ClientId client,
             AtomicLong callIds,
             Executor executor,
-            UnaryOperator<Duration> scaled) {
+            UnaryOperator<Duration> scaled,
+            LongSupplier nanoClock) {
         this.server = server;
         this.division = division;
         this.client = client;
         this.callIds = callIds;
         this.executor = executor;
         this.scaled = scaled;
+        this.nanoClock = nanoClock;
     }
 
     /** Returns the time within which a transfer succeeds or fails. */
@@ -102,7 +111,7 @@ final class LeadershipTransfer {
     private CompletableFuture<String> tryEach(List<RaftPeerId> candidates, int next) {
         RaftPeerId candidate = candidates.get(next);
         CompletableFuture<String> attempt =
-                send(candidate).handle((reply, failure) -> outcome(candidate, reply, failure));
+                sendFor(candidate, timeoutMillis()).handle((reply, failure) -> outcome(candidate, reply, failure));
         return next + 1 == candidates.size()
                 ? attempt
                 : attempt.exceptionallyCompose(failure -> tryEach(candidates, next + 1));
@@ -122,14 +131,14 @@ final class LeadershipTransfer {
         } else if (reason.contains("reconfiguration in progress") || reason.contains(": a previous ")) {
             message = "a membership change or another transfer is in progress";
         } else {
-            message = "master " + master + " was not elected";
+            throw new CompletionException(new NotElectedException(master));
         }
         throw new CompletionException(new NotLeadingException(message));
     }
 
     /** Steps down without naming a successor. Does not wait. */
     void stepDown() {
-        var unused = send(null).whenComplete((reply, failure) -> {
+        var unused = send(null, timeoutMillis()).whenComplete((reply, failure) -> {
             if (failure != null || !reply.isSuccess()) {
                 LOG.info(
                         "stepping down failed master={} reason={}",
@@ -151,14 +160,29 @@ final class LeadershipTransfer {
         }
     }
 
-    private CompletableFuture<RaftClientReply> send(@Nullable RaftPeerId newLeader) {
+    /**
+     * Gives a transfer its whole time. Ratis 3.3.0 does not cancel the timer of a transfer that has ended, and that
+     * timer then ends the next one.
+     */
+    private CompletableFuture<RaftClientReply> sendFor(RaftPeerId newLeader, long millis) {
+        long start = nanoClock.getAsLong();
+        return send(newLeader, millis).thenCompose(reply -> {
+            long left = millis - TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - start);
+            return left > TIMER_SLACK_MILLIS
+                            && String.valueOf(reply.getException()).contains("TIMED_OUT")
+                    ? sendFor(newLeader, left)
+                    : CompletableFuture.completedFuture(reply);
+        });
+    }
+
+    private CompletableFuture<RaftClientReply> send(@Nullable RaftPeerId newLeader, long millis) {
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 client,
                 division.getId(),
                 division.getMemberId().getGroupId(),
                 callIds.incrementAndGet(),
                 newLeader,
-                timeoutMillis());
+                millis);
         try {
             return server.transferLeadershipAsync(request)
                     .orTimeout(2 * timeoutMillis(), TimeUnit.MILLISECONDS)

@@ -172,7 +172,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             ElectionTimeout timeout = new ElectionTimeout(division, configuration.tuning());
             UnaryOperator<Duration> scaled = usual ->
                     timeout.backedOff(usual.multipliedBy(configuration.tuning().scale()));
-            this.transfer = new LeadershipTransfer(server, division, localClient, callIds, administration, scaled);
+            this.transfer = new LeadershipTransfer(
+                    server, division, localClient, callIds, administration, scaled, System::nanoTime);
             this.membership = new Membership(server, division, localClient, callIds, administration);
             this.watchdog = new ReplicaWatchdog(
                     division,

@@ -40,6 +40,7 @@ class LeadershipTransferTest {
     private record Sent(TransferLeadershipRequest request, CompletableFuture<RaftClientReply> answer, Thread thread) {}
 
     private final BlockingQueue<Sent> sent = new LinkedBlockingQueue<>();
+    private final AtomicLong nanos = new AtomicLong();
     private final ExecutorService executor = Executors.newCachedThreadPool();
 
     @AfterEach
@@ -84,7 +85,13 @@ class LeadershipTransferTest {
             return next.answer;
         }));
         return new LeadershipTransfer(
-                server, division, ClientId.randomId(), new AtomicLong(), executor, UnaryOperator.identity());
+                server,
+                division,
+                ClientId.randomId(),
+                new AtomicLong(),
+                executor,
+                UnaryOperator.identity(),
+                nanos::get);
     }
 
     private Sent next() throws InterruptedException {
@@ -132,12 +139,29 @@ class LeadershipTransferTest {
                         failure -> Objects.requireNonNull(failure.getCause()).getMessage());
         next().answer.completeExceptionally(new TimeoutException());
         Sent second = next();
-        second.answer.complete(RaftClientReply.newBuilder()
-                .setRequest(second.request)
+        timeOut(second, 3);
+        assertThat(told.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+                .isEqualTo("master m2 did not take over in time, so it may be slow, stopped or behind");
+    }
+
+    @Test
+    void timerOfAnEarlierTransferDoesNotEndTheNextOne() throws Exception {
+        CompletableFuture<String> leader = transfer().transfer("");
+        timeOut(next(), 1);
+
+        Sent again = next();
+        assertThat(again.request.getNewLeader()).hasToString("m3");
+        assertThat(again.request.getTimeoutMs()).isEqualTo(2_000);
+        again.answer.complete(reply(again, true));
+        assertThat(leader.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("m3");
+    }
+
+    private void timeOut(Sent transfer, int afterSeconds) {
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(afterSeconds));
+        transfer.answer.complete(RaftClientReply.newBuilder()
+                .setRequest(transfer.request)
                 .setException(
                         new TransferLeadershipException("m1@group-1: Failed to transfer leadership: TIMED_OUT(3s)"))
                 .build());
-        assertThat(told.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
-                .isEqualTo("master m2 did not take over in time, so it may be slow, stopped or behind");
     }
 }

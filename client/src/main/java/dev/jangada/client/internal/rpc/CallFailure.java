@@ -164,7 +164,7 @@ record CallFailure(
             case OUTPUT_IN_USE -> Reason.OUTPUT_IN_USE;
             case MISSING_ARTIFACT -> Reason.MISSING_ARTIFACT;
             case WRONG_CLUSTER -> Reason.WRONG_CLUSTER;
-            case WRONG_STATE, SUPERSEDED -> Reason.WRONG_STATE;
+            case WRONG_STATE, SUPERSEDED, NOT_ELECTED -> Reason.WRONG_STATE;
             case INVALID -> Reason.INVALID;
             case UNAUTHENTICATED, FORBIDDEN -> Reason.NOT_ALLOWED;
             case LIMIT -> Reason.LIMIT;

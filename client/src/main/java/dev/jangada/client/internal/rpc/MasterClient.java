@@ -8,6 +8,7 @@ import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.data.Warehouse;
+import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.MessageHeaders;
@@ -19,6 +20,7 @@ import dev.jangada.protocol.v1.ChangeMastersResponse;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.DownloadBackupRequest;
 import dev.jangada.protocol.v1.DrainWorkerRequest;
+import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.FindJobRequest;
 import dev.jangada.protocol.v1.FindJobResponse;
@@ -67,6 +69,9 @@ import org.jspecify.annotations.Nullable;
  * {@link NoLeaderException}. A refusal is thrown immediately as {@link RefusedException}.
  */
 public final class MasterClient implements AutoCloseable {
+    /** The elections that one transfer of leadership may cause. Each of them interrupts the scheduling. */
+    private static final int MAX_ELECTIONS = 3;
+
     private static final int UPLOAD_ROUNDS = 3;
 
     /** A query accepts a stale answer after this time without a leader. It is longer than an election takes. */
@@ -358,12 +363,28 @@ public final class MasterClient implements AutoCloseable {
                         Optional::empty);
     }
 
-    /** Transfers leadership to {@code to}, or to any other master if it is empty. Returns the new leader's id. */
+    /**
+     * Transfers leadership to {@code to}, or to any other master if it is empty. Returns the new leader's id.
+     *
+     * <p>A transfer is an election, which its target loses if it is slower than another master's election timeout. That
+     * happens on a busy host to a master that has just started. The request then goes to the winner.
+     */
     public String transferLeadership(String to) {
         TransferLeadershipRequest request =
                 TransferLeadershipRequest.newBuilder().setTo(to).build();
-        return change(ClientGrpc.getTransferLeadershipMethod(), request, "masters list")
-                .getLeaderId();
+        for (int elections = 1; ; elections++) {
+            try {
+                return change(ClientGrpc.getTransferLeadershipMethod(), request, "masters list")
+                        .getLeaderId();
+            } catch (RefusedException e) {
+                boolean hasLost = Errors.detailOf(e)
+                        .filter(detail -> detail.getCode() == ErrorCode.NOT_ELECTED)
+                        .isPresent();
+                if (!hasLost || elections == MAX_ELECTIONS) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /**

@@ -20,8 +20,11 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.JobResponse;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
+import dev.jangada.protocol.v1.TransferLeadershipRequest;
+import dev.jangada.protocol.v1.TransferLeadershipResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
 import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Timeouts;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -172,5 +175,29 @@ class MasterClientTest {
                     .withMessageContainingAll("may have taken effect", "jangada jobs status job-7")
                     .matches(NoLeaderException::isOutcomeUnknown);
         }
+    }
+
+    @Test
+    void transferIsRepeatedAfterALostElectionButNotForever() throws IOException {
+        MasterAddresses masters = start(new ClientGrpc.ClientImplBase() {
+            @Override
+            public void transferLeadership(
+                    TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> call) {
+                if (calls.incrementAndGet() == 2) {
+                    answer(
+                            call,
+                            TransferLeadershipResponse.newBuilder()
+                                    .setLeaderId("m2")
+                                    .build());
+                } else {
+                    call.onError(Errors.exception(ErrorCode.NOT_ELECTED, "master m2 was not elected"));
+                }
+            }
+        });
+        try (MasterClient client = new MasterClient(masters, Timeouts.SHORT)) {
+            assertThat(client.transferLeadership("m2")).isEqualTo("m2");
+            assertThatThrownBy(() -> client.transferLeadership("m2")).isInstanceOf(RefusedException.class);
+        }
+        assertThat(calls).hasValue(2 + 3);
     }
 }

@@ -26,6 +26,7 @@ import dev.jangada.master.leader.CommandResult;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.LogClock;
+import dev.jangada.master.replication.NotElectedException;
 import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.Errors;
@@ -527,7 +528,9 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                             .transferLeadership(to)
                             .exceptionally(failure -> {
                                 throw Errors.exception(
-                                        ErrorCode.WRONG_STATE,
+                                        Causes.unwrap(failure) instanceof NotElectedException
+                                                ? ErrorCode.NOT_ELECTED
+                                                : ErrorCode.WRONG_STATE,
                                         "leadership was not transferred: "
                                                 + Causes.unwrap(failure).getMessage()
                                                 + "; check 'jangada masters list', and then try again or name"
