@@ -7,6 +7,8 @@ import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.codec.Codecs;
+import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.Leadership;
@@ -15,6 +17,7 @@ import dev.jangada.master.replication.LeadershipListener;
 import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.protocol.v1.LoggedCommand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +49,8 @@ public final class FakeReplicatedCore implements ReplicatedCore {
     private int format = LogFormat.latest();
 
     @Override
-    public CompletableFuture<AppliedBatch> propose(long proposedTerm, List<Command> batch) {
+    public CompletableFuture<AppliedBatch> propose(long proposedTerm, List<LoggedCommand> encoded) {
+        List<Command> batch = encoded.stream().map(FakeReplicatedCore::decode).toList();
         CompletableFuture<AppliedBatch> future = new CompletableFuture<>();
         synchronized (this) {
             if (proposedTerm != term || !isReady) {
@@ -61,6 +65,14 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         }
         releaseAll();
         return future;
+    }
+
+    private static Command decode(LoggedCommand command) {
+        try {
+            return Codecs.COMMAND.decode(command);
+        } catch (MalformedMessageException e) {
+            throw new AssertionError("the leader has proposed a malformed command", e);
+        }
     }
 
     private synchronized AppliedBatch apply(long proposedTerm, List<Command> batch) {

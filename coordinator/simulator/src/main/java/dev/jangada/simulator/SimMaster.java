@@ -20,6 +20,7 @@ import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.master.replication.NotLeadingException;
+import dev.jangada.protocol.v1.LoggedCommand;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
@@ -398,17 +399,26 @@ final class SimMaster extends SimProcess {
         }
     }
 
+    private static Command decode(LoggedCommand command) {
+        try {
+            return Codecs.COMMAND.decode(command);
+        } catch (MalformedMessageException e) {
+            throw new IllegalStateException("the leader has proposed a malformed command", e);
+        }
+    }
+
     /** Models {@code RatisNode.propose}: queues a batch for the local log, if this master leads {@code term}. */
-    CompletableFuture<AppliedBatch> propose(long term, List<Command> batch) {
+    CompletableFuture<AppliedBatch> propose(long term, List<LoggedCommand> batch) {
         if (!isAlive() || term != readyTerm) {
             return CompletableFuture.failedFuture(new NotLeadingException(id + " does not lead term " + term));
         }
         long number = ++batches + (generation() << 32);
-        ByteString bytes = LogEntryCodec.encode(
+        ByteString bytes = LogEntryCodec.entry(
                         core.read(ClusterState::format),
                         new LogEntryCodec.Origin(Simulation.CLUSTER, term, logMillis(), id, number),
                         batch)
                 .toByteString();
+        List<Command> commands = batch.stream().map(SimMaster::decode).toList();
         CompletableFuture<AppliedBatch> future = new CompletableFuture<>();
         pending.put(number, new Pending(term, future));
         long now = sim.events().now();
@@ -423,7 +433,7 @@ final class SimMaster extends SimProcess {
                         lastAppendAt - now,
                         this,
                         "propose",
-                        () -> append(number, new RaftEntry.Batch(bytes, batch, term, id)));
+                        () -> append(number, new RaftEntry.Batch(bytes, commands, term, id)));
         return future;
     }
 

@@ -1,6 +1,5 @@
 package dev.jangada.simulator;
 
-import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.replication.AppliedBatch;
@@ -11,6 +10,7 @@ import dev.jangada.master.replication.LeadershipListener;
 import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.protocol.v1.LoggedCommand;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.event.EventQueue;
 import java.util.List;
@@ -32,7 +32,7 @@ final class SimReplicatedCore implements ReplicatedCore {
     }
 
     @Override
-    public CompletableFuture<AppliedBatch> propose(long term, List<Command> batch) {
+    public CompletableFuture<AppliedBatch> propose(long term, List<LoggedCommand> batch) {
         return self.propose(term, batch);
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.protocol.v1.LogEntry;
+import dev.jangada.protocol.v1.LoggedCommand;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -14,13 +15,23 @@ import java.util.List;
 public final class LogEntryCodec {
     private LogEntryCodec() {}
 
+    /** Encodes the commands of a batch. */
+    public static List<LoggedCommand> batch(List<Command> commands) {
+        return commands.stream().map(Codecs.COMMAND::encode).toList();
+    }
+
+    /** Encodes commands as one {@link #entry}. */
+    public static LogEntry encode(int agreed, Origin origin, List<Command> commands) {
+        return entry(agreed, origin, batch(commands));
+    }
+
     /**
-     * Encodes a batch as one entry. It uses the agreed format, or the newer format that one of its commands switches
+     * Returns the entry for a batch. It uses the agreed format, or the newer format that one of its commands switches
      * to.
      *
      * @param origin the proposer and the time
      */
-    public static LogEntry encode(int agreed, Origin origin, List<Command> commands) {
+    public static LogEntry entry(int agreed, Origin origin, List<LoggedCommand> commands) {
         int format = agreed;
         LogEntry.Builder entry = LogEntry.newBuilder()
                 .setClusterId(origin.clusterId())
@@ -28,10 +39,10 @@ public final class LogEntryCodec {
                 .setLeaderTimeMillis(origin.leaderTimeMillis())
                 .setProposer(origin.proposer())
                 .setBatch(origin.batch());
-        for (Command command : commands) {
-            entry.addCommands(Codecs.COMMAND.encode(command));
-            if (command instanceof Command.RaiseFormat raise) {
-                format = Math.max(format, raise.format());
+        for (LoggedCommand command : commands) {
+            entry.addCommands(command);
+            if (command.hasRaiseFormat()) {
+                format = Math.max(format, command.getRaiseFormat().getFormat());
             }
         }
         return entry.setFormat(format).build();

@@ -8,6 +8,7 @@ import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.protocol.v1.LoggedCommand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,8 +43,8 @@ final class CommandBatcher {
         default void unknown(NotLeadingException why) {}
     }
 
-    /** A command, its size in the log, and the callback for its result. */
-    record Proposal(Command command, int bytes, Callback answer) {}
+    /** A command, its form in the log, and the callback for its result. */
+    record Proposal(Command command, LoggedCommand encoded, Callback answer) {}
 
     /** The proposals of one log entry, and their result once it is known. */
     static final class Batch {
@@ -73,15 +74,15 @@ final class CommandBatcher {
      * Queues a command for the next {@link #flush}. A command that is too large for a log entry is refused immediately.
      */
     void add(Command command, Callback answer) {
-        int bytes = Codecs.COMMAND.encode(command).getSerializedSize();
-        if (bytes > COMMAND_BYTES_MAX) {
+        LoggedCommand encoded = Codecs.COMMAND.encode(command);
+        if (encoded.getSerializedSize() > COMMAND_BYTES_MAX) {
             Reply refusal = new Reply.Refused(
                     Refusal.LIMIT,
                     "the request exceeds " + COMMAND_BYTES_MAX + " bytes once encoded for the log: make it smaller");
             answer.decided(new Decision(List.of(), refusal), new AppliedBatch(term, 0, List.of()));
             return;
         }
-        waiting.add(new Proposal(command, bytes, answer));
+        waiting.add(new Proposal(command, encoded, answer));
         pendingCommands.add(command);
     }
 
@@ -143,17 +144,17 @@ final class CommandBatcher {
 
     private void send() {
         List<Proposal> proposals = new ArrayList<>();
-        List<Command> commands = new ArrayList<>();
+        List<LoggedCommand> commands = new ArrayList<>();
         int bytes = 0;
         while (!waiting.isEmpty() && proposals.size() < BATCH_COMMANDS) {
-            int size = waiting.getFirst().bytes;
+            int size = waiting.getFirst().encoded.getSerializedSize();
             if (bytes > 0 && bytes + size > BATCH_BYTES) {
                 break;
             }
             bytes += size;
             Proposal proposal = waiting.removeFirst();
             proposals.add(proposal);
-            commands.add(proposal.command);
+            commands.add(proposal.encoded);
         }
         Batch batch = new Batch(proposals);
         inFlight.addLast(batch);

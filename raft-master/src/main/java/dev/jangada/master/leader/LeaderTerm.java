@@ -1,5 +1,6 @@
 package dev.jangada.master.leader;
 
+import java.util.Collection;
 import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
@@ -62,13 +63,13 @@ public final class LeaderTerm {
     private final SoftState soft;
     private final Timekeeper timekeeper;
     private final PendingCommands pendingCommands = new PendingCommands();
+    private final PlacementScope toPlace = new PlacementScope();
     private final CommandBatcher proposals;
     private final WorkerSessions sessions;
     private final WorkerHealth health;
     private final Scheduler scheduler;
     private final WorkerReports reports;
     private @Nullable NotLeadingException over;
-    private boolean mayPlace;
     private long nextTickMillis;
 
     /**
@@ -134,14 +135,17 @@ public final class LeaderTerm {
             propose(core.read(state -> scheduler.atTick(state, now)));
             health.requestProbes(sessions.registered(), now);
             sessions.markUploaders();
-            mayPlace = true;
+            toPlace.addAll();
         }
-        if (mayPlace) {
-            List<Command> assignments = core.read(scheduler::place);
-            mayPlace = assignments.size() == Scheduler.MAX_ASSIGNMENTS_PER_ROUND;
+        if (!toPlace.isEmpty()) {
+            Collection<WorkerId> workers = toPlace.take(sessions.workers());
+            List<Command> assignments = core.read(state -> scheduler.place(state, workers));
+            if (assignments.size() == Scheduler.MAX_ASSIGNMENTS_PER_ROUND) {
+                toPlace.addAll();
+            }
             propose(assignments);
         }
-        if (isTick && !mayPlace) {
+        if (isTick && toPlace.isEmpty()) {
             propose(core.read(scheduler::preempt));
         }
         proposals.flush();
@@ -291,7 +295,7 @@ public final class LeaderTerm {
         sessions.registered(session, worker);
         health.attached(session);
         soft.heard(worker.worker(), true, clock.getAsLong());
-        mayPlace = true;
+        toPlace.addAll();
         LOG.info(
                 "worker={} term={} is attached with {} slots",
                 worker,
@@ -316,7 +320,7 @@ public final class LeaderTerm {
     private void helloReceived(LeaderEvent.HelloReceived event) {
         scheduler.heardWorker();
         try {
-            register(WorkerSession.fromHello(event.channel(), event.hello()));
+            register(WorkerSession.fromHello(event.channel(), event.hello(), sessions::changed));
             event.channel().receiveNext();
         } catch (MalformedMessageException e) {
             refuse(event.channel(), e);
@@ -335,7 +339,7 @@ public final class LeaderTerm {
                 soft.heard(worker.worker(), true, clock.getAsLong());
                 session.reported();
                 reports.take(session, worker, event.report());
-                mayPlace |= event.report().getOutcomesCount() > 0;
+                if (event.report().getOutcomesCount() > 0) { toPlace.add(worker.worker()); }
                 context.jobs().changed(WorkerReports.jobsInProgress(event.report()), false);
             }
             event.channel().receiveNext();
@@ -365,10 +369,10 @@ public final class LeaderTerm {
     private void learn(AppliedBatch applied) {
         AffectedEntities touched = new AffectedEntities();
         for (Decision decision : applied.decisions()) {
-            mayPlace |= decision.reply() instanceof Reply.Refused;
+            if (decision.reply() instanceof Reply.Refused) { toPlace.addAll(); }
             for (Event fact : decision.events()) {
                 touched.add(fact);
-                mayPlace |= !isPlannedWith(fact);
+                if (!isPlannedWith(fact)) { toPlace.addAll(); }
                 log(fact);
             }
         }

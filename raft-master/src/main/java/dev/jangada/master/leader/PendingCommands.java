@@ -96,8 +96,7 @@ final class PendingCommands {
 
     /**
      * Returns how many attempts {@code worker} will hold if all commands in flight are accepted. The cost is
-     * proportional to the worker's commands in flight, not to its queue, because each round calls this for thousands of
-     * workers.
+     * proportional to the worker's commands in flight, not to its queue.
      */
     int heldBy(Worker worker, ClusterState state) {
         int held = worker.live().size();

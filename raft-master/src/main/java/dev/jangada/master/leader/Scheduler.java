@@ -32,6 +32,7 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -285,8 +286,8 @@ final class Scheduler implements WorkerReports.Listener {
         return ready;
     }
 
-    /** Returns assignments of ready tasks to attached workers. */
-    List<Command> place(ClusterState state) {
+    /** Returns assignments of ready tasks to those of {@code workers} that are attached. */
+    List<Command> place(ClusterState state, Collection<WorkerId> workers) {
         if (readyTasks(state, stage -> true) == 0) {
             return List.of();
         }
@@ -296,16 +297,18 @@ final class Scheduler implements WorkerReports.Listener {
         }
         List<Placement.FreeCapacity> open = new ArrayList<>();
         double runMillis = runMillisOfReady(state);
-        for (WorkerSession session : sessions.registered()) {
-            WorkerRef ref = session.ref().orElseThrow();
-            Worker worker = state.trusted(ref).orElse(null);
+        for (WorkerId id : workers) {
+            Worker worker = sessions.of(id)
+                    .flatMap(WorkerSession::ref)
+                    .flatMap(state::trusted)
+                    .orElse(null);
             if (worker == null) {
                 continue;
             }
             int places = QueueDepth.capacity(worker.profile().slots(), runMillis);
             int free = places - pendingCommands.heldBy(worker, state);
             if (free > 0) {
-                open.add(new Placement.FreeCapacity(ref, free));
+                open.add(new Placement.FreeCapacity(worker.ref(), free));
             }
         }
         return open.isEmpty()

@@ -193,7 +193,7 @@ final class WorkerHealth {
         if (isStale) {
             isStale = false;
             soft.decided(Availability.of(state, links.failedLinks(), fullDisks, staleAddresses, hanging)
-                    .with(DiskSpace.of(state, freeBytes))
+                    .with(DiskSpace.of(freeBytes))
                     .with(directories.outages(clock.getAsLong()), speeds.slow())
                     .with(storageOutages.values().stream().flatMap(List::stream).toList()));
         }

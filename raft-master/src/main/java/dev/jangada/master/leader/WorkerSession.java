@@ -1,5 +1,6 @@
 package dev.jangada.master.leader;
 
+import java.util.function.Consumer;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WorkerSession {
     private final WorkerChannel channel;
+    private final Consumer<WorkerSession> onChange;
     private final WorkerId worker;
     private final String incarnation;
     private final WorkerProfile profile;
@@ -87,8 +89,9 @@ final class WorkerSession {
         private long mapOutputs;
     }
 
-    private WorkerSession(WorkerChannel channel, Hello hello) throws MalformedMessageException {
+    private WorkerSession(WorkerChannel channel, Hello hello, Consumer<WorkerSession> onChange) throws MalformedMessageException {
         this.channel = channel;
+        this.onChange = onChange;
         this.worker = IdCodec.worker(hello.getWorker());
         this.incarnation = hello.getIncarnation();
         this.profile = Codecs.WORKER.decode(hello.getDetails());
@@ -122,12 +125,12 @@ final class WorkerSession {
         return known;
     }
 
-    /** Creates the session for a worker's {@code hello}. */
-    static WorkerSession fromHello(WorkerChannel channel, Hello hello) throws MalformedMessageException {
+    /** Creates the session for a worker's {@code hello}. It calls {@code onChange} when it may need directives. */
+    static WorkerSession fromHello(WorkerChannel channel, Hello hello, Consumer<WorkerSession> onChange) throws MalformedMessageException {
         if (hello.getIncarnation().isEmpty()) {
             throw new MalformedMessageException("a worker's Hello names no incarnation");
         }
-        return new WorkerSession(channel, hello);
+        return new WorkerSession(channel, hello, onChange);
     }
 
     WorkerChannel channel() {
@@ -196,7 +199,7 @@ final class WorkerSession {
     void registered(WorkerRef now, long term) {
         ref = Optional.of(now);
         isAwaitingWelcome = false;
-        isDirty = true;
+        markDirty();
         if (now.epoch() != reportedEpoch) {
             DirectiveBuilder stops = new DirectiveBuilder(term);
             given.forEach(attempt -> stops.stop(IdCodec.encode(attempt)));
@@ -244,7 +247,7 @@ final class WorkerSession {
     void settle(AttemptId attempt) {
         given.remove(attempt);
         settled.add(IdCodec.encode(attempt));
-        isDirty = true;
+        markDirty();
     }
 
     /**
@@ -258,14 +261,14 @@ final class WorkerSession {
      */
     void requestedCommit(AttemptId attempt) {
         if (granted.remove(attempt)) {
-            isDirty = true;
+            markDirty();
         }
     }
 
     /** Queues the acknowledgement of a lost-output report. */
     void settleLoss(AttemptId lost) {
         settledLosses.add(IdCodec.encode(lost));
-        isDirty = true;
+        markDirty();
     }
 
     UploadRequests uploads() {
@@ -276,7 +279,7 @@ final class WorkerSession {
     void departed(List<WorkerToken> workers) {
         if (!steps.isEmpty()) {
             departed.addAll(workers);
-            isDirty = true;
+            markDirty();
         }
     }
 
@@ -285,7 +288,7 @@ final class WorkerSession {
         if (other.hasMoved && other.ref.isPresent()) {
             located.remove(IdCodec.encode(other.ref.get()));
             moved.add(other.ref.get());
-            isDirty = true;
+            markDirty();
         }
     }
 
@@ -299,6 +302,7 @@ final class WorkerSession {
     /** Marks the session as possibly needing new directives. */
     void markDirty() {
         isDirty = true;
+        onChange.accept(this);
     }
 
     boolean isDirty() {

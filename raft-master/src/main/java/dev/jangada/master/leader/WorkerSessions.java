@@ -1,5 +1,7 @@
 package dev.jangada.master.leader;
 
+import dev.jangada.core.StepId;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.state.Worker;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +32,9 @@ final class WorkerSessions {
     private final Map<WorkerChannel, WorkerSession> byChannel = new LinkedHashMap<>();
     private final Map<WorkerId, WorkerSession> byWorker = new HashMap<>();
     private final SendBudget budget = new SendBudget();
-    /**
-     * Whether any session may have pending directives. This avoids scanning thousands of sessions after each heartbeat.
-     */
-    private boolean mayHaveDirectives;
+
+    /** The sessions that may need directives, the longest waiting first. A round visits no others. */
+    private final Set<WorkerSession> changed = new LinkedHashSet<>();
 
     WorkerSessions(WorkerSession.LeaderIdentity terms, ReplicatedCore core, PendingCommands pendingCommands) {
         this.terms = terms;
@@ -57,13 +59,22 @@ final class WorkerSessions {
 
     /** Returns the session of a registered worker. */
     Optional<WorkerSession> of(WorkerId worker) {
-        mayHaveDirectives = true;
         return Optional.ofNullable(byWorker.get(worker));
     }
 
     /** Returns the sessions of all registered workers. */
     Collection<WorkerSession> registered() {
         return byWorker.values();
+    }
+
+    /** Returns the registered workers. */
+    Collection<WorkerId> workers() {
+        return byWorker.keySet();
+    }
+
+    /** Records that a session may need directives. */
+    void changed(WorkerSession session) {
+        changed.add(session);
     }
 
     /** Returns the workers that wait for the answer to their Hello. They send nothing meanwhile. */
@@ -105,7 +116,6 @@ final class WorkerSessions {
             other.learnAddressOf(session);
             session.learnAddressOf(other);
         }
-        mayHaveDirectives = true;
     }
 
     /** Fences the session with this epoch, if there is one. Its worker must send Hello again. */
@@ -134,19 +144,25 @@ final class WorkerSessions {
         }
         if (touched.haveSuspicionsChanged) {
             byWorker.values().forEach(WorkerSession::markDirty);
-            mayHaveDirectives = true;
         }
         touched.workers.forEach(worker -> of(worker).ifPresent(WorkerSession::markDirty));
-        if (touched.known.isEmpty() && touched.mapped.isEmpty()) {
+        if (touched.known.isEmpty() && touched.mapped.stream().noneMatch(this::hasRunningReduces)) {
             return;
         }
         for (WorkerSession session : byWorker.values()) {
             if (touched.known.stream().anyMatch(session::knows)
                     || touched.mapped.stream().anyMatch(session::reduces)) {
                 session.markDirty();
-                mayHaveDirectives = true;
             }
         }
+    }
+
+    /** Most maps commit before any reduce runs, and then concern no other worker. */
+    private boolean hasRunningReduces(StepId id) {
+        return core.read(state -> state.step(id)
+                .flatMap(step -> step.stage(TaskKind.REDUCE))
+                .filter(reduces -> reduces.totals().live() > 0)
+                .isPresent());
     }
 
     private void announceDepartures(AffectedEntities touched) {
@@ -160,7 +176,6 @@ final class WorkerSessions {
                 .map(IdCodec::encode)
                 .toList());
         byWorker.values().forEach(session -> session.departed(departed));
-        mayHaveDirectives = true;
     }
 
     /** Marks the sessions whose workers have uploads to start, retry or stop. */
@@ -171,20 +186,14 @@ final class WorkerSessions {
                         .isPresent())
                 .toList());
         uploaders.forEach(WorkerSession::markDirty);
-        mayHaveDirectives |= !uploaders.isEmpty();
     }
 
     /** Sends the pending directives to all workers. Returns the sessions whose streams are blocked. */
     List<WorkerSession> sendDirectives(long nowMillis) {
         List<WorkerSession> unreadable = new ArrayList<>();
-        if (!mayHaveDirectives) {
-            return unreadable;
-        }
+        changed.removeIf(session -> !session.isDirty() || byWorker.get(session.worker()) != session);
         List<WorkerSession> ready = new ArrayList<>();
-        for (WorkerSession session : byWorker.values()) {
-            if (!session.isDirty()) {
-                continue;
-            }
+        for (WorkerSession session : changed) {
             if (session.channel().isReady()) {
                 session.unreadableSince(0);
                 ready.add(session);
@@ -193,7 +202,6 @@ final class WorkerSessions {
                 unreadable.add(session);
             }
         }
-        mayHaveDirectives = !unreadable.isEmpty();
         if (!ready.isEmpty()) {
             sendDirectives(ready, nowMillis);
         }
@@ -215,8 +223,8 @@ final class WorkerSessions {
             }
             return built;
         });
-        mayHaveDirectives |= messages.size() < ready.size();
         for (int i = 0; i < messages.size(); i++) {
+            changed.remove(ready.get(i));
             messages.get(i).forEach(ready.get(i).channel()::send);
         }
     }

@@ -2,7 +2,6 @@ package dev.jangada.master.ratis;
 
 import com.codahale.metrics.Timer;
 import dev.jangada.api.internal.DaemonThreads;
-import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.LogEntryCodec;
@@ -33,6 +32,7 @@ import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.master.replication.StateDigest;
 import dev.jangada.protocol.AdaptiveTimeout;
+import dev.jangada.protocol.v1.LoggedCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -235,14 +235,14 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
      * @throws IllegalArgumentException if the encoded batch is too large; nothing is changed
      */
     @Override
-    public CompletableFuture<AppliedBatch> propose(long term, List<Command> batch) {
+    public CompletableFuture<AppliedBatch> propose(long term, List<LoggedCommand> batch) {
         synchronized (proposalLock) {
             if (closed.get() || term != tracker.readyTerm() || term == abandonedTerm) {
                 return CompletableFuture.failedFuture(
                         new NotLeadingException("master " + selfId + " is not the leader of term " + term));
             }
             long number = callIds.incrementAndGet();
-            byte[] entry = LogEntryCodec.encode(
+            byte[] entry = LogEntryCodec.entry(
                             core.read(ClusterState::format),
                             new LogEntryCodec.Origin(clusterId(), term, logMillis(), RaftPeers.master(selfId), number),
                             batch)

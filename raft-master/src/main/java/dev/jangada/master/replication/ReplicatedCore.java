@@ -1,8 +1,8 @@
 package dev.jangada.master.replication;
 
-import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.protocol.v1.LoggedCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,7 +22,7 @@ public interface ReplicatedCore {
      *     {@link NotLeadingException} if this master is not or no longer the leader; the batch may or may not have been
      *     applied.
      */
-    CompletableFuture<AppliedBatch> propose(long term, List<Command> batch);
+    CompletableFuture<AppliedBatch> propose(long term, List<LoggedCommand> batch);
 
     /**
      * Runs {@code reader} on the local state, which may be stale, under the state lock. The reader must be fast, must

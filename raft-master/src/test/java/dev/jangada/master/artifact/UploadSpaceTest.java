@@ -11,6 +11,7 @@ import dev.jangada.core.spec.JobOrigin;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.FakeReplicatedCore;
+import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.UploadInfo;
 import java.io.IOException;
@@ -85,12 +86,14 @@ class UploadSpaceTest {
                 JobSpec.Options.DEFAULT,
                 Blob.EMPTY,
                 new JobOrigin(user, new TreeMap<>()));
-        core.propose(1, List.of(new Command.SubmitJob(job.value(), spec))).join();
+        core.propose(1, LogEntryCodec.batch(List.of(new Command.SubmitJob(job.value(), spec))))
+                .join();
         return job;
     }
 
     private void end(JobId job) {
-        core.propose(1, List.of(new Command.CancelJob(job, "", "done", true))).join();
+        core.propose(1, LogEntryCodec.batch(List.of(new Command.CancelJob(job, "", "done", true))))
+                .join();
     }
 
     private String unused(String user, int units) throws IOException {

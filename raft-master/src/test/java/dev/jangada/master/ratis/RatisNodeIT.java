@@ -9,6 +9,7 @@ import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Reply;
+import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.StartMode;
@@ -44,7 +45,7 @@ class RatisNodeIT {
             long term = leader.leadership().term();
             List<CompletableFuture<AppliedBatch>> futures = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
-                futures.add(leader.propose(term, List.of(TestGroup.registration("w" + i))));
+                futures.add(leader.propose(term, LogEntryCodec.batch(List.of(TestGroup.registration("w" + i)))));
             }
             long last = 0;
             for (CompletableFuture<AppliedBatch> future : futures) {
@@ -100,8 +101,9 @@ class RatisNodeIT {
             assertThat(leader.leadership().term()).isGreaterThan(before.term());
             assertThat(leader.leadership().self()).isNotEqualTo(before.self());
             assertThat(group.log(before.self()).last().term()).isZero();
-            assertThatThrownBy(() -> old.propose(before.term(), List.of(TestGroup.registration("w2")))
-                            .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+            assertThatThrownBy(
+                            () -> old.propose(before.term(), LogEntryCodec.batch(List.of(TestGroup.registration("w2"))))
+                                    .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                     .isInstanceOf(ExecutionException.class)
                     .hasCauseInstanceOf(NotLeadingException.class);
             group.register("w3");
@@ -117,11 +119,11 @@ class RatisNodeIT {
             long term = leader.leadership().term();
             List<CompletableFuture<AppliedBatch>> futures = new ArrayList<>();
             for (int i = 0; i < 300; i++) {
-                futures.add(leader.propose(term, List.of(TestGroup.registration("w" + i))));
+                futures.add(leader.propose(term, LogEntryCodec.batch(List.of(TestGroup.registration("w" + i)))));
             }
             CompletableFuture<String> next = leader.transferLeadership("");
             for (int i = 300; i < 600; i++) {
-                futures.add(leader.propose(term, List.of(TestGroup.registration("w" + i))));
+                futures.add(leader.propose(term, LogEntryCodec.batch(List.of(TestGroup.registration("w" + i)))));
             }
             assertThat(next.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                     .isNotEqualTo(leader.leadership().self());
@@ -151,7 +153,7 @@ class RatisNodeIT {
             long term = leader.leadership().term();
             List<CompletableFuture<AppliedBatch>> futures = new ArrayList<>();
             for (int i = 0; i < 20_000 && leader.leadership().term() == term; i++) {
-                futures.add(leader.propose(term, List.of(TestGroup.registration("w" + i))));
+                futures.add(leader.propose(term, LogEntryCodec.batch(List.of(TestGroup.registration("w" + i)))));
             }
             await().atMost(Timeouts.SHORT).until(() -> futures.stream().allMatch(CompletableFuture::isDone));
             long refused = futures.stream()
@@ -164,8 +166,8 @@ class RatisNodeIT {
             assertThatThrownBy(() -> group.leader()
                             .propose(
                                     group.leader().leadership().term(),
-                                    List.of(new Command.CancelJob(
-                                            new JobId("job-1"), "x".repeat(RatisNode.BATCH_BYTES_MAX)))))
+                                    LogEntryCodec.batch(List.of(new Command.CancelJob(
+                                            new JobId("job-1"), "x".repeat(RatisNode.BATCH_BYTES_MAX))))))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }
@@ -175,7 +177,7 @@ class RatisNodeIT {
         try (TestGroup group = TestGroup.started(base, 3, RaftTuning.cluster())) {
             long term = group.leader().leadership().term();
             RatisNode follower = group.node(group.followers().get(0));
-            assertThatThrownBy(() -> follower.propose(term, List.of(TestGroup.registration("w1")))
+            assertThatThrownBy(() -> follower.propose(term, LogEntryCodec.batch(List.of(TestGroup.registration("w1"))))
                             .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                     .hasCauseInstanceOf(NotLeadingException.class);
             assertThatThrownBy(() -> follower.transferLeadership("").get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
@@ -255,7 +257,7 @@ class RatisNodeIT {
                         .until(() -> node.leadership().leaderReady());
                 LOG.info("group of one, start {}: ready after {} ms", round, (System.nanoTime() - begin) / 1_000_000);
                 long term = node.leadership().term();
-                node.propose(term, List.<Command>of(TestGroup.registration("w" + round)))
+                node.propose(term, LogEntryCodec.batch(List.<Command>of(TestGroup.registration("w" + round))))
                         .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
                 assertThat(node.readPoint().get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                         .isPositive();

@@ -8,6 +8,7 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.master.FreePorts;
+import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.StartMode;
@@ -191,7 +192,7 @@ public final class TestGroup implements AutoCloseable {
 
     AppliedBatch propose(Command command) throws Exception {
         RatisNode leader = leader();
-        return leader.propose(leader.leadership().term(), List.of(command))
+        return leader.propose(leader.leadership().term(), LogEntryCodec.batch(List.of(command)))
                 .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
     }
 
@@ -201,7 +202,7 @@ public final class TestGroup implements AutoCloseable {
         long term = leader.leadership().term();
         List<CompletableFuture<AppliedBatch>> futures = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            futures.add(leader.propose(term, List.of(registration(prefix + i))));
+            futures.add(leader.propose(term, LogEntryCodec.batch(List.of(registration(prefix + i)))));
         }
         for (CompletableFuture<AppliedBatch> future : futures) {
             future.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);

@@ -2,6 +2,7 @@ package dev.jangada.benchmarks;
 
 import dev.jangada.benchmarks.kernels.Kernels;
 import dev.jangada.benchmarks.load.ScaleBenchmark;
+import dev.jangada.benchmarks.load.SchedulerBenchmark;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -88,6 +89,29 @@ public final class Benchmarks {
             @Option(names = "--no-certificates", description = "run without TLS") boolean isPlain)
             throws Exception {
         new ScaleBenchmark(workDirectory(), out).run(terabytes, workers, masters, !isPlain);
+        return 0;
+    }
+
+    @Command(name = "scheduler", description = "Measure how busy a leader keeps many workers, on a virtual clock.")
+    int scheduler(
+            @Option(
+                            names = "--workers",
+                            defaultValue = "1000",
+                            description = "workers with 16 slots (default: ${DEFAULT-VALUE})")
+                    int workers,
+            @Option(
+                            names = "--tasks",
+                            defaultValue = "100000",
+                            description = "tasks of the stage (default: ${DEFAULT-VALUE})")
+                    int tasks,
+            @Option(
+                            names = "--task-millis",
+                            defaultValue = "10000",
+                            description = "mean time of a task (default: ${DEFAULT-VALUE})")
+                    int taskMillis) {
+        for (SchedulerBenchmark.Needs needs : SchedulerBenchmark.Needs.values()) {
+            out.println(new SchedulerBenchmark(needs, workers, tasks, taskMillis).run());
+        }
         return 0;
     }
 

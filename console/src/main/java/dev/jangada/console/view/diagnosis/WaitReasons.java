@@ -28,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -156,7 +155,7 @@ public final class WaitReasons {
     private String reason(Job job) {
         for (Stage stage : job.stages()) {
             Resources needs = stage.count(TaskState.READY) > 0 ? state.needs(stage.id(0)) : Resources.NONE;
-            if (needs.maxTasks() > 0 && new ResourceLedger(state, nowMillis, Map.of(), Set.of()).isAtLimit(stage)) {
+            if (needs.maxTasks() > 0 && new ResourceLedger(state, nowMillis).isAtLimit(stage)) {
                 return "its operator allows at most " + Phrases.count(needs.maxTasks(), "task") + " at once";
             } else if (!needs.amounts().isEmpty()) {
                 return ResourceLedger.unmet(needs, state.workers().stream().filter(soft.availability()::getsTasks))

@@ -27,9 +27,7 @@ import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** Decides the commands that assign, start, fail, time out and release attempts. */
@@ -143,7 +141,7 @@ final class AttemptDecisions {
         if (worker.get().state() == WorkerState.DRAINING) {
             return Optional.of(CommandContext.refused(Refusal.NO_CAPACITY, ref + " is DRAINING"));
         }
-        var ledger = new ResourceLedger(context.state(), context.position().timeMillis(), Map.of(), Set.of());
+        var ledger = new ResourceLedger(context.state(), context.position().timeMillis());
         if (ledger.isAtLimit(stage) || !ledger.fits(command.task(), ref, command.preempted())) {
             String why = ledger.isAtLimit(stage) ? "its stage is at maxTasks" : ref + " lacks free resources";
             return Optional.of(CommandContext.refused(Refusal.NO_CAPACITY, command.task() + " must wait: " + why));

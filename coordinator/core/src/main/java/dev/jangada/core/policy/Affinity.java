@@ -14,7 +14,6 @@ import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,22 +25,27 @@ import java.util.Optional;
  *
  * <p>For named data sets, it uses rendezvous hashing (Thaler and Ravishankar, 1998) of the split's cache key and the
  * worker id. Workers need not report their cache contents, and adding or removing a worker moves only that worker's
- * share.
+ * share. An instance remembers the owners of recent keys. It is not thread-safe.
  */
 final class Affinity {
-    /** The maximum number of ready tasks to examine per job. Each one costs a hash per worker. */
+    /** The maximum number of ready tasks to examine per job. */
     private static final int WINDOW = 128;
 
-    private Affinity() {}
+    /** Room for the windows of a hundred jobs, in about 1 MB. */
+    private static final int MAX_OWNERS = 100 * WINDOW;
+
+    private final Map<Long, Optional<WorkerRef>> owners = new LinkedHashMap<>();
+    private List<WorkerRef> active = List.of();
+    private long workerChanges = -1;
 
     /** Returns the preferred workers of the step's first ready map tasks, in task order. */
-    static Map<TaskId, WorkerRef> preferredWorkers(ClusterState state, Step step) {
+    Map<TaskId, WorkerRef> preferredWorkers(ClusterState state, Step step) {
         Map<TaskId, WorkerRef> preferred = new LinkedHashMap<>();
         Optional<Stage> maps = step.stage(TaskKind.MAP);
         int index = maps.map(stage -> stage.nextReady(0)).orElse(-1);
-        for (;
-                index >= 0 && preferred.size() < WINDOW && hasAffinity(step, index);
-                index = maps.get().nextReady(index + 1)) {
+        for (int examined = 0;
+                index >= 0 && examined < WINDOW && hasAffinity(step, index);
+                examined++, index = maps.get().nextReady(index + 1)) {
             TaskId task = maps.get().id(index);
             StoredSplit.Affinity affinity =
                     StoredSplit.affinity(step.splits().get(index)).orElseThrow();
@@ -72,11 +76,28 @@ final class Affinity {
                 .map(Attempt::worker);
     }
 
-    private static Optional<WorkerRef> owner(ClusterState state, long key) {
-        return state.workers().stream()
-                .filter(worker -> worker.state() == WorkerState.ACTIVE)
-                .map(Worker::ref)
-                .max(Comparator.comparingLong(
-                        worker -> KeyBytes.hash(key, worker.worker().toString().hashCode(), 0)));
+    private Optional<WorkerRef> owner(ClusterState state, long key) {
+        if (workerChanges != state.workerChanges() || owners.size() > MAX_OWNERS) {
+            workerChanges = state.workerChanges();
+            owners.clear();
+            active = state.workers().stream()
+                    .filter(worker -> worker.state() == WorkerState.ACTIVE)
+                    .map(Worker::ref)
+                    .toList();
+        }
+        return owners.computeIfAbsent(key, this::highestHash);
+    }
+
+    private Optional<WorkerRef> highestHash(long key) {
+        WorkerRef owner = null;
+        long highest = 0;
+        for (WorkerRef worker : active) {
+            long hash = KeyBytes.hash(key, worker.worker().value().hashCode(), 0);
+            if (owner == null || hash > highest) {
+                owner = worker;
+                highest = hash;
+            }
+        }
+        return Optional.ofNullable(owner);
     }
 }

@@ -1,24 +1,18 @@
 package dev.jangada.core.policy;
 
-import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.WorkerRef;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.StageTotals;
 import dev.jangada.core.state.Step;
-import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +28,7 @@ import java.util.stream.Stream;
  */
 public final class DiskSpace {
     /** No worker has reported its free space, so every task fits. */
-    public static final DiskSpace UNKNOWN = new DiskSpace(Map.of(), Map.of());
+    public static final DiskSpace UNKNOWN = new DiskSpace(Map.of());
 
     /**
      * Smaller tasks are not counted. They rarely spill, and the limit for full disks in {@link Availability} covers
@@ -42,16 +36,9 @@ public final class DiskSpace {
      */
     static final long MIN_COUNTED_BYTES = 64L << 20;
 
-    /** Workers report the sizes. This bound keeps the sums from overflowing. */
-    private static final long MAX_COUNTED_BYTES = 1L << 42;
-
     private static final int COPIES_DURING_MERGE = 2;
 
     private final Map<WorkerId, Long> freeBytes;
-    private final Map<StepId, Outputs> outputs;
-
-    /** The mean output sizes of a step, and the number of map outputs on each worker. */
-    private record Outputs(long mapBytes, long reduceBytes, Map<WorkerRef, Long> mapsByHolder) {}
 
     /**
      * A worker that has too little space for a task even when it runs nothing else.
@@ -60,63 +47,34 @@ public final class DiskSpace {
      */
     public record Shortage(WorkerId worker, long neededBytes, long freeBytes) {}
 
-    private DiskSpace(Map<WorkerId, Long> freeBytes, Map<StepId, Outputs> outputs) {
+    private DiskSpace(Map<WorkerId, Long> freeBytes) {
         this.freeBytes = freeBytes;
-        this.outputs = outputs;
     }
 
-    /**
-     * Estimates the task sizes of the live jobs, in time proportional to the number of their tasks.
-     *
-     * @param freeBytes the free space of each worker that has reported it
-     */
-    public static DiskSpace of(ClusterState state, Map<WorkerId, Long> freeBytes) {
-        if (freeBytes.isEmpty()) {
-            return UNKNOWN;
-        }
-        Map<StepId, Outputs> outputs = new LinkedHashMap<>();
-        for (Job job : state.liveJobs()) {
-            Step step = job.currentStep();
-            outputs.put(
-                    step.id(),
-                    new Outputs(
-                            meanOutput(step, TaskKind.MAP),
-                            meanOutput(step, TaskKind.REDUCE),
-                            committed(step, TaskKind.MAP)
-                                    .collect(Collectors.groupingBy(
-                                            Attempt::worker, TreeMap::new, Collectors.counting()))));
-        }
-        return new DiskSpace(new TreeMap<>(freeBytes), outputs);
+    /** Creates the policy from the free space of each worker that has reported it. */
+    public static DiskSpace of(Map<WorkerId, Long> freeBytes) {
+        return freeBytes.isEmpty() ? UNKNOWN : new DiskSpace(new LinkedHashMap<>(freeBytes));
     }
 
     private static long meanOutput(Step step, TaskKind kind) {
-        return (long) committed(step, kind)
-                .mapToLong(attempt -> Math.min(MAX_COUNTED_BYTES, attempt.outputBytes()))
-                .average()
-                .orElse(0);
+        return step.stage(kind)
+                .map(stage -> stage.totals().outputBytes() / Math.max(1, stage.count(TaskState.COMMITTED)))
+                .orElse(0L);
     }
 
-    private static Stream<Attempt> committed(Step step, TaskKind kind) {
-        return step.stage(kind).stream()
-                .flatMap(stage -> IntStream.range(0, stage.size()).mapToObj(stage::task))
-                .flatMap(task -> task.flatMap(Task::committed).stream());
-    }
-
-    private long neededBytes(Step step, TaskKind kind, Worker worker) {
-        Outputs mean = outputs.get(step.id());
-        if (mean == null) {
-            return 0;
-        }
+    private static long neededBytes(Step step, TaskKind kind, Worker worker) {
         long bytes = switch (kind) {
-            case MAP -> mean.mapBytes();
+            case MAP -> meanOutput(step, kind);
             case REDUCE -> {
-                long remoteMaps =
-                        tasks(step, TaskKind.MAP) - mean.mapsByHolder().getOrDefault(worker.ref(), 0L);
-                yield Math.max(mean.reduceBytes(), mean.mapBytes() * remoteMaps / Math.max(1, tasks(step, kind)));
+                long remoteMaps = step.stage(TaskKind.MAP)
+                        .map(maps -> maps.size() - maps.totals().committedOn(worker.ref()))
+                        .orElse(0);
+                long fetched = meanOutput(step, TaskKind.MAP) * remoteMaps / Math.max(1, tasks(step, kind));
+                yield Math.max(meanOutput(step, kind), fetched);
             }
             case PLAN, PUBLISH, ABORT, CHECK -> 0;
         };
-        return bytes < MIN_COUNTED_BYTES ? 0 : Math.min(bytes, MAX_COUNTED_BYTES);
+        return bytes < MIN_COUNTED_BYTES ? 0 : Math.min(bytes, StageTotals.MAX_COUNTED_BYTES);
     }
 
     private static int tasks(Step step, TaskKind kind) {

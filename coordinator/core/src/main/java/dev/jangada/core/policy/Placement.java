@@ -1,6 +1,7 @@
 package dev.jangada.core.policy;
 
 import dev.jangada.api.Resources;
+import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -22,15 +23,17 @@ import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +51,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A job that has no attempt for lack of resources goes first within its tier and priority.
  *
- * <p>A call takes O((jobs + assignments + waiting tasks) log (jobs + workers)) time, plus a scan of the job's tasks for
- * each task that cannot be speculated.
+ * <p>A call visits each offered worker at most once for each stage that it cannot serve. Apart from that, an assignment
+ * visits one task and one worker, and those workers on which the task has failed. Tasks that are in flight or wait for a
+ * retry are skipped one by one.
  */
 public final class Placement {
     private static final List<TaskKind> ORDER =
@@ -66,8 +70,8 @@ public final class Placement {
     private final Exclusion exclusion;
     private final ShareTracker tracker;
     private final ResourceLedger ledger;
-    private final PriorityQueue<Candidate> candidates =
-            new PriorityQueue<>(Comparator.comparingInt((Candidate candidate) -> -candidate.free)
+    private final NavigableSet<Candidate> candidates =
+            new TreeSet<>(Comparator.comparingInt((Candidate candidate) -> -candidate.free)
                     .thenComparing(candidate -> candidate.worker));
     private final PriorityQueue<SubmitterQueue> submitters = new PriorityQueue<>(
             Comparator.comparing((SubmitterQueue share) -> share.key.tier(), Comparator.reverseOrder())
@@ -76,6 +80,7 @@ public final class Placement {
                     .thenComparingLong(share -> share.lastTurn)
                     .thenComparingInt(share -> share.jobs.element().order));
     private final Map<WorkerRef, Candidate> candidateByWorker = new LinkedHashMap<>();
+    private final Set<JobId> jobsWithResources = new LinkedHashSet<>();
     private final List<Command.AssignAttempt> assigned = new ArrayList<>();
 
     private Placement(
@@ -192,12 +197,12 @@ public final class Placement {
                     tracker.slots(job),
                     job.isSuspended() || !usesAffinity
                             ? new LinkedHashMap<>()
-                            : Affinity.preferredWorkers(state, job.currentStep()));
+                            : tracker.affinity().preferredWorkers(state, job.currentStep()));
             SubmitterQueue share = bySubmitter.computeIfAbsent(
                     FairShares.Share.of(job), key -> new SubmitterQueue(key, tracker.lastTurn(key.submitter())));
             share.live += queue.live;
             queue.starvingSince = tracker.starvingSince(job);
-            if (queue.stagesWithReadyTasks().findAny().isPresent() || queue.live < tracker.reservedSlots(job)) {
+            if (!queue.readyStages.isEmpty() || queue.live < tracker.reservedSlots(job)) {
                 share.jobs.add(queue);
             }
         }
@@ -209,7 +214,7 @@ public final class Placement {
         while (assigned.size() < limit && !candidates.isEmpty() && !submitters.isEmpty()) {
             SubmitterQueue share = submitters.remove();
             JobQueue queue = share.jobs.remove();
-            if (queue.stagesWithReadyTasks().noneMatch(ledger::isAtLimit) && takesSlot.test(queue)) {
+            if (!isAtLimit(queue) && takesSlot.test(queue)) {
                 tracker.recordTurn(queue.job.id(), share.key.submitter());
                 share.lastTurn = tracker.lastTurn(share.key.submitter());
                 share.live++;
@@ -223,11 +228,20 @@ public final class Placement {
         }
     }
 
+    private boolean isAtLimit(JobQueue queue) {
+        for (Stage stage : queue.readyStages) {
+            if (ledger.isAtLimit(stage)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Leaves a slot free if it is reserved for the job. */
     private boolean reserve(JobQueue queue) {
         boolean isReserved = queue.live < tracker.reservedSlots(queue.job);
         if (isReserved) {
-            useSlot(candidates.remove());
+            useSlot(candidates.first());
         }
         return isReserved;
     }
@@ -258,7 +272,7 @@ public final class Placement {
 
     private boolean placeNext(JobQueue queue) {
         TaskId task = next(queue);
-        return task != null && place(queue.job, task);
+        return task != null && place(queue, task);
     }
 
     /**
@@ -267,14 +281,13 @@ public final class Placement {
      */
     private void claim(Job job, TaskId task) {
         Resources needs = state.needs(task);
-        boolean isIdle = tracker.slots(job) == 0
-                && ledger.proposed().keySet().stream().map(TaskId::job).noneMatch(job.id()::equals);
+        boolean isIdle = tracker.slots(job) == 0 && !jobsWithResources.contains(job.id());
         if (!needs.amounts().isEmpty() && isIdle && tracker.recordStarving(job)) {
             state.workers().stream()
                     .filter(worker -> worker.state() == WorkerState.ACTIVE && canRun(job, task, worker.ref()))
-                    .filter(worker -> ResourceLedger.fits(needs, worker, Stream.empty()))
+                    .filter(worker -> ResourceLedger.fits(needs, worker, List.of()))
                     .findFirst()
-                    .ifPresent(worker -> ledger.proposed().put(task, worker.ref()));
+                    .ifPresent(worker -> holdResources(task, worker.ref()));
         }
     }
 
@@ -292,16 +305,15 @@ public final class Placement {
             }
             Candidate candidate = candidateByWorker.get(preferred.getValue());
             if (candidate != null
-                    && candidate.free == candidates.element().free
+                    && candidate.free == candidates.first().free
                     && isSuitable(candidate, task)
                     && exclusion.from(queue.job.id(), candidate.worker.worker()).isEmpty()) {
-                candidates.remove(candidate);
                 assign(queue.takeEarly(task), candidate, AssignmentReason.Rule.NEAR_DATA);
                 return true;
             }
             last = task;
         }
-        return last != null && placeAnywhere(queue.job, queue.takeEarly(last));
+        return last != null && placeAnywhere(queue, queue.takeEarly(last));
     }
 
     /** Returns the job's next task that can be assigned now, or null if there is none. */
@@ -312,6 +324,7 @@ public final class Placement {
                 queue.nextStage();
                 continue;
             }
+            tracker.countVisit();
             queue.index = index + 1;
             TaskId task = stage.id(index);
             Optional<Task> tried = stage.task(index);
@@ -326,62 +339,59 @@ public final class Placement {
     }
 
     /** Assigns a task. Returns false if no worker with free capacity may run it. */
-    private boolean place(Job job, TaskId task) {
+    private boolean place(JobQueue queue, TaskId task) {
+        Job job = queue.job;
         if (task.kind() == TaskKind.ABORT && CleanupPlacement.isTooEarly(state, job, nowMillis)) {
             return false;
         }
         Optional<WorkerRef> only =
                 task.kind() == TaskKind.ABORT ? CleanupPlacement.requiredWorker(state, job) : Optional.empty();
-        return only.isPresent() ? placeAt(only.get(), task) : placeAnywhere(job, task);
+        return only.isPresent() ? placeAt(only.get(), task) : placeAnywhere(queue, task);
     }
 
     private boolean placeAt(WorkerRef only, TaskId task) {
         Optional<Candidate> candidate =
-                candidates.stream().filter(open -> open.worker.equals(only)).findFirst();
-        candidate.ifPresent(chosen -> {
-            candidates.remove(chosen);
-            assign(task, chosen, AssignmentReason.Rule.WHERE_PLANNED);
-        });
+                Optional.ofNullable(candidateByWorker.get(only)).filter(open -> open.free > 0);
+        candidate.ifPresent(chosen -> assign(task, chosen, AssignmentReason.Rule.WHERE_PLANNED));
         return candidate.isPresent();
     }
 
-    private boolean placeAnywhere(Job job, TaskId task) {
+    private boolean placeAnywhere(JobQueue queue, TaskId task) {
+        Job job = queue.job;
         Optional<Task> tried = job.task(task);
-        Set<WorkerId> overtaken = Speculation.supportsSpeculation(task.kind()) ? Set.of() : overtaken(job);
-        List<Candidate> passed = new ArrayList<>();
+        Candidate skipped = queue.unsuitableUpTo.get(task.kind());
         Candidate lastResort = null;
-        Candidate chosen = null;
-        while (chosen == null && !candidates.isEmpty()) {
-            Candidate next = candidates.remove();
+        boolean areAllUnsuitable = true;
+        for (Candidate next : skipped == null ? candidates : candidates.tailSet(skipped, false)) {
             WorkerId worker = next.worker.worker();
             boolean isSuitable = isSuitable(next, task);
             boolean mayRun = isSuitable && exclusion.from(job.id(), worker).isEmpty();
             boolean hasFailed = tried.isPresent() && failedOn(tried.get(), worker);
-            if (mayRun && !hasFailed && !overtaken.contains(worker)) {
-                chosen = next;
-            } else {
-                passed.add(next);
-                lastResort = lastResort == null && isSuitable && isLastResort(job, task, worker) ? next : lastResort;
+            if (mayRun && !hasFailed && (Speculation.supportsSpeculation(task.kind()) || !wasOvertaken(job, worker))) {
+                assign(
+                        task,
+                        next,
+                        next == candidates.first()
+                                ? AssignmentReason.Rule.MAX_FREE_SLOTS
+                                : AssignmentReason.Rule.MAX_FREE_SLOTS_OF_SUITABLE);
+                return true;
+            }
+            lastResort = lastResort == null && isSuitable && isLastResort(job, task, worker) ? next : lastResort;
+            areAllUnsuitable &= !mayRun;
+            if (areAllUnsuitable) {
+                queue.unsuitableUpTo.put(task.kind(), new Candidate(next.worker, next.free));
             }
         }
-        candidates.addAll(passed);
-        AssignmentReason.Rule rule = passed.isEmpty()
-                ? AssignmentReason.Rule.MAX_FREE_SLOTS
-                : AssignmentReason.Rule.MAX_FREE_SLOTS_OF_SUITABLE;
-        if (chosen == null && lastResort != null) {
-            candidates.remove(lastResort);
-            chosen = lastResort;
-            rule = AssignmentReason.Rule.LAST_RESORT;
-        }
-        if (chosen == null) {
+        if (lastResort == null) {
             claim(job, task);
             return false;
         }
-        assign(task, chosen, rule);
+        assign(task, lastResort, AssignmentReason.Rule.LAST_RESORT);
         return true;
     }
 
     private boolean isSuitable(Candidate candidate, TaskId task) {
+        tracker.countVisit();
         WorkerId worker = candidate.worker.worker();
         return ledger.fits(task, candidate.worker, List.of())
                 && exclusion.diskSpace().fits(state, task, worker, candidate.free);
@@ -432,33 +442,27 @@ public final class Placement {
     private void propose(Command.AssignAttempt assignment) {
         assigned.add(assignment);
         if (!state.needs(assignment.task()).equals(Resources.NONE)) {
-            ledger.proposed().put(assignment.task(), assignment.worker());
+            tracker.recordProposal(assignment.task(), assignment.worker());
+            holdResources(assignment.task(), assignment.worker());
         }
     }
 
+    private void holdResources(TaskId task, WorkerRef worker) {
+        ledger.addProposed(task, worker);
+        jobsWithResources.add(task.job());
+    }
+
     private void useSlot(Candidate chosen) {
+        candidates.remove(chosen); // Its place in the order changes.
         chosen.free--;
         if (chosen.free > 0) {
             candidates.add(chosen);
         }
     }
 
-    /** Returns the workers on which an attempt of the job lost to a speculative attempt. */
-    private static Set<WorkerId> overtaken(Job job) {
-        Set<WorkerId> found = new LinkedHashSet<>();
-        for (Stage stage : job.stages()) {
-            for (int i = 0; i < stage.size(); i++) {
-                Optional<Task> task = stage.task(i);
-                if (task.flatMap(Task::committed).filter(Attempt::isSpeculative).isPresent()) {
-                    for (Attempt attempt : task.get().attempts()) {
-                        if (attempt.state() == AttemptState.STOPPED) {
-                            found.add(attempt.worker().worker());
-                        }
-                    }
-                }
-            }
-        }
-        return found;
+    /** Returns whether an attempt of the job on a worker lost to a speculative attempt. */
+    private static boolean wasOvertaken(Job job, WorkerId worker) {
+        return job.stages().stream().anyMatch(stage -> stage.totals().wasOvertaken(worker));
     }
 
     private static boolean failedOn(Task task, WorkerId worker) {
@@ -499,8 +503,16 @@ public final class Placement {
     private static final class JobQueue {
         private final Job job;
         private final int order;
+        private final List<Stage> readyStages;
         private final Map<TaskId, WorkerRef> preferred;
         private final Set<TaskId> placedEarly = new LinkedHashSet<>();
+
+        /**
+         * For each stage, a position in the order of the candidates up to which none can serve it. That stays true for
+         * the round, because a candidate only loses capacity and moves back.
+         */
+        private final Map<TaskKind, Candidate> unsuitableUpTo = new EnumMap<>(TaskKind.class);
+
         private int live;
         private long starvingSince;
         private int kind;
@@ -511,16 +523,15 @@ public final class Placement {
             this.job = job;
             this.order = order;
             this.live = live;
+            this.readyStages = job.stages().stream()
+                    .filter(stage -> stage.count(TaskState.READY) > 0)
+                    .toList();
         }
 
         TaskId takeEarly(TaskId task) {
             preferred.remove(task);
             placedEarly.add(task);
             return task;
-        }
-
-        Stream<Stage> stagesWithReadyTasks() {
-            return job.stages().stream().filter(stage -> stage.count(TaskState.READY) > 0);
         }
 
         @Nullable

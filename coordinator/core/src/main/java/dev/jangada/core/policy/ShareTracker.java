@@ -11,6 +11,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Task;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -38,10 +39,12 @@ public final class ShareTracker {
     private final Map<JobId, Integer> slotsInFlight = new LinkedHashMap<>();
     private final Map<TaskId, WorkerRef> proposed = new LinkedHashMap<>();
     private final Map<JobId, Long> starvingSince = new LinkedHashMap<>();
+    private final Affinity affinity = new Affinity();
     private Map<JobId, Long> waitingSince = new LinkedHashMap<>();
     private Map<JobId, Long> waitedBefore = Map.of();
-    private Set<AttemptId> ending = Set.of();
+    private Set<Attempt> ending = Set.of();
     private long turns;
+    private long visits;
     private long nowMillis;
 
     private record Reservation(int slots, long untilMillis) {}
@@ -55,7 +58,7 @@ public final class ShareTracker {
      */
     public void update(ClusterState state, Set<TaskId> assigning, Set<AttemptId> endingAttempts, long monotonicMillis) {
         nowMillis = monotonicMillis;
-        ending = endingAttempts;
+        ending = new LinkedHashSet<>();
         slotsInFlight.clear();
         proposed.keySet().retainAll(assigning);
         for (TaskId task : assigning) {
@@ -65,10 +68,11 @@ public final class ShareTracker {
                 proposed.remove(task);
             }
         }
-        for (AttemptId attempt : ending) {
-            if (state.attempt(attempt).filter(Attempt::isLive).isPresent()) {
-                slotsInFlight.merge(attempt.task().job(), -1, Integer::sum);
-            }
+        for (AttemptId id : endingAttempts) {
+            state.attempt(id).filter(Attempt::isLive).ifPresent(attempt -> {
+                ending.add(attempt);
+                slotsInFlight.merge(id.task().job(), -1, Integer::sum);
+            });
         }
         starvingSince.keySet().removeIf(id -> state.job(id).map(Job::isEnded).orElse(true));
         reservations.keySet().removeIf(id -> state.job(id).map(Job::isEnded).orElse(true));
@@ -85,9 +89,30 @@ public final class ShareTracker {
         return job.counts().live() + slotsInFlight.getOrDefault(job.id(), 0);
     }
 
-    /** Returns the use of resources with the commands in flight. The caller adds its own proposals to the ledger. */
+    /** Returns the use of resources with the commands in flight. */
     ResourceLedger ledger(ClusterState state, long logMillis) {
-        return new ResourceLedger(state, logMillis, proposed, ending);
+        ResourceLedger ledger = new ResourceLedger(state, logMillis);
+        proposed.forEach(ledger::addProposed);
+        ending.forEach(ledger::addEnding);
+        return ledger;
+    }
+
+    /** Records an assignment that later ledgers must count while it is in flight. */
+    void recordProposal(TaskId task, WorkerRef worker) {
+        proposed.put(task, worker);
+    }
+
+    Affinity affinity() {
+        return affinity;
+    }
+
+    void countVisit() {
+        visits++;
+    }
+
+    /** Returns how many tasks and workers all rounds have tried. It measures their cost without a clock. */
+    long visits() {
+        return visits;
     }
 
     /** Records that a job without attempts found no free resources. Returns whether it may claim some. */
@@ -101,7 +126,7 @@ public final class ShareTracker {
     }
 
     boolean isEnding(Attempt attempt) {
-        return ending.contains(attempt.id());
+        return ending.contains(attempt);
     }
 
     /** Returns how many slots a job may keep even if it has no tasks for them. */

@@ -174,7 +174,7 @@ public final class Speculation {
      */
     private @Nullable Candidate candidateFor(Attempt attempt) {
         // The core also counts the attempts that are proposed or still stopping, and may refuse this one.
-        ResourceLedger ledger = new ResourceLedger(state, Long.MAX_VALUE, Map.of(), Set.of());
+        ResourceLedger ledger = new ResourceLedger(state, Long.MAX_VALUE);
         Candidate best = null;
         for (Candidate candidate : candidates) {
             WorkerId worker = candidate.worker.worker();

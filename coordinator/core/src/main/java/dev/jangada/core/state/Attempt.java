@@ -259,15 +259,19 @@ public final class Attempt {
 
     /** Marks the committed result as lost, but remembers it. */
     void giveUp(Cause why) {
+        task.stage().totals().remove(this);
         state = AttemptState.OUTPUT_LOST;
         endCause = why;
         isRecoverable = true;
+        task.stage().totals().add(this);
     }
 
     void restore() {
+        task.stage().totals().remove(this);
         state = AttemptState.COMMITTED;
         endCause = null;
         isRecoverable = false;
+        task.stage().totals().add(this);
     }
 
     /** Forgets a result that was given up. Does nothing for any other attempt. */
@@ -300,14 +304,17 @@ public final class Attempt {
     }
 
     void end(AttemptState to, Cause why, Failure.@Nullable Kind kind, long millis) {
+        task.stage().totals().remove(this);
         state = to;
         endCause = why;
         failure = kind;
         holdsCommitRight = false;
         endedMillis = millis;
+        task.stage().totals().add(this);
     }
 
     void commit(Event.AttemptCommitted event, CounterTable names, long millis) {
+        task.stage().totals().remove(this);
         AttemptResult result = event.result();
         statistics = event.statistics();
         state = AttemptState.COMMITTED;
@@ -316,10 +323,12 @@ public final class Attempt {
         CounterSet set = result.counters();
         counters = set.values().isEmpty() ? NO_COUNTERS : names.indexed(set);
         RECORD_RESULT.run(this, result);
+        task.stage().totals().add(this);
     }
 
     /** Discards the committed result. */
     void uncommit(AttemptState to, Cause why) {
+        task.stage().totals().remove(this);
         state = to;
         endCause = why;
         part = null;
@@ -328,6 +337,7 @@ public final class Attempt {
         isRecoverable = false;
         consumedVersion = 0;
         counters = NO_COUNTERS;
+        task.stage().totals().add(this);
     }
 
     @Override

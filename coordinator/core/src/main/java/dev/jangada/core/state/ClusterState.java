@@ -61,6 +61,8 @@ public final class ClusterState {
     /** The suspected workers, which are derived from the workers. */
     private final Map<WorkerId, Worker> suspected = new TreeMap<>();
 
+    private long workerChanges;
+
     private final EventApplier applier;
 
     /** Creates the state of an empty cluster. */
@@ -226,7 +228,7 @@ public final class ClusterState {
 
     /** Returns what a task needs besides a slot. */
     public Resources needs(TaskId task) {
-        int index = List.of(TaskKind.MAP, TaskKind.REDUCE).indexOf(task.kind());
+        int index = task.kind() == TaskKind.MAP ? 0 : task.kind() == TaskKind.REDUCE ? 1 : -1;
         List<Resources> needs =
                 step(task.step()).flatMap(Step::plan).map(PlanSummary::needs).orElse(List.of());
         return index >= 0 && index < needs.size() ? needs.get(index) : Resources.NONE;
@@ -320,6 +322,14 @@ public final class ClusterState {
         return workers.get(id);
     }
 
+    /**
+     * Returns a number that grows when a worker joins or changes its state. It tells a policy when to drop a cache. It
+     * differs between masters, so no decision may use it.
+     */
+    public long workerChanges() {
+        return workerChanges;
+    }
+
     /** Returns the suspected workers, sorted by id. */
     public Collection<Worker> suspected() {
         return Collections.unmodifiableCollection(suspected.values());
@@ -366,10 +376,12 @@ public final class ClusterState {
 
     void add(Worker worker) {
         workers.put(worker.id(), worker);
+        workerChanges++;
     }
 
     /** Updates the index of suspected workers after a change of state. */
     void index(Worker worker) {
+        workerChanges++;
         suspected.compute(worker.id(), (id, before) -> worker.isSuspected() ? worker : null);
     }
 

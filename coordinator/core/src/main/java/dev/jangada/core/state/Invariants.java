@@ -204,6 +204,7 @@ public final class Invariants {
                 stored += task.attempts().get(j).isStored() ? 1 : 0;
             }
         }
+        require(stage.totals().matches(stage), "the sums over the attempts are wrong", stage.kind());
         require(stored == stage.stored(), "the count of stored outputs is wrong", stage.kind());
         require(sum == stage.count(TaskState.COMMITTED), "the count of committed tasks is wrong", stage.kind());
     }

@@ -28,6 +28,11 @@ public final class Stage {
     private final @Nullable Task[] tasks;
     private final int[] counts = new int[STATES.length];
     private final BitSet ready;
+    private final StageTotals totals = new StageTotals();
+
+    /** No task below this index is ready. It saves a search through the finished tasks. */
+    private int readyFrom;
+
     private int stored;
     private boolean feedsReduces;
 
@@ -93,6 +98,11 @@ public final class Stage {
         return counts[state.ordinal()];
     }
 
+    /** Returns the sums over the attempts. */
+    public StageTotals totals() {
+        return totals;
+    }
+
     /** Returns the number of committed tasks whose output is stored. */
     public int stored() {
         return stored;
@@ -118,7 +128,7 @@ public final class Stage {
 
     /** Returns the lowest index of a READY task that is at least {@code from}, or -1 if there is none. */
     public int nextReady(int from) {
-        return ready.nextSetBit(from);
+        return ready.nextSetBit(Math.max(from, readyFrom));
     }
 
     /** Returns the task at {@code index}, if it has been assigned at least once. */
@@ -196,6 +206,11 @@ public final class Stage {
         counts[to.ordinal()]++;
         states[index] = (byte) to.ordinal();
         ready.set(index, to == TaskState.READY);
+        if (to == TaskState.READY) {
+            readyFrom = Math.min(readyFrom, index);
+        } else if (index == readyFrom) {
+            readyFrom = ready.isEmpty() ? size() : ready.nextSetBit(index);
+        }
     }
 
     /** Keeps the outputs that were given up from being restored. */

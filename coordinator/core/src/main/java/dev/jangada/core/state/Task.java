@@ -44,6 +44,7 @@ public final class Task {
         task.outputChecksum = image.outputChecksum();
         task.restrictions = image.restrictions();
         image.attempts().forEach(attempt -> task.attempts.add(Attempt.of(task, attempt)));
+        task.attempts.forEach(stage.totals()::add);
         return task;
     }
 
@@ -70,6 +71,10 @@ public final class Task {
     /** Returns the kind of the task's stage. */
     public TaskKind kind() {
         return stage.kind();
+    }
+
+    public Stage stage() {
+        return stage;
     }
 
     boolean isMap() {
@@ -187,6 +192,7 @@ public final class Task {
     void add(Attempt attempt) {
         started = attempt.number() + 1;
         attempts.add(attempt);
+        stage.totals().add(attempt);
         if (attempts.size() > Limits.ATTEMPTS_REMEMBERED) {
             forgetOldest();
         }
@@ -197,7 +203,7 @@ public final class Task {
         for (int i = 0; i < attempts.size(); i++) {
             Attempt attempt = attempts.get(i);
             if (!attempt.isLive() && attempt.number() != held) {
-                attempts.remove(i);
+                stage.totals().remove(attempts.remove(i));
                 return;
             }
         }

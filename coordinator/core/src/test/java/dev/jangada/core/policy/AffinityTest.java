@@ -33,8 +33,9 @@ class AffinityTest {
                         .toList(),
                 1,
                 JobSpec.Options.DEFAULT);
-        return Affinity.preferredWorkers(
-                world.state(), world.state().job(job).orElseThrow().firstStep());
+        return new Affinity()
+                .preferredWorkers(
+                        world.state(), world.state().job(job).orElseThrow().firstStep());
     }
 
     private static Map<TaskId, WorkerRef> preferred(String... names) {
@@ -58,8 +59,9 @@ class AffinityTest {
         StepId second = new StepId(first, 2);
         world.planWithNextStep(second, w1, List.of(part(1, 0), part(1, 1), part(1, 2), part(1, -1), part(7, 0)));
 
-        assertThat(Affinity.preferredWorkers(
-                        world.state(), world.state().step(second).orElseThrow()))
+        assertThat(new Affinity()
+                        .preferredWorkers(
+                                world.state(), world.state().step(second).orElseThrow()))
                 .containsOnly(
                         Map.entry(new TaskId(second, TaskKind.MAP, 0), w2),
                         Map.entry(new TaskId(second, TaskKind.MAP, 1), w1));

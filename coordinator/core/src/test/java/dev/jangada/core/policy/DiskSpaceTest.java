@@ -40,7 +40,7 @@ class DiskSpaceTest {
 
     /** Returns the workers that get a task. Each has two slots. */
     private List<WorkerRef> place(long freeOnFirst, long freeOnSecond) {
-        DiskSpace space = DiskSpace.of(world.state(), Map.of(w1.worker(), freeOnFirst, w2.worker(), freeOnSecond));
+        DiskSpace space = DiskSpace.of(Map.of(w1.worker(), freeOnFirst, w2.worker(), freeOnSecond));
         Exclusion exclusion = Exclusion.of(world.state(), 60_000, Availability.ALL.with(space));
         return NewLeader.assign(world.state(), List.of(capacity(w1), capacity(w2)), Set.of(), 10, 60_000, exclusion)
                 .stream()

@@ -19,7 +19,7 @@ public record RaftEntry(long index, long term, Batch batch) {
      * A proposed batch of commands.
      *
      * @param bytes the encoded entry, which is all that replicas see
-     * @param commands the commands before encoding, for the checks
+     * @param commands the decoded commands, for the checks
      * @param leaderTerm the term in which it was proposed
      * @param proposer the id of the proposing master
      */

@@ -7,6 +7,7 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.journal.Observation;
+import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.TestGroup;
 import dev.jangada.master.replication.AppliedBatch;
@@ -79,12 +80,13 @@ final class History implements AutoCloseable {
     CompletableFuture<AppliedBatch> propose(RatisNode leader) {
         String text = "entry " + proposed.incrementAndGet();
         Command command = new Command.RecordEvent(new Observation.ProblemBegan(EventKind.OPERATION, "", text));
-        return leader.propose(leader.leadership().term(), List.of(command)).thenApply(applied -> {
-            if (!(applied.decisions().get(0).reply() instanceof Reply.Refused)) {
-                acknowledged.add(text);
-            }
-            return applied;
-        });
+        return leader.propose(leader.leadership().term(), LogEntryCodec.batch(List.of(command)))
+                .thenApply(applied -> {
+                    if (!(applied.decisions().get(0).reply() instanceof Reply.Refused)) {
+                        acknowledged.add(text);
+                    }
+                    return applied;
+                });
     }
 
     private void compare(String id, RatisNode node) {

@@ -2,6 +2,7 @@ package dev.jangada.master.ratis.faults;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.Relays;
 import dev.jangada.master.ratis.TestGroup;
@@ -36,7 +37,7 @@ class SlowGroupIT {
         ConditionFactory patiently = await().atMost(timeout).ignoreExceptionsInstanceOf(ExecutionException.class);
         patiently.untilAsserted(() -> {
             RatisNode leader = group.leader(timeout);
-            leader.propose(leader.leadership().term(), List.of(TestGroup.registration("w1")))
+            leader.propose(leader.leadership().term(), LogEntryCodec.batch(List.of(TestGroup.registration("w1"))))
                     .get();
         });
         patiently.untilAsserted(() -> group.leader(timeout).readPoint().get());

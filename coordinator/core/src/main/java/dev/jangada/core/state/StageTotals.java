@@ -1,0 +1,108 @@
+package dev.jangada.core.state;
+
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.Cause;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.report.Failure;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Sums over the retained attempts of a stage, so that scheduling never scans its tasks. An attempt removes itself
+ * before it changes, and adds itself afterwards. The sums are therefore the same on a master that has loaded a
+ * snapshot. Mutable and owned by its {@link Stage}.
+ */
+public final class StageTotals {
+    /** Workers report the sizes of outputs. With this bound, the sum over the largest stage cannot overflow. */
+    public static final long MAX_COUNTED_BYTES = 1L << 42;
+
+    private final NavigableMap<Long, Integer> interruptedByTime = new TreeMap<>();
+    private final Map<WorkerRef, Integer> committedByWorker = new LinkedHashMap<>();
+    private final Map<WorkerId, Integer> overtakenByWorker = new LinkedHashMap<>();
+    private int live;
+    private long outputBytes;
+    private long runMillis;
+
+    StageTotals() {}
+
+    /** Returns the number of live attempts. */
+    public int live() {
+        return live;
+    }
+
+    /** Returns how many attempts were stopped, lost or timed out after a log time. They may not have ended yet. */
+    public int interruptedAfter(long millis) {
+        int count = 0;
+        for (int atOneTime : interruptedByTime.tailMap(millis, false).values()) {
+            count += atOneTime;
+        }
+        return count;
+    }
+
+    /** Returns the size of the run files of the committed attempts. */
+    public long outputBytes() {
+        return outputBytes;
+    }
+
+    /** Returns the run time of the committed attempts. */
+    public long runMillis() {
+        return runMillis;
+    }
+
+    /** Returns how many of the committed attempts ran on a worker. */
+    public int committedOn(WorkerRef worker) {
+        return committedByWorker.getOrDefault(worker, 0);
+    }
+
+    /** Returns whether an attempt on a worker has lost the race to one that started later. */
+    public boolean wasOvertaken(WorkerId worker) {
+        return overtakenByWorker.containsKey(worker);
+    }
+
+    void add(Attempt attempt) {
+        count(attempt, 1);
+    }
+
+    void remove(Attempt attempt) {
+        count(attempt, -1);
+    }
+
+    private void count(Attempt attempt, int change) {
+        AttemptState state = attempt.state();
+        if (attempt.isLive()) {
+            live += change;
+        } else if (state == AttemptState.COMMITTED) {
+            outputBytes += change * Math.min(MAX_COUNTED_BYTES, attempt.outputBytes());
+            runMillis += change * attempt.statistics().runMillis();
+            count(committedByWorker, attempt.worker(), change);
+        } else if (state == AttemptState.STOPPED
+                || state == AttemptState.LOST
+                || attempt.failure().equals(Optional.of(Failure.Kind.TIMED_OUT))) {
+            count(interruptedByTime, attempt.endedMillis(), change);
+            if (attempt.endCause().orElse(null) instanceof Cause.LostTheRace race
+                    && race.winner().number() > attempt.number()) {
+                count(overtakenByWorker, attempt.worker().worker(), change);
+            }
+        }
+    }
+
+    private static <K> void count(Map<K, Integer> counts, K key, int change) {
+        counts.merge(key, change, (before, added) -> before + added == 0 ? null : before + added);
+    }
+
+    /** Returns whether these are the sums of a stage. It visits all attempts. */
+    boolean matches(Stage stage) {
+        StageTotals fresh = new StageTotals();
+        stage.assigned().forEach(task -> task.attempts().forEach(fresh::add));
+        return live == fresh.live
+                && outputBytes == fresh.outputBytes
+                && runMillis == fresh.runMillis
+                && interruptedByTime.equals(fresh.interruptedByTime)
+                && committedByWorker.equals(fresh.committedByWorker)
+                && overtakenByWorker.equals(fresh.overtakenByWorker);
+    }
+}
