@@ -112,6 +112,16 @@ class UserCodeChecksTest {
             VAR int[] n = {0}; ~ all = all.map(w -> { if (n[0]++ > 3) return w; LOG.fine(w); return w; })
             VAR int[] n = {0}; ~ all = all.flatMap(w -> { if (w.length() == 1) return List.of(w); \
                 if (n[0]++ > 3) return List.<String>of(); LOG.fine(w); return List.<String>of(); })
+            ~ System.getenv().forEach((k, v) -> LOG.fine(k + "=" + v))
+            ~ for (var e : System.getenv().entrySet()) LOG.fine(e.getKey() + "=" + e.getValue())
+            ~ LOG.fine("at " + Calendar.getInstance().getTime())
+            ~ LOG.fine("in " + java.nio.file.Path.of(System.getProperty("user.dir")).getFileName())
+            record Cfg(boolean debug, int min) {} ~ Cfg c = new Cfg(Boolean.getBoolean("debug"), 1); all = \
+                all.filter(w -> { if (c.debug()) LOG.fine(w); return w.length() >= c.min(); })
+            static class Cfg { boolean debug = Boolean.getBoolean("debug"); int min = 1; } ~ Cfg c = new Cfg(); \
+                all = all.filter(w -> { if (c.debug) LOG.fine(w); return w.length() >= c.min; })
+            record Watch(long t) { static Watch start() { return new Watch(System.nanoTime()); } long read() { \
+                return System.nanoTime() - t; } } ~ Watch t = Watch.start(); LOG.fine("" + t.read())
             VAR Instant start = Instant.now(); ~ all = all.map(w -> { \
                 LOG.fine("after " + Duration.between(start, Instant.now()).toMillis()); return w; })
             VAR String run = UUID.randomUUID().toString(); ~ all = all.map(w -> { LOG.fine(run + w); return w; })
@@ -176,6 +186,9 @@ class UserCodeChecksTest {
             Set<String> seen = new HashSet<>(); boolean debugs; ~ all = all.filter(w -> seen.add(w)).filter(w -> { \
                 if (debugs) java.nio.file.Files.writeString(java.nio.file.Path.of("debug"), w); return true; })
             Locale l = Locale.ROOT; Set<String> seen = new HashSet<>(); ~ all = all.filter(w -> seen.add(w.toLowerCase(l)))
+            Map<String, Integer> ids = new HashMap<>(); Map<String, Integer> view = \
+                Collections.unmodifiableMap(ids); ~ all = all.map(w -> w + ids.computeIfAbsent(w, k -> ids.size()))
+            static class Row { static int next; int id = next++; } ~ all = all.map(w -> w + new Row().id)
             static class Ids { long next; } ~ Ids ids = new Ids(); all = all.map(w -> w + ids.next++)
             """);
 
@@ -207,6 +220,31 @@ class UserCodeChecksTest {
                 ~ Instant t = Instant.now(); LOG.fine(text(t)); all = all.map(w -> text(t))
             ~ all = all.map(w -> { String s = w.trim(); if (System.getenv("T") != null) return s; return w; })
             ~ all = all.map(w -> { if (System.getenv("T") != null) return 1L; return 0L; }).map(n -> "" + n)
+            enum Stage { PROD(System.getenv("T")); final String url; Stage(String u) { url = u; } } ~ Stage s = \
+                Stage.valueOf("PROD"); all = all.map(w -> w + s.url)
+            enum Cfg { I; final String s = System.getenv("T"); } ~ for (Cfg c : EnumSet.allOf(Cfg.class)) all = \
+                all.map(w -> w + c.s)
+            ~ all = all.filter(w -> { if (System.getenv("T") == null) return true; try { new \
+                java.math.BigDecimal(w); return true; } catch (NumberFormatException e) { return false; } })
+            static boolean ok(String w) { if (!Boolean.getBoolean("strict")) return true; try { \
+                UUID.fromString(w); } catch (IllegalArgumentException e) { return false; } return true; } ~ all = \
+                all.filter(w -> ok(w))
+            ~ all = all.filter(w -> { try { if (System.getenv("T") != null) UUID.fromString(w); return true; } \
+                catch (RuntimeException e) { return false; } })
+            ~ int n = Integer.parseInt(System.getenv().getOrDefault("T", "0")); all = all.filter(w -> { try { \
+                String f = w.split(",")[n]; return true; } catch (RuntimeException e) { return false; } })
+            boolean sample; ~ Optional.ofNullable(System.getenv("T")).ifPresentOrElse(t -> LOG.fine(t), () -> \
+                sample = true); if (sample) all = all.limit(1)
+            ~ LOG.setLevel(Level.parse(System.getenv().getOrDefault("T", "INFO"))); if \
+                (LOG.isLoggable(Level.FINE)) all = all.limit(1)
+            ~ try { LOG.fine(Optional.ofNullable(System.getenv("T")).orElseThrow()); } catch (RuntimeException \
+                e) { all = all.limit(1); }
+            ~ String[] a = new String[1]; LOG.fine("" + List.of("" + System.getenv("T")).toArray(a).length); all \
+                = all.map(w -> w + a[0])
+            ~ all = all.map(w -> { char c = w.charAt(0); if (System.getenv("T") != null) return \
+                String.valueOf((int) c); return String.valueOf(c); })
+            static boolean ok(Runnable r) { try { r.run(); return true; } catch (RuntimeException e) { return \
+                false; } } ~ if (ok(() -> LOG.fine("" + Integer.parseInt(System.getenv("T"))))) all = all.limit(1)
             ~ if (System.getenv("T") != null) throw new IllegalStateException()
             ~ int n = 1; try { Long.parseLong(System.getenv("T")); } catch (RuntimeException e) { n = 2; } all = \
                 all.limit(n)

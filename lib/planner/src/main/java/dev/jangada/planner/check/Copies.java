@@ -59,15 +59,12 @@ final class Copies {
             Pattern.compile("java\\.(time\\..*|math\\..*|net\\.URI" + "|util\\.(UUID|Locale|regex\\.Pattern)"
                     + "|lang\\.(String|Boolean|Character|Byte|Short|Integer|Long|Float|Double))");
     private static final Pattern VIEW =
-            Pattern.compile("java\\.util\\..*(Unmodifiable\\w+|KeySet|Values|EntrySet|SubList|Arrays\\$ArrayList)");
+            Pattern.compile("java\\.util\\..*(Unmodifiable\\w+|KeySet|Values|EntrySet|SubList)");
     private static final Pattern LOGGER = Pattern.compile(
             "(org\\.slf4j|ch\\.qos|org\\.apache\\.log\\w+|java\\.util\\.logging|sun|jdk)\\..*Logger\\w*");
 
     /** The constants that were copied. They describe the originals, and are equal if those have equal contents. */
     final List<Part> parts = new ArrayList<>();
-
-    /** Those of the parts that were read through a view. The copy of a view does not follow the container behind it. */
-    final List<Part> viewedParts = new ArrayList<>();
 
     /** The originals of the copied objects that may be functions. */
     final List<Object> functions = new ArrayList<>();
@@ -106,6 +103,19 @@ final class Copies {
         return type -> call.instruction()
                 .filter(at -> new OwnClasses(at.type()).contains(type))
                 .isPresent();
+    }
+
+    /**
+     * Gives views the contents that they had in an earlier copy. The copy of a view does not follow the container behind
+     * it, so two copies would otherwise see different records in a reused buffer.
+     */
+    Copies withViewsOf(Copies earlier) {
+        earlier.containers.forEach((original, copy) -> {
+            if (VIEW.matcher(original.getClass().getName()).matches()) {
+                new Copies(isOwn).of(copy).ifPresent(again -> containers.put(original, again));
+            }
+        });
+        return this;
     }
 
     /** A constant, with a hash of the fields, indexes and keys that lead to it. */
@@ -156,11 +166,7 @@ final class Copies {
             copyFields(value, path, depth + 1);
         } else if (!containers.containsKey(value)) {
             isMutable |= !value.getClass().getName().contains("Immutable");
-            int known = parts.size();
             containers.put(value, copyContainer(value, path, depth + 1));
-            if (VIEW.matcher(value.getClass().getName()).matches()) {
-                viewedParts.addAll(parts.subList(known, parts.size()));
-            }
         }
         return containers.get(value);
     }

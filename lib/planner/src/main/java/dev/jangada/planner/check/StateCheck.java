@@ -241,15 +241,9 @@ public final class StateCheck {
                 && copies.resources.containsAll(now.resources);
     }
 
-    /** Returns whether two copies would differ in what they see through a view, such as that of a reused buffer. */
-    private boolean hasViewChanged() {
-        Copies now = newCopies(site);
-        return now.of(function).isPresent() && !now.viewedParts.equals(copies.viewedParts);
-    }
-
     /** Returns a copy, or empty if it would lack more fields than the function did at the start. */
     private Optional<Object> copy(Object original) {
-        Copies now = newCopies(site);
+        Copies now = newCopies(site).withViewsOf(copies);
         return now.of(original).filter(unused -> copies.omitted.containsAll(now.omitted));
     }
 
@@ -257,7 +251,7 @@ public final class StateCheck {
         Object fresh = copy(atStart.orElseThrow()).orElseThrow();
         List<Object> results = List.of(result(fresh, sample), result(fresh, sample), result(fresh, sample));
         // A function that only reads the container may get a value of the same record from an earlier function.
-        if (results.stream().distinct().count() > 1 || !hasChanged(fresh, newCopies(site)) || hasViewChanged()) {
+        if (results.stream().distinct().count() > 1 || !hasChanged(fresh, newCopies(site))) {
             return results;
         }
         Object late = result(copy(function).orElse(fresh), sample);

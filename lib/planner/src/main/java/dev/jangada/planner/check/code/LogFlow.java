@@ -7,6 +7,7 @@ import dev.jangada.planner.check.classfile.Operands;
 import dev.jangada.planner.check.classfile.Operands.Parameter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,8 @@ final class LogFlow {
     /** Bounds the time for one value. */
     private static final int MAX_STEPS = 10_000;
 
+    private static final int MAX_CHAINED_CALLS = 8;
+
     /** In place of an operand's index: the value decides whether the instruction runs. */
     private static final int RUNS = -1;
 
@@ -46,9 +49,9 @@ final class LogFlow {
     /** In place of an operand's index: the value decides whether the call throws an exception. */
     private static final int FAILS = -3;
 
-    /** The types of arguments that a library method does not change. */
-    private static final Pattern READ_ONLY = Pattern.compile(
-            ".|\\[?Ljava/lang/(Object|String|CharSequence|Throwable|Class);|Ljava/(time/.*|util/(Date|Locale);)");
+    /** The types of values that no library method changes. */
+    private static final Pattern READ_ONLY =
+            Pattern.compile(".|Ljava/(lang/(String|Integer|Long|Double|Throwable|Class)|time/.*|util/Locale);");
 
     /** Each pattern matches the start of {@code owner.name(descriptor)}. */
     private static final Pattern LOGS = Pattern.compile(
@@ -60,18 +63,22 @@ final class LogFlow {
     /** The methods that only compute. Parsers are left out, because their failures must be followed too. */
     private static final Pattern COMPUTES = Pattern.compile("(java/(lang/(String|Math|Boolean|Character|Integer|Long"
             + "|Float|Double)|(time|math)/[\\w/]+|util/(Objects|UUID|concurrent/TimeUnit)|net/InetAddress)"
-            + "|dev/jangada/api/Arguments)\\.(?!getChars|parse(?!Boolean)|decode|require|(valueOf|of)\\(Ljava/lang/S)"
+            + "|dev/jangada/api/Arguments)\\.(?!getChars|parse(?!Boolean)|decode|require|fromString"
+            + "|(valueOf|of|<init>)\\(Ljava/lang/S)"
             + "|java/lang/System\\.(nanoTime|currentTimeMillis|getenv|getProperty)|java/lang/Thread\\.currentThread"
             + "|java/util/(?!function/)[\\w/]+\\.(size|isEmpty|get|getOrDefault|contains|containsKey|sum)\\("
             + "|java/text/\\w+\\.format\\([^;]*;?\\)|java/util/(Arrays\\.(toString|asList)|List\\.of)"
             + "|[^(]*\\.(toString|length|get(Message|Name|SimpleName|Class)|context|file|offset|lineNumber)\\(\\)");
 
     /** The methods that change nothing but their receiver. */
-    private static final Pattern KEEPS = Pattern.compile("java/(lang/StringBuilder|util/(concurrent/atomic/\\w+|Date"
-            + "|Optional|(concurrent/Concurrent)?(Hash|Array|Tree)?(List|Set|Map)))\\.(?!toArray|getChars)");
+    private static final Pattern KEEPS = Pattern.compile(
+            "java/(lang/StringBuilder|util/(concurrent/atomic/\\w+|Date"
+                    + "|Optional|(concurrent/Concurrent)?(Hash|Array|Tree)?(List|Set|Map)))"
+            + "\\.(?!toArray|getChars|orElseThrow)");
 
     private final ClassFiles classes;
     private final Set<Method> methods;
+    private final Map<String, Boolean> privateClasses = new HashMap<>();
     private final Set<Step> seen = new HashSet<>();
     private final Queue<Step> pending = new ArrayDeque<>();
 
@@ -90,12 +97,18 @@ final class LogFlow {
     /** Returns whether the result of a call, or the value of a field that is read, affects nothing but a log. */
     boolean isOnlyLogged(Site source) {
         // A call that stands for a method reference is in no method, so its uses are not known.
-        return source.instruction().getNext() != null && followAll(() -> add(source, 0));
+        return source.instruction().getNext() != null
+                && followAll(() -> add(new Site(source.method(), source.instruction(), Site.Phase.SETUP), 0));
     }
 
     /** Returns whether a parameter of a method affects nothing but a log. */
     boolean isOnlyLogged(Method method, Parameter parameter) {
-        return followAll(() -> addUsers(method, Set.of(parameter)));
+        // Other functions are not part of the code, and might read a field.
+        return followAll(() -> addUsers(method, Set.of(parameter)))
+                && seen.stream()
+                        .noneMatch(step -> step.site.opcode() == Opcodes.PUTSTATIC
+                                || step.site.opcode() == Opcodes.PUTFIELD
+                                || (step.index == CHANGED && step.site.instruction() instanceof FieldInsnNode));
     }
 
     private boolean followAll(Runnable addFirstSteps) {
@@ -156,7 +169,7 @@ final class LogFlow {
         calls.forEach(addSteps);
         return !calls.isEmpty()
                 && !classes.overrides(method.owner().name).contains(method)
-                && method.owner().recordComponents == null;
+                && (method.owner().recordComponents == null || isPrivate(method.owner().name));
     }
 
     private void add(Site site, int index) {
@@ -183,7 +196,10 @@ final class LogFlow {
     }
 
     private void addChanged(Site site, int index) {
-        site.operand(index).forEach(source -> add(source, CHANGED));
+        site.operand(index)
+                .filter(source -> source.opcode() == Opcodes.NEW
+                        || !READ_ONLY.matcher(source.resultType()).matches())
+                .forEach(source -> add(source, CHANGED));
     }
 
     private boolean use(Site site, int index) {
@@ -192,7 +208,7 @@ final class LogFlow {
             return call(site, index);
         } else if (opcode == Opcodes.PUTSTATIC || opcode == Opcodes.PUTFIELD) {
             if (!field(site, false)) {
-                addChanged(site, 0); // The whole object now stands for the value, as a stopwatch does.
+                addChanged(site, 0); // The whole object now stands for the value.
                 return opcode == Opcodes.PUTFIELD && methods.contains(site.method());
             }
             return methods.contains(site.method());
@@ -201,11 +217,15 @@ final class LogFlow {
         } else if (index == RUNS) {
             return opcode != Opcodes.ATHROW;
         } else if (returnsValue(site)) {
-            return inCallers(site.method(), this::addUsers);
+            // A library can call an accessor only on an object that it has got, and such an object is followed too.
+            return inCallers(site.method(), this::addUsers) || isAccessor(site.method());
         } else if ((opcode >= Opcodes.IFEQ && opcode <= Opcodes.LOOKUPSWITCH) || opcode >= Opcodes.IFNULL) {
             addControlled(site, List.of());
         } else {
             addUsers(site);
+            if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD && index == 1) {
+                add(site, FAILS);
+            }
         }
         return opcode != Opcodes.ATHROW;
     }
@@ -217,13 +237,25 @@ final class LogFlow {
             addControlled(call, handlers);
         }
         inCallers(call.method(), caller -> add(caller, FAILS));
-        return true;
+        // The handlers around the calls of such a lambda are not known.
+        return !(call.instruction() instanceof InvokeDynamicInsnNode lambda && lambda.name.matches("run|call"));
     }
 
     /** Follows a choice to the code that it controls. A choice between equal results does not change the result. */
     private void addControlled(Site branch, List<AbstractInsnNode> handlers) {
         Set<AbstractInsnNode> controlled = branch.method().operands().controlledBy(branch.instruction(), handlers);
         List<Site> sites = controlled.stream().map(branch::at).toList();
+        List<AbstractInsnNode> inner = sites.stream()
+                .flatMap(each -> each.handlers().stream())
+                .filter(handler ->
+                        !handlers.contains(handler) && !branch.handlers().contains(handler))
+                .distinct()
+                .toList();
+        if (!inner.isEmpty()) { // The choice also controls the handlers of the code that it controls.
+            addControlled(
+                    branch, Stream.concat(handlers.stream(), inner.stream()).toList());
+            return;
+        }
         List<Object> results = sites.stream()
                 .filter(LogFlow::returnsValue)
                 .map(each -> valueOf(each, 0, controlled))
@@ -247,12 +279,23 @@ final class LogFlow {
             return instruction;
         } else if (instruction instanceof MethodInsnNode call && call.getOpcode() == Opcodes.INVOKESTATIC) {
             return call.owner.startsWith("java/") && call.desc.matches("\\(.?\\).*")
-                    ? List.of(call.owner, call.name, call.desc.startsWith("()") ? "" : valueOf(producer, 0, controlled))
+                    ? List.of(
+                            call.owner + call.name + call.desc,
+                            call.desc.startsWith("()") ? "" : valueOf(producer, 0, controlled))
                     : new Object();
         } else if (instruction instanceof LdcInsnNode constant) {
             return List.of(constant.cst);
         }
         return producer.opcode() <= Opcodes.DCONST_1 ? (Object) producer.opcode() : new Object();
+    }
+
+    /** Returns whether a method of a record only returns a component, and implements no interface. */
+    private boolean isAccessor(Method method) {
+        List<Site> body = Site.all(method).filter(each -> each.opcode() >= 0).toList();
+        return method.owner().recordComponents != null
+                && !classes.overrides(method.owner().name).contains(method)
+                && body.size() == 3
+                && body.get(1).opcode() == Opcodes.GETFIELD;
     }
 
     private static boolean returnsValue(Site site) {
@@ -267,7 +310,14 @@ final class LogFlow {
         } else if (index != RUNS) {
             addUsers(site);
         }
-        if (site.calls(LOGS) || (call.owner + call.name).matches("java/lang/(Object|Record)<init>")) {
+        if (index > 0 && call.name.matches("charAt|substring")) {
+            add(site, FAILS);
+        }
+        if (site.calls(LOGS) && call.name.matches("setLevel|put")) { // The job can read these settings back.
+            Pattern getters = Pattern.compile(Pattern.quote(call.owner) + "\\.(is|getLevel|get\\()");
+            within(List.of(), () -> code().filter(each -> each.calls(getters)).forEach(this::addUsers));
+            return true;
+        } else if (site.calls(LOGS) || (call.owner + call.name).matches("java/lang/(Object|Record)<init>")) {
             return true;
         } else if (site.calls(PRINTS)) {
             // The standard output of main is the result of a program.
@@ -320,7 +370,7 @@ final class LogFlow {
     }
 
     private static boolean isFunction(String descriptor) {
-        return descriptor.startsWith("Ljava/util/function/");
+        return descriptor.matches("Ljava/(util/(function/.*|Comparator;)|lang/Runnable;)");
     }
 
     /** Returns the descriptors of a call's arguments, by the index of their operand. A method reference has none. */
@@ -373,6 +423,8 @@ final class LogFlow {
                                     caller.operand(parameter.index).findAny().isPresent());
         } else if (source.instruction() instanceof FieldInsnNode) {
             return field(source, true);
+        } else if (isMadeFromValue(source, 0)) {
+            return true;
         } else if (source.instruction() instanceof MethodInsnNode call
                 && opcode != Opcodes.INVOKESTATIC
                 && call.desc.endsWith(")L" + call.owner + ";")
@@ -385,15 +437,27 @@ final class LogFlow {
                 || (opcode == Opcodes.INVOKESTATIC && source.calls(KEEPS));
     }
 
-    /**
-     * Follows a field to its reads. The engine or a library may read the fields of plain objects by reflection. An
-     * object that logs, such as a progress meter, is not taken for data.
-     */
+    /** Returns whether a library has made an object from the value alone, as {@code System.getenv().keySet()} is. */
+    private boolean isMadeFromValue(Site source, int depth) {
+        if (source.instruction() instanceof MethodInsnNode call
+                && classes.type(call.owner).isEmpty()) {
+            if (call.getOpcode() == Opcodes.INVOKESTATIC) {
+                return seen.contains(new Step(source, 0, stack))
+                        && arguments(source, call).values().stream()
+                                .allMatch(type ->
+                                        READ_ONLY.matcher(type.replace("[", "")).matches());
+            }
+        } else if (source.opcode() != Opcodes.CHECKCAST) {
+            return false;
+        }
+        return depth < MAX_CHAINED_CALLS
+                && source.operand(0)
+                        .allMatch(each -> each.opcode() == Opcodes.ALOAD || isMadeFromValue(each, depth + 1));
+    }
+
+    /** Follows a field to its reads. Returns false if the engine or a library may also read it, by reflection. */
     private boolean field(Site access, boolean isChanged) {
-        Optional<Field> field = classes.field(access.instruction())
-                .filter(each -> access.opcode() <= Opcodes.PUTSTATIC
-                        || ((classes.implementsApi(each.owner().name) || logs(each.owner().name))
-                                && each.owner().recordComponents == null));
+        Optional<Field> field = classes.field(access.instruction());
         code().filter(site ->
                         field.isPresent() && classes.field(site.instruction()).equals(field))
                 .forEach(site -> within(List.of(), () -> {
@@ -403,11 +467,15 @@ final class LogFlow {
                         addChanged(site, site.opcode() == Opcodes.PUTSTATIC ? 0 : 1);
                     }
                 }));
-        return field.isPresent();
+        return field.map(Field::owner)
+                .filter(owner -> access.opcode() <= Opcodes.PUTSTATIC
+                        || (classes.implementsApi(owner.name) && owner.recordComponents == null)
+                        || isPrivate(owner.name))
+                .isPresent();
     }
 
-    private boolean logs(String type) {
-        return classes.methods(type).flatMap(Site::all).anyMatch(site -> site.calls(LOGS) || site.calls(PRINTS));
+    private boolean isPrivate(String type) {
+        return privateClasses.computeIfAbsent(type, name -> code().noneMatch(new Escapes(classes, name)::at));
     }
 
     private Stream<Site> code() {

@@ -97,6 +97,11 @@ final class ReachableCode {
                     .filter(field -> access.getOpcode() == Opcodes.GETSTATIC)
                     .ifPresent(field -> read(field, site.phase()));
         } else if (instruction instanceof LdcInsnNode constant && constant.cst instanceof Type type) {
+            // Enum.valueOf and EnumSet find the constants by reflection.
+            classes.type(type.getInternalName())
+                    .ifPresent(owner -> owner.fields.stream()
+                            .filter(field -> (field.access & Opcodes.ACC_ENUM) != 0)
+                            .forEach(field -> read(new Field(owner, field), site.phase())));
             // The engine constructs the records whose class it is given.
             classes.type(type.getInternalName()).stream()
                     .filter(record -> "java/lang/Record".equals(record.superName))

@@ -10,13 +10,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** An instruction that can run in a phase. */
@@ -86,6 +90,24 @@ record Site(Method method, AbstractInsnNode instruction, Phase phase) {
                 .filter(block -> order.indexOf(block.start) <= at && at < order.indexOf(block.end))
                 .<AbstractInsnNode>map(block -> block.handler)
                 .toList();
+    }
+
+    /** Returns the descriptor of the object that the instruction gives, or an empty string if it does not say. */
+    String resultType() {
+        if (instruction instanceof Operands.Parameter parameter) {
+            return parameter.declared.getDescriptor();
+        } else if (instruction instanceof FieldInsnNode field) {
+            return field.desc;
+        } else if (instruction instanceof MethodInsnNode call) {
+            return Type.getReturnType(call.desc).getDescriptor();
+        } else if (instruction instanceof InvokeDynamicInsnNode call) {
+            return Type.getReturnType(call.desc).getDescriptor();
+        } else if (instruction instanceof TypeInsnNode object
+                && opcode() != Opcodes.ANEWARRAY
+                && opcode() != Opcodes.INSTANCEOF) {
+            return Type.getObjectType(object.desc).getDescriptor();
+        }
+        return instruction instanceof LdcInsnNode constant ? Type.getDescriptor(constant.cst.getClass()) : "";
     }
 
     boolean storesElement() {

@@ -137,6 +137,9 @@ record StaticState(ClassFiles classes, Set<Site> code, LogFlow logs) {
 
     /** Returns the instructions that return or emit a value, and the returns that may skip an {@code emit}. */
     private static Stream<Site> results(Method method) {
+        if (method.node().name.equals("<init>")) {
+            return Site.all(method).filter(site -> site.opcode() == Opcodes.PUTFIELD); // Its result is its object.
+        }
         int last = Site.all(method).anyMatch(site -> site.calls(EMITS)) ? Opcodes.RETURN : Opcodes.ARETURN;
         return Site.all(method)
                 .filter(site -> site.calls(EMITS) || (site.opcode() >= Opcodes.IRETURN && site.opcode() <= last));
