@@ -16,6 +16,7 @@ import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.progress.FinishedWork;
 import dev.jangada.core.report.Failure;
 import dev.jangada.master.text.HistoryText;
 import java.time.Duration;
@@ -122,7 +123,7 @@ class CostLedgerTest {
 
         assertThat(read(new JobHistoryEvent.OutputsLost(StepId.parse("job-1"), holder, 1_200, List.of(1), fetch)))
                 .hasValue(new Loss(Loss.Kind.TASKS, 1_200, both, false, "job-1: word"));
-        assertThat(read(new JobHistoryEvent.StepsUndone(fetch, Optional.empty())))
+        assertThat(read(new JobHistoryEvent.StepsUndone(fetch, Optional.empty(), FinishedWork.NONE)))
                 .hasValue(new Loss(Loss.Kind.ROLLBACK, 1, both, false, "job-1: word"));
         assertThat(read(new JobHistoryEvent.ReduceOutputLost(reduce, holder, givenUp)))
                 .hasValue(new Loss(Loss.Kind.TASKS, 1, Set.of("w10"), true, "job-1: word"));

@@ -205,7 +205,7 @@ final class RandomCommands {
     Optional<Command> upload() {
         return state.workers().stream()
                 .filter(Worker::isTrusted)
-                .flatMap(worker -> Uploads.due(state, worker, 1).stream())
+                .flatMap(worker -> Uploads.due(state, worker, 1, state.timeMillis()).stream())
                 .findFirst()
                 .map(output -> new Command.ReportUpload(output.id(), output.worker(), UploadResult.STORED, ""));
     }

@@ -19,6 +19,7 @@ import dev.jangada.master.codec.IdCodec;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
+import dev.jangada.simulator.event.EventQueue;
 import dev.jangada.worker.attempt.StoredNames;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,11 @@ import org.jspecify.annotations.Nullable;
  * complete, and that rollbacks return to the latest checkpoint. The {@link ShadowState} passes it every event.
  */
 final class CheckpointChecker {
+
+    private static final long LONG_STEP = 5 * EventQueue.SECOND;
+
+    /** Without faults, this covers the leader's next tick and the uploads of a step. */
+    private static final long TIME_TO_STORE = EventQueue.SECOND;
 
     private final Simulation sim;
 
@@ -71,6 +77,10 @@ final class CheckpointChecker {
 
         private long atRiskSince;
         private long wentBackAt;
+        /** The simulated times at which the latest step was planned, and from which its inputs must be uploaded. */
+        private long plannedAt;
+
+        private long storesInputsAt;
         private boolean hasStarted;
         private boolean goesBack;
         private boolean isResumed;
@@ -125,6 +135,7 @@ final class CheckpointChecker {
                 checkpoints.files.clear();
             }
         } else if (event instanceof Event.StepsUndone rollback) {
+            checkWasUnavoidable(rollback);
             SimCheck.BACK_TO_THE_CHECKPOINT.require(
                     checkpointsOf(rollback.job()).writer == null
                             || !(rollback.cause() instanceof Cause.CheckpointUnreadable),
@@ -133,6 +144,13 @@ final class CheckpointChecker {
             checkpointsOf(rollback.job()).wentBackAt = millis;
             checkpointsOf(rollback.job()).goesBack = true;
         }
+    }
+
+    private void checkWasUnavoidable(Event.StepsUndone rollback) {
+        JobCheckpoints checkpoints = checkpointsOf(rollback.job());
+        SimCheck.LONG_STEPS_ARE_KEPT.require(
+                checkpoints.interval == 0 || sim.schedule().firstFaultAt() < checkpoints.storesInputsAt + TIME_TO_STORE,
+                rollback + ", although the job had time to store its results");
     }
 
     private void recover(Event.OfRecovery event) {
@@ -269,7 +287,9 @@ final class CheckpointChecker {
             checkpointsOf(planned.step().job()).hasStaging = true;
         }
         JobId job = planned.step().job();
-        Set<String> there = sim.storage().storedFiles().names(job.value());
+        checkpointsOf(job).plannedAt = sim.events().now();
+        Set<String> there = new HashSet<>(sim.storage().storedFiles().names(job.value()));
+        partsOf(job).map(this::file).forEach(there::remove);
         SimCheck.CHECKPOINTS_ARE_PRUNED.require(
                 !sim.schedule().isFaultFree() || checkpointsOf(job).files.containsAll(there),
                 job + " still has the superseded checkpoint files " + there);
@@ -277,6 +297,8 @@ final class CheckpointChecker {
 
     private void began(StepSpec step, long millis) {
         JobCheckpoints checkpoints = checkpointsOf(step.id().job());
+        long now = sim.events().now();
+        checkpoints.storesInputsAt = now - checkpoints.plannedAt > LONG_STEP ? now : now + LONG_STEP;
         boolean isSettled = checkpoints.goesBack || checkpoints.isJustWritten || checkpoints.isJustAbandoned;
         SimCheck.CHECKPOINTS_ARE_ON_TIME.require(
                 isSettled || checkpoints.isResumed || !isDue(checkpoints, millis),

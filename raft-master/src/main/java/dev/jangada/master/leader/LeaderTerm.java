@@ -1,6 +1,5 @@
 package dev.jangada.master.leader;
 
-import java.util.Collection;
 import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
@@ -24,6 +23,7 @@ import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.MasterAddress;
 import dev.jangada.protocol.v1.Welcome;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -320,7 +320,7 @@ public final class LeaderTerm {
     private void helloReceived(LeaderEvent.HelloReceived event) {
         scheduler.heardWorker();
         try {
-            register(WorkerSession.fromHello(event.channel(), event.hello(), sessions::changed));
+            register(WorkerSession.fromHello(event.channel(), event.hello(), context.logClock(), sessions::changed));
             event.channel().receiveNext();
         } catch (MalformedMessageException e) {
             refuse(event.channel(), e);
@@ -339,7 +339,9 @@ public final class LeaderTerm {
                 soft.heard(worker.worker(), true, clock.getAsLong());
                 session.reported();
                 reports.take(session, worker, event.report());
-                if (event.report().getOutcomesCount() > 0) { toPlace.add(worker.worker()); }
+                if (event.report().getOutcomesCount() > 0) {
+                    toPlace.add(worker.worker());
+                }
                 context.jobs().changed(WorkerReports.jobsInProgress(event.report()), false);
             }
             event.channel().receiveNext();
@@ -369,10 +371,14 @@ public final class LeaderTerm {
     private void learn(AppliedBatch applied) {
         AffectedEntities touched = new AffectedEntities();
         for (Decision decision : applied.decisions()) {
-            if (decision.reply() instanceof Reply.Refused) { toPlace.addAll(); }
+            if (decision.reply() instanceof Reply.Refused) {
+                toPlace.addAll();
+            }
             for (Event fact : decision.events()) {
                 touched.add(fact);
-                if (!isPlannedWith(fact)) { toPlace.addAll(); }
+                if (!isPlannedWith(fact)) {
+                    toPlace.addAll();
+                }
                 log(fact);
             }
         }

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -31,6 +32,11 @@ final class UploadRequests {
     private final Map<AttemptId, Long> stoppedAt = new HashMap<>();
     private final Set<AttemptId> justEnded = new HashSet<>();
     private final Map<AttemptId, Long> endedAt = new HashMap<>();
+    private final LongSupplier logClock;
+
+    UploadRequests(LongSupplier logClock) {
+        this.logClock = logClock;
+    }
 
     /** Records an upload that the worker began on an earlier stream. */
     void adopt(AttemptId output) {
@@ -67,7 +73,8 @@ final class UploadRequests {
 
     /** Returns whether {@link #update} may have something to do. */
     boolean hasWork(ClusterState state, Worker worker) {
-        return !inFlight.isEmpty() || !Uploads.due(state, worker, 1).isEmpty();
+        return !inFlight.isEmpty()
+                || !Uploads.due(state, worker, 1, logClock.getAsLong()).isEmpty();
     }
 
     /**
@@ -78,7 +85,7 @@ final class UploadRequests {
         stopObsolete(state, nowMillis, out);
         justEnded.forEach(output -> endedAt.put(output, nowMillis));
         justEnded.clear();
-        List<Attempt> due = Uploads.due(state, worker, MAX_IN_FLIGHT);
+        List<Attempt> due = Uploads.due(state, worker, MAX_IN_FLIGHT, logClock.getAsLong());
         endedAt.keySet()
                 .removeIf(output -> due.stream().noneMatch(wanted -> wanted.id().equals(output)));
         for (Attempt output : due) {

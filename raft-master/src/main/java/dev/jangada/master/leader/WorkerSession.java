@@ -1,6 +1,5 @@
 package dev.jangada.master.leader;
 
-import java.util.function.Consumer;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
@@ -37,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,7 @@ final class WorkerSession {
     private final Set<WorkerToken> located = new HashSet<>();
     private final List<AttemptRef> settled = new ArrayList<>();
     private final List<AttemptRef> settledLosses = new ArrayList<>();
-    private final UploadRequests uploads = new UploadRequests();
+    private final UploadRequests uploads;
     private final List<WorkerToken> departed = new ArrayList<>();
     private final boolean hasMoved;
     private final Set<WorkerRef> moved = new LinkedHashSet<>();
@@ -89,9 +90,11 @@ final class WorkerSession {
         private long mapOutputs;
     }
 
-    private WorkerSession(WorkerChannel channel, Hello hello, Consumer<WorkerSession> onChange) throws MalformedMessageException {
+    private WorkerSession(WorkerChannel channel, Hello hello, LongSupplier logClock, Consumer<WorkerSession> onChange)
+            throws MalformedMessageException {
         this.channel = channel;
         this.onChange = onChange;
+        this.uploads = new UploadRequests(logClock);
         this.worker = IdCodec.worker(hello.getWorker());
         this.incarnation = hello.getIncarnation();
         this.profile = Codecs.WORKER.decode(hello.getDetails());
@@ -126,11 +129,13 @@ final class WorkerSession {
     }
 
     /** Creates the session for a worker's {@code hello}. It calls {@code onChange} when it may need directives. */
-    static WorkerSession fromHello(WorkerChannel channel, Hello hello, Consumer<WorkerSession> onChange) throws MalformedMessageException {
+    static WorkerSession fromHello(
+            WorkerChannel channel, Hello hello, LongSupplier logClock, Consumer<WorkerSession> onChange)
+            throws MalformedMessageException {
         if (hello.getIncarnation().isEmpty()) {
             throw new MalformedMessageException("a worker's Hello names no incarnation");
         }
-        return new WorkerSession(channel, hello, onChange);
+        return new WorkerSession(channel, hello, logClock, onChange);
     }
 
     WorkerChannel channel() {

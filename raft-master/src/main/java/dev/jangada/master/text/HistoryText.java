@@ -56,7 +56,7 @@ public final class HistoryText {
                                     .setText("The job rolled back to "
                                             + target(event).orElse("its beginning")
                                             + ", because a result that it needs was lost: " + CAUSES.of(event.cause())
-                                            + "."))
+                                            + ". " + cost(event)))
                     .on(
                             JobHistoryEvent.OutputsRestored.class,
                             (entry, event) -> entry.setKind("OUTPUTS_RESTORED").setText(restored(event)))
@@ -103,6 +103,12 @@ public final class HistoryText {
         return undone.rollback()
                 .filter(to -> to.steps() > 0)
                 .map(to -> "its checkpoint " + place(to.steps(), to.iteration()));
+    }
+
+    /** Returns a sentence on the work that a rollback has discarded. */
+    public static String cost(JobHistoryEvent.StepsUndone undone) {
+        return "That discarded " + Phrases.count(undone.discarded().tasks(), "finished task") + " and "
+                + Phrases.duration(undone.discarded().runMillis()) + " of task time.";
     }
 
     /** Describes what kept a checkpoint from being written. */

@@ -92,7 +92,7 @@ final class CheckpointFindings {
     /** Describes the outputs that workers should have stored by now. */
     private static Optional<String> backlog(Job job, ClusterState state) {
         List<String> holders = state.workers().stream()
-                .flatMap(worker -> Uploads.due(state, worker, Integer.MAX_VALUE).stream())
+                .flatMap(worker -> Uploads.due(state, worker, Integer.MAX_VALUE, state.timeMillis()).stream())
                 .filter(output -> output.task().id().job().equals(job.id()))
                 .map(output -> output.worker().worker().value())
                 .toList();

@@ -109,6 +109,7 @@ final class JobFindings {
     /** Describes the latest rollback, which a lost result of an earlier step has caused, and counts the others. */
     private void rollbacks(List<HistoryEntry> history) {
         String latest = "";
+        String cost = "";
         boolean hasRolledForward = false;
         int position = 1;
         for (HistoryEntry entry : history) {
@@ -125,6 +126,7 @@ final class JobFindings {
                         + " at " + at(entry.timeMillis()) + ", because a result was lost (" + CAUSES.of(undone.cause())
                         + "): "
                         + Phrases.count(again, "finished step");
+                cost = HistoryText.cost(undone);
                 hasRolledForward = false;
                 position = 0;
             } else if (entry.event() instanceof JobHistoryEvent.OutputsRestored restored && restored.position() > 0) {
@@ -137,8 +139,11 @@ final class JobFindings {
             findings.add(new Finding(
                     steps.undoneMillis(),
                     latest
-                            + (hasRolledForward ? " started to run again." : " had to run again.")
-                            + (all > 1 ? " It rolled back " + all + " times in total." : "")));
+                            + (hasRolledForward ? " started to run again." : " had to run again. " + cost)
+                            + (all > 1 ? " It rolled back " + all + " times in total." : "")
+                            + (job.spec().output().isEmpty()
+                                    ? " A job without an output cannot store its results."
+                                    : "")));
         }
     }
 

@@ -282,7 +282,7 @@ class StepsViewTest {
                 .anySatisfy(finding -> assertThat(finding)
                         .startsWith("The job restarted from its inputs at ")
                         .contains("silent for 5000 ms")
-                        .endsWith("1 finished step had to run again."));
+                        .contains("1 finished step had to run again. That discarded 99 finished tasks and"));
     }
 
     @Test

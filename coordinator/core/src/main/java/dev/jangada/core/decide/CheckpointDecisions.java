@@ -84,7 +84,8 @@ final class CheckpointDecisions {
                 taken.counters(),
                 taken.skips(),
                 taken.counted(),
-                before.label().map(StepLabel::iteration).orElse(0));
+                before.label().map(StepLabel::iteration).orElse(0),
+                taken.work());
     }
 
     /** Returns whether the report is about a result that the reader's step reads from the checkpoint. */

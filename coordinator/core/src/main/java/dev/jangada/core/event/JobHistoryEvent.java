@@ -12,6 +12,7 @@ import dev.jangada.core.cause.SuspensionChange;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.plan.StepLabel;
+import dev.jangada.core.progress.FinishedWork;
 import dev.jangada.core.report.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -116,8 +117,9 @@ public sealed interface JobHistoryEvent {
      * The job was rolled back, because a needed result was lost.
      *
      * @param rollback empty if the job has never started a checkpoint and therefore restarts from its beginning
+     * @param discarded the tasks of the undone steps, including the step that was running
      */
-    record StepsUndone(Cause cause, Optional<Rollback> rollback) implements JobHistoryEvent {}
+    record StepsUndone(Cause cause, Optional<Rollback> rollback, FinishedWork discarded) implements JobHistoryEvent {}
 
     /**
      * A worker returned with outputs that the job had given up.

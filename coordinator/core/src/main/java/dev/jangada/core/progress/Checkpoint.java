@@ -18,6 +18,7 @@ import java.util.List;
  * @param skips the number of records that those steps skipped
  * @param steps the number of completed steps
  * @param iteration the loop iteration of the last completed step, starting at 1; 0 outside a loop
+ * @param work the tasks of the completed steps
  */
 public record Checkpoint(
         Blob from,
@@ -26,7 +27,8 @@ public record Checkpoint(
         CounterSet counters,
         int skips,
         int steps,
-        int iteration) {
+        int iteration,
+        FinishedWork work) {
 
     /** The approximate heap size of a result entry in a master. */
     private static final long RESULT_BYTES = 128;

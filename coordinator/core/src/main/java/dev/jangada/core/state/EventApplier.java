@@ -34,6 +34,7 @@ import dev.jangada.core.plan.ReduceLayout;
 import dev.jangada.core.plan.StepLabel;
 import dev.jangada.core.progress.Checkpoint;
 import dev.jangada.core.progress.Checkpoints;
+import dev.jangada.core.progress.FinishedWork;
 import dev.jangada.core.progress.JobCounts;
 import dev.jangada.core.report.Failure;
 import dev.jangada.core.retry.FailedAttempt;
@@ -532,7 +533,10 @@ final class EventApplier {
 
     private void stepsUndone(Event.StepsUndone event) {
         Job job = job(event.job());
-        addHistory(job, new JobHistoryEvent.StepsUndone(event.cause(), rollback(job)));
+        FinishedWork kept = job.checkpoints().latest().map(Checkpoint::work).orElse(FinishedWork.NONE);
+        FinishedWork discarded =
+                job.taken().work().plus(job.currentStep().work()).minus(kept);
+        addHistory(job, new JobHistoryEvent.StepsUndone(event.cause(), rollback(job), discarded));
         job.rollBack(now.timeMillis());
     }
 

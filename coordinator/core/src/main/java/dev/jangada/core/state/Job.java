@@ -20,6 +20,7 @@ import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.plan.StepSpec;
 import dev.jangada.core.progress.Checkpoint;
 import dev.jangada.core.progress.Checkpoints;
+import dev.jangada.core.progress.FinishedWork;
 import dev.jangada.core.progress.JobCounts;
 import dev.jangada.core.progress.OutputTotals;
 import dev.jangada.core.progress.ResumeState;
@@ -424,7 +425,7 @@ public final class Job {
     }
 
     void finished(Step step) {
-        taken = taken.done(step.counters(), step.skips());
+        taken = taken.done(step.counters(), step.skips(), step.work());
     }
 
     /** Returns to the checkpoint, or to the beginning if there is none. */
@@ -450,13 +451,13 @@ public final class Job {
     /** Keeps no steps, the steps of the checkpoint, or all finished steps. */
     void keepSteps(int kept) {
         if (kept == 0) {
-            taken = taken.keeping(0, CounterSet.EMPTY, 0);
+            taken = taken.keeping(0, CounterSet.EMPTY, 0, FinishedWork.NONE);
             checkpoints = checkpoints.withoutLatest();
         } else if (kept == position() - 1) {
-            taken = taken.keeping(kept, taken.counters(), taken.skips());
+            taken = taken.keeping(kept, taken.counters(), taken.skips(), taken.work());
         } else {
             Checkpoint to = checkpoints.latest().orElseThrow();
-            taken = taken.keeping(kept, to.counters(), to.skips());
+            taken = taken.keeping(kept, to.counters(), to.skips(), to.work());
         }
     }
 
@@ -474,7 +475,7 @@ public final class Job {
                 parts.size(),
                 parts.stream().mapToLong(PartMetadata::records).sum(),
                 parts.stream().mapToLong(PartMetadata::bytes).sum());
-        taken = new StepsTaken(taken.since(), taken.last(), taken.undone(), counters(), taken.skips());
+        taken = new StepsTaken(taken.since(), taken.last(), taken.undone(), counters(), taken.skips(), taken.work());
         steps.replaceAll((number, step) -> step.withoutTasks());
         setSummaries(new StepSummaries(summaries.steps(), List.of(), summaries.upcoming(), summaries.dropped())
                 .within(Limits.SUMMARY_BYTES_PER_SUMMARIZED_JOB));

@@ -19,6 +19,7 @@ import dev.jangada.core.plan.ShuffleSize;
 import dev.jangada.core.plan.ShuffleState;
 import dev.jangada.core.plan.StepLabel;
 import dev.jangada.core.plan.StepSpec;
+import dev.jangada.core.progress.FinishedWork;
 import dev.jangada.core.progress.JobCounts;
 import dev.jangada.core.retry.FetchFailure;
 import java.math.BigInteger;
@@ -181,6 +182,15 @@ public final class Step {
     /** Returns the numbers of started, failed, lost and live attempts of this step's tasks. */
     public JobCounts counts() {
         return counts;
+    }
+
+    /** Returns the committed map and reduce tasks. */
+    FinishedWork work() {
+        return stages.values().stream()
+                .filter(stage -> stage.kind() != TaskKind.PLAN)
+                .map(stage -> new FinishedWork(
+                        stage.count(TaskState.COMMITTED), stage.totals().runMillis()))
+                .reduce(FinishedWork.NONE, FinishedWork::plus);
     }
 
     /** Returns the sums of the counters of the committed attempts. */

@@ -117,7 +117,8 @@ class PreemptionSimTest {
                 cluster.apply(new Command.CommitAttempt(attempt.id(), worker.ref(), result));
             }
         }
-        for (Attempt output : Uploads.due(cluster.state(), worker, 1)) {
+        for (Attempt output :
+                Uploads.due(cluster.state(), worker, 1, cluster.state().timeMillis())) {
             if (now >= uploadEnds.computeIfAbsent(output.id(), id -> now + UPLOAD_SECONDS)) {
                 cluster.apply(new Command.ReportUpload(output.id(), worker.ref(), UploadResult.STORED, ""));
             }

@@ -138,6 +138,8 @@ public enum SimCheck {
     HEALTHY_IS_NOT_SUSPECTED,
     /** A finished task is rerun only if its output was destroyed or cut off, or its worker was away for over 10 s. */
     FINISHED_WORK_IS_KEPT,
+    /** A job does not roll back in or after a step of over 5 s, if it could store its results before any fault. */
+    LONG_STEPS_ARE_KEPT,
     /** A worker that returns brings back every output that was given up and has not been computed again. */
     RETURNED_OUTPUTS_ARE_USED,
     /** Jobs move to one side of a permanent partition between workers. */

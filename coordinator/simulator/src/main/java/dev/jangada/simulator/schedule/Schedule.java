@@ -82,6 +82,17 @@ public record Schedule(
         return faults.isEmpty() && rates.isEmpty() && choices.isEmpty();
     }
 
+    /** Returns the time before which nothing breaks, in microseconds. A random fault may occur at any time. */
+    public long firstFaultAt() {
+        return rates.isEmpty() && choices.isEmpty()
+                ? faults.stream()
+                        .filter(fault -> !fault.kind().isContention())
+                        .mapToLong(SimFault::at)
+                        .min()
+                        .orElse(Long.MAX_VALUE)
+                : 0;
+    }
+
     /** Returns the time at which faults stop, in microseconds. */
     public long healAt() {
         return mode == Mode.LIVENESS ? FAULTS_END : Long.MAX_VALUE;

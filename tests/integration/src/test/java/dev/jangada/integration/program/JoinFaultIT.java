@@ -14,6 +14,7 @@ import dev.jangada.integration.support.Outputs;
 import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -39,6 +40,7 @@ class JoinFaultIT {
         return Job.of(GatedJoin.class)
                 .arg("strategy", strategy)
                 .arg("gate", gate.file().toString())
+                .checkpointEvery(Duration.ZERO) // The job must roll back, however long its steps take.
                 .output(output);
     }
 

@@ -219,8 +219,7 @@ class StepsIT {
         third.open();
         await().atMost(Timeouts.LONG).until(gate::isReached);
         assertThat(job.explain().findings()).anyMatch(finding -> finding.startsWith("The upload of"));
-        Files.delete(stored);
-        try (Stream<Path> files = Files.list(Files.move(aside, stored))) {
+        try (Stream<Path> files = Files.list(aside)) {
             withCheckpoint.accept(files.toList());
         }
         cluster()
@@ -228,6 +227,8 @@ class StepsIT {
                         .max(Comparator.comparingInt(WorkerStatus::outputs))
                         .orElseThrow()
                         .id());
+        Files.delete(stored); // Any earlier, and the worker would store its results after all.
+        Files.move(aside, stored);
         await().atMost(Timeouts.LONG)
                 .until(() -> job.status().steps().orElseThrow().restarts() > 0);
         gate.open();
@@ -250,7 +251,7 @@ class StepsIT {
                     .isEqualTo(without.status().steps().orElseThrow().number());
             assertThat(back.findings())
                     .anyMatch(finding -> finding.startsWith("The job rolled back to its checkpoint in iteration 2,")
-                            && finding.endsWith("1 finished step had to run again."));
+                            && finding.contains("1 finished step had to run again. That discarded"));
         }
     }
 

@@ -1,0 +1,95 @@
+package dev.jangada.core.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.report.UploadResult;
+import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.state.Attempt;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** In each test, w1 has the result of the first step, and w2 has finished one task of the second. */
+class UploadsTest {
+    private static final long START = 1_000;
+    private static final long LATE = START + Uploads.LONG_STEP_MILLIS;
+    private static final long INTERVAL = 30_000;
+
+    private final TestCluster world = new TestCluster();
+    private final WorkerRef w1 = world.worker("w1");
+    private final WorkerRef w2 = world.worker("w2");
+    private final JobId job = world.state().nextJobId();
+    private final AttemptId part = new TaskId(job, TaskKind.MAP, 0).attempt(0);
+
+    private void runUntilSecondStep(long checkpointMillis, long secondBeginsAt) {
+        world.submit(JobSpec.Options.DEFAULT.withCheckpointMillis(checkpointMillis));
+        world.planWithNextStep(StepId.first(job), w1, 1);
+        world.run(part.task(), w1);
+        world.at(secondBeginsAt);
+        world.commitMap(part, w1);
+        StepId second = new StepId(job, 2);
+        world.planWithNextStep(second, w2, 2);
+        world.commitMap(world.run(new TaskId(second, TaskKind.MAP, 0), w2), w2);
+    }
+
+    private List<AttemptId> due(long nowMillis) {
+        return world.state().workers().stream()
+                .flatMap(worker -> Uploads.due(world.state(), worker, 10, nowMillis).stream())
+                .map(Attempt::id)
+                .toList();
+    }
+
+    private List<JobHistoryEvent.StepsUndone> rollbacksAfterACrash() {
+        world.apply(new Command.FenceWorker(w1, WorkerLoss.silentFor(5_000)));
+        return world.state().job(job).orElseThrow().history().stream()
+                .map(HistoryEntry::event)
+                .filter(JobHistoryEvent.StepsUndone.class::isInstance)
+                .map(JobHistoryEvent.StepsUndone.class::cast)
+                .toList();
+    }
+
+    @Test
+    void inputOfAStepIsStoredOnceTheStepIsLongEvenIfTheLogIsSilent() {
+        runUntilSecondStep(INTERVAL, START);
+        assertThat(due(LATE - 1)).isEmpty();
+        assertThat(due(LATE)).containsExactly(part);
+
+        world.apply(new Command.ReportUpload(part, w1, UploadResult.STORED, ""));
+        assertThat(rollbacksAfterACrash()).isEmpty();
+    }
+
+    @Test
+    void resultOfALongStepIsStoredAtOnce() {
+        runUntilSecondStep(INTERVAL, LATE);
+        assertThat(due(LATE)).containsExactly(part);
+    }
+
+    @Test
+    void jobWithoutCheckpointsStoresNothingAndReportsWhatItDiscards() {
+        runUntilSecondStep(0, LATE);
+        assertThat(due(10 * LATE)).isEmpty();
+        assertThat(rollbacksAfterACrash())
+                .extracting(undone -> undone.discarded().tasks())
+                .containsExactly(2L);
+    }
+
+    @Test
+    void uploadThatNobodyAwaitsIsNotRetriedForever() {
+        runUntilSecondStep(INTERVAL, LATE);
+        for (int failures = 0; failures < Limits.UPLOAD_FAILURES; failures++) {
+            assertThat(due(LATE)).containsExactly(part);
+            world.apply(new Command.ReportUpload(part, w1, UploadResult.FAILED, "the storage is full"));
+        }
+        assertThat(due(LATE)).isEmpty();
+    }
+}
