@@ -70,6 +70,14 @@ tests:
     promql_expr_test:
       - {eval_time: 10m, expr: &WorkerLost 'count(ALERTS{alertname="JangadaWorkerLost",alertstate="firing"})', exp_samples: []}
       - {eval_time: 20m, expr: *WorkerLost, exp_samples: [{labels: '{}', value: 1}]}
+  - name: JangadaMasterMemory
+    interval: 1m
+    input_series:
+      - {series: 'jangada_state_held_bytes{job="jangada",instance="m1"}', values: 79+0x10 80+0x10}
+      - {series: 'jangada_state_quota_bytes{job="jangada",instance="m1"}', values: 100+0x21}
+    promql_expr_test:
+      - {eval_time: 10m, expr: &MasterMemory 'count(ALERTS{alertname="JangadaMasterMemory",alertstate="firing"})', exp_samples: []}
+      - {eval_time: 20m, expr: *MasterMemory, exp_samples: [{labels: '{}', value: 1}]}
   - name: JangadaWorkerFlapping
     interval: 1m
     input_series:

@@ -48,6 +48,11 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations: {summary: "Worker {{ $labels.worker }} is lost."}
+      - alert: JangadaMasterMemory
+        expr: max(jangada_state_held_bytes / jangada_state_quota_bytes) >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Jobs use most of the memory that the masters have for them."}
       - alert: JangadaWorkerFlapping
         expr: max by (worker) (jangada_worker_recent_losses) >= 3
         for: 0s

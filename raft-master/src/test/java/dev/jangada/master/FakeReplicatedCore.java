@@ -1,10 +1,12 @@
 package dev.jangada.master;
 
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.Limits;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.decide.Decision;
+import dev.jangada.core.decide.StateQuota;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.Codecs;
@@ -206,6 +208,11 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         return isReady
                 ? CompletableFuture.completedFuture(index)
                 : CompletableFuture.failedFuture(new NotLeadingException("no leader confirms the state"));
+    }
+
+    @Override
+    public List<Long> knownHeaps() {
+        return List.of(Limits.FIRST_QUOTA_BYTES * StateQuota.HEAP_PER_QUOTA);
     }
 
     @Override

@@ -137,6 +137,13 @@ public final class CostLedger {
         }
     }
 
+    /** Reports a loss that no fault explains, unless an overload since {@code notBefore} may have delayed uploads. */
+    public void avoidable(String loss, Duration notBefore) {
+        if (load.overloadedSince(notBefore).isZero()) {
+            findings.violated(Check.COST_IS_EXPLAINED, "no fault explains this loss: " + loss);
+        }
+    }
+
     /** Returns the first 10,000 fences that no fault explains, and that followed an overload of the machine. */
     public List<Loss> fencesInOverload() {
         return List.copyOf(fencesInOverload);

@@ -26,6 +26,7 @@ public final class CostMeter {
     private final Supplier<Duration> clock;
     private final Map<String, Position> open = new HashMap<>();
     private final Set<String> ended = new HashSet<>();
+    private final RollbackCheck rollbacks = new RollbackCheck();
     private long lastEvent;
     private Duration lastReading;
 
@@ -84,6 +85,7 @@ public final class CostMeter {
             page = client.ask(ClientGrpc.getListEventsMethod(), request);
             for (EventInfo fence : page.getEventsList()) {
                 ledger.charge(Loss.of(fence), lastReading);
+                rollbacks.workerLost(fence);
                 lastEvent = fence.getSequence();
             }
         } while (page.getMore());
@@ -96,6 +98,7 @@ public final class CostMeter {
         for (HistoryEntry entry : explanation.getHistoryList()) {
             if (entry.getIndex() > before.index()) {
                 Loss.of(job, entry).ifPresent(loss -> ledger.charge(loss, before.notBefore()));
+                rollbacks.whyAvoidable(explanation, entry).ifPresent(why -> ledger.avoidable(why, before.notBefore()));
                 index = entry.getIndex();
             }
         }

@@ -64,7 +64,7 @@ public record Loss(Kind kind, int count, Set<String> workers, boolean isGivenUp,
         return Optional.empty();
     }
 
-    private static JobHistoryEvent decode(HistoryEntry entry) {
+    static JobHistoryEvent decode(HistoryEntry entry) {
         try {
             return Codecs.HISTORY_EVENT.decode(entry.getFact());
         } catch (MalformedMessageException e) {

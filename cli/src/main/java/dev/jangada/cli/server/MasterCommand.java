@@ -81,6 +81,10 @@ public final class MasterCommand extends ServerCommand {
             Setting.flag(
                     "bootstrap", "create a new cluster with the other masters in --group; requires an empty directory"),
             Setting.flag("join", "start without state and wait to be added to a cluster; requires an empty directory"),
+            Setting.flag(
+                    "stop-scheduling",
+                    "assign no tasks while this master leads, so that a harmful job can be cancelled; give it to all"
+                            + " masters"),
             SecuritySetting.SETTING);
 
     private static final int MAX_RETENTION_DAYS = 3_650;
@@ -94,7 +98,7 @@ public final class MasterCommand extends ServerCommand {
     Server start(Settings settings) throws Exception {
         MasterConfiguration configuration = configuration(settings);
         settings.check();
-        Optional<String> tooSmall = HeapCheck.problem(Runtime.getRuntime().maxMemory());
+        Optional<String> tooSmall = HeapCheck.problem(HeapCheck.heapBytes());
         if (tooSmall.isPresent()) {
             throw new CommandException(FatalErrorHandler.OUT_OF_MEMORY, tooSmall.get());
         }
@@ -130,6 +134,7 @@ public final class MasterCommand extends ServerCommand {
                 SecuritySetting.of(settings),
                 LeaderSettings.DEFAULT
                         .scaled(timeoutScale(settings))
+                        .withSchedulingStopped(settings.isOn("stop-scheduling"))
                         .keepingJobsFor(settings.parsed("job-retention", MasterCommand::retention)
                                 .orElse(Duration.ZERO)),
                 snapshots(settings),

@@ -186,6 +186,14 @@ public final class MasterMetrics implements MonitoringEndpoints {
                 "Jobs that have not ended.",
                 () -> replica.read(state -> state.liveJobs().size()));
         text.add(
+                "jangada_state_held_bytes",
+                "Estimated heap memory that jobs use or have reserved in each master.",
+                () -> replica.read(ClusterState::heldBytes));
+        text.add(
+                "jangada_state_quota_bytes",
+                "Heap memory that jobs may reserve in each master.",
+                () -> replica.read(ClusterState::quotaBytes));
+        text.add(
                 "jangada_jobs_submitted_total",
                 "Jobs that the cluster has accepted since it was created.",
                 () -> replica.read(ClusterState::jobsSubmitted));

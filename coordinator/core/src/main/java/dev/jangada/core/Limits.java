@@ -19,11 +19,12 @@ public final class Limits {
     public static final long MIN_ATTEMPT_TIMEOUT_MILLIS = 1_000;
     /** The longest timeout, deadline or checkpoint interval: one year. */
     public static final long JOB_TIME_MILLIS = 365L * 24 * 3_600_000;
-    /**
-     * The maximum total size of the specs, plans and failure records of all jobs, live and finished. A master needs
-     * about four times as much heap.
-     */
-    public static final long STATE_BYTES = 64L << 20;
+    /** The memory quota of a new cluster, until its leader has sized it for the heaps of the masters. */
+    public static final long FIRST_QUOTA_BYTES = 64L << 20;
+    /** The smallest memory quota. */
+    public static final long MIN_QUOTA_BYTES = 32L << 20;
+    /** The largest memory quota. A snapshot is smaller than the state, and must fit in a protobuf message. */
+    public static final long MAX_QUOTA_BYTES = 2L << 30;
     /** The maximum number of steps in a job. Checkpoint steps do not count; at most one follows each regular step. */
     public static final int STEPS_PER_JOB = 10_000;
     /** The maximum size of the position at which a step starts. */
@@ -62,6 +63,11 @@ public final class Limits {
     public static final int HISTORY_TAIL = 800;
     /** A step stops waiting for its result to be stored once the upload of one part has failed this often. */
     public static final int UPLOAD_FAILURES = 10;
+
+    /** A task that was running at this many deaths of workers gets a worker of its own. */
+    public static final int DEATHS_BEFORE_ISOLATION = 3;
+    /** A task that was running at this many deaths of workers fails its job. It was alone for the last two. */
+    public static final int DEATHS_PER_TASK = 5;
 
     /** The number of attempts that are kept per task. */
     public static final int ATTEMPTS_REMEMBERED = 16;
@@ -119,8 +125,8 @@ public final class Limits {
 
     /** The maximum number of live jobs of one submitter. */
     public static final int LIVE_JOBS_PER_SUBMITTER = LIVE_JOBS / 2;
-    /** The share of {@link #STATE_BYTES} that one submitter's live jobs may use. */
-    public static final long STATE_BYTES_PER_SUBMITTER = STATE_BYTES / 2;
+    /** One submitter must leave half of the memory quota to the others, or this much if that is less. */
+    public static final long QUOTA_BYTES_LEFT_TO_OTHERS = 256L << 20;
     /** The maximum number of subjects with revoked certificates. They are never dropped. */
     public static final int REVOKED_SUBJECTS = 10_000;
     /** The maximum length of a certificate subject, in characters. */
@@ -130,8 +136,8 @@ public final class Limits {
     public static final long SUMMARY_BYTES_PER_JOB = 4L << 20;
 
     /**
-     * The maximum size of the step summaries of all jobs. They lose detail instead of counting against {@link
-     * #STATE_BYTES}. Otherwise the summaries of finished steps could cause a new job to be refused.
+     * The maximum size of the step summaries of all jobs. They lose detail instead of counting against the memory
+     * quota. Otherwise the summaries of finished steps could cause a new job to be refused.
      */
     public static final long SUMMARY_BYTES = 32L << 20;
 

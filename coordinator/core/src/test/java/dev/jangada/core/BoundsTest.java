@@ -11,7 +11,6 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.StateBytes;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -134,7 +133,6 @@ class BoundsTest {
         assertThat(job.firstStep().splits()).hasSize(2);
         apply("cancel job-1 enough");
         assertThat(job.firstStep().splits()).isEmpty();
-        assertThat(job.stateBytes() - StateBytes.of(job.spec())).isZero();
     }
 
     @Test

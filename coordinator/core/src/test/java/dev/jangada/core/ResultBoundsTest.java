@@ -13,6 +13,7 @@ import dev.jangada.core.report.Failure;
 import dev.jangada.core.report.PartMetadata;
 import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.StateBytes;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,7 @@ class ResultBoundsTest {
     @Test
     void tasksOfAPlanAreBounded() {
         planning("");
+        apply("quota 1024");
         int maps = Limits.TASKS_PER_JOB - 10;
         assertAccepted(splits(0, Collections.nCopies(maps, Blob.EMPTY)));
         assertRefused(plan(withReduces(maps, 11)), "raise --split-size");
@@ -130,15 +132,15 @@ class ResultBoundsTest {
     void bytesOfSplitsAreBoundedWithThoseOfAllJobs() {
         planning("");
         Blob megabyte = Blob.copyOf(new byte[1 << 20]);
-        int max = (int) (Limits.STATE_BYTES >> 20);
+        int max = (int) (Limits.FIRST_QUOTA_BYTES >> 20);
         assertAccepted(splits(0, Collections.nCopies(max - 1, megabyte)));
-        assertRefused(splits(max - 1, List.of(megabyte)), "the plan of job-1 needs 1024 KiB");
+        assertRefused(splits(max - 1, List.of(megabyte)), "the plan of job-1 needs 1025 KiB");
     }
 
     @Test
     void argumentsOfAResumeCountAgainstTheState() {
         planning("");
-        int left = (int) (Limits.STATE_BYTES - coordinator.state().stateBytes());
+        int left = (int) (Limits.FIRST_QUOTA_BYTES - coordinator.state().stateBytes());
         assertAccepted(splits(0, List.of(Blob.copyOf(new byte[left - 100_000]))));
         assertAccepted(plan(withReduces(1, 1)));
         apply("pause job-1");
@@ -152,8 +154,8 @@ class ResultBoundsTest {
     @Test
     void logTailsAreDroppedWhenTheStateIsFull() {
         planning("");
-        int left = (int) (Limits.STATE_BYTES - coordinator.state().stateBytes());
-        assertAccepted(splits(0, List.of(Blob.copyOf(new byte[left]))));
+        int left = (int) (Limits.FIRST_QUOTA_BYTES - coordinator.state().stateBytes());
+        assertAccepted(splits(0, List.of(Blob.copyOf(new byte[left - (int) StateBytes.SPLIT]))));
         Failure failure = new Failure(Failure.Kind.USER_CODE, "no number in line 3", "printed");
         assertAccepted(apply(new Command.FailAttempt(new TaskId(JOB, TaskKind.PLAN, 0).attempt(0), W1, failure)));
         assertThat(coordinator.state().job(JOB).orElseThrow().recentFailures())

@@ -60,6 +60,8 @@ final class TranscriptCommands {
                         rest.stream().skip(2).map(TranscriptCommands::attempt).toList());
             case "resume-job" -> resume(rest);
             case "expire" -> new Command.ExpireJob(new JobId(rest.get(0)));
+            case "evict" -> new Command.EvictJob(new JobId(rest.get(0)));
+            case "quota" -> new Command.SetQuota(Long.parseLong(rest.get(0)) << 20);
             case "summarize" -> new Command.SummarizeJob(new JobId(rest.get(0)));
             case "time" -> new Command.RecordTime(Long.parseLong(rest.get(0)), Long.parseLong(rest.get(1)));
             case "forget" -> new Command.ForgetJob(new JobId(rest.get(0)));

@@ -106,8 +106,8 @@ final class FaultInjector {
                     session.drain();
                 }
             }
-            case PAUSE_JOB, BUG_IN_JOB, LONG_JOB, SET_PRIORITY -> {
-                // The client of the job acts on these.
+            case PAUSE_JOB, BUG_IN_JOB, LONG_JOB, KILLER_TASK, SET_PRIORITY -> {
+                // The client or the attempts of the job act on these.
             }
             case REST_WORKER -> drainAndResume(new WorkerId(touched(fault).id()), length);
             case CUT, ISOLATE, SPLIT_MASTERS, FLAP -> breakNetwork(fault, length);

@@ -56,6 +56,7 @@ final class ShadowState {
     private final EventHandler entries = new EventHandler();
     private final StepChecker steps;
     private final ResumeChecker resumes;
+    private final KillerChecker killers;
     private final CheckpointChecker checkpoints;
     private final ShareChecker shares;
 
@@ -63,8 +64,13 @@ final class ShadowState {
         this.sim = sim;
         this.steps = new StepChecker(sim, this);
         this.resumes = new ResumeChecker(sim, this);
+        this.killers = new KillerChecker(sim);
         this.checkpoints = new CheckpointChecker(sim);
         this.shares = new ShareChecker(sim, this);
+    }
+
+    KillerChecker killers() {
+        return killers;
     }
 
     ResumeChecker resumes() {
@@ -228,6 +234,7 @@ final class ShadowState {
         for (Event event : decision.events()) {
             sim.costs().onEvent(command, event);
             resumes.onEvent(event);
+            killers.onEvent(event);
             steps.onEvent(event);
             shares.onEvent(command, event);
             entries.onEvent(event);
@@ -452,7 +459,9 @@ final class ShadowState {
                 }
                 case LOSS_BUDGET_SPENT -> sim.cover(Coverage.LOSS_BUDGET_SPENT);
                 case RESULTS_LOST -> sim.cover(Coverage.RESULTS_LOST_TOO_OFTEN);
-
+                case KILLED_WORKERS -> {
+                    // KillerChecker checks this, for held jobs too.
+                }
                 case PERMANENT_FAILURE -> sim.cover(Coverage.PERMANENT_FAILURE);
             }
         }

@@ -148,6 +148,13 @@ final class SimAttempt {
             executor.end(this, failure.get());
             return;
         }
+        Optional<SimFault> kill = killerFault();
+        if (kill.isPresent()) {
+            sim.checker().shadow().killers().kills(attempt);
+            sim.costs().damage(executor.worker());
+            executor.worker().crash(kill.get().length(), false);
+            return;
+        }
         if (occurs(RandomFault.CRASH_EXECUTOR)) {
             executor.crash(this);
             return;
@@ -178,6 +185,14 @@ final class SimAttempt {
                         .setPublished(isPublished));
             }
         }
+    }
+
+    private Optional<SimFault> killerFault() {
+        boolean isFirstMap = attempt.getStage() == TaskStage.MAP && isOfInput() && attempt.getIndex() == 0;
+        return sim.schedule().faults().stream()
+                .filter(fault -> isFirstMap && fault.kind() == SimFault.Kind.KILLER_TASK)
+                .filter(fault -> fault.target() == job.plan().number())
+                .findFirst();
     }
 
     private void check() {
@@ -224,6 +239,9 @@ final class SimAttempt {
     }
 
     private Optional<Outcome> failure() {
+        if (assignment.getDescribeOnly()) {
+            return Optional.of(failed(FailureKind.PERMANENT, "it reads its split"));
+        }
         SimJobPlan plan = job.plan();
         boolean isMap = attempt.getStageValue() == TaskStage.MAP_VALUE && isOfInput();
         boolean isLastMap = isMap && attempt.getIndex() == plan.maps() - 1;

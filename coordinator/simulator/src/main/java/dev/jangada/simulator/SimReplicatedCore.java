@@ -1,5 +1,7 @@
 package dev.jangada.simulator;
 
+import dev.jangada.core.Limits;
+import dev.jangada.core.decide.StateQuota;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.replication.AppliedBatch;
@@ -81,6 +83,11 @@ final class SimReplicatedCore implements ReplicatedCore {
      * A dead master's format is unknown. During bootstrap it counts as known, because an older master that joins too
      * late would refuse to start.
      */
+    @Override
+    public List<Long> knownHeaps() {
+        return List.of(Limits.FIRST_QUOTA_BYTES * StateQuota.HEAP_PER_QUOTA);
+    }
+
     @Override
     public FormatUpgrade.SupportedFormats knownFormats() {
         boolean isFounding = read(state -> state.terms().isEmpty());

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Explores every reachable {@link ModelState} depth first, and checks that the job can still end from each one.
+ * Explores every reachable {@link Model} depth first, and checks that the job can still end from each one.
  *
- * <p>States with the same {@link CanonicalForm} are merged. Visited states are stored as 128-bit hashes, so the
+ * <p>States with the same canonical form are merged. Visited states are stored as 128-bit hashes, so the
  * probability of a collision among n states is about n^2 / 2^129.
  */
 final class ModelChecker {
@@ -45,11 +45,11 @@ final class ModelChecker {
     private static final class Visit {
         private final StateKey key;
         private final boolean isOver;
-        private final List<ModelState> next;
+        private final List<? extends Model> next;
         private final List<StateKey> keys;
         private int at;
 
-        private Visit(StateKey key, boolean isOver, List<ModelState> next, List<StateKey> keys) {
+        private Visit(StateKey key, boolean isOver, List<? extends Model> next, List<StateKey> keys) {
             this.key = key;
             this.isOver = isOver;
             this.next = next;
@@ -58,13 +58,13 @@ final class ModelChecker {
     }
 
     /** Explores all states that are reachable from {@code first}. Throws a {@link Violation} if a check fails. */
-    static ModelChecker from(ModelState first) {
+    static ModelChecker from(Model first) {
         ModelChecker search = new ModelChecker();
         search.visitAll(first);
         return search;
     }
 
-    private void visitAll(ModelState first) {
+    private void visitAll(Model first) {
         Deque<Visit> open = new ArrayDeque<>();
         StateKey start = key(first);
         seen.add(start);
@@ -76,7 +76,7 @@ final class ModelChecker {
                 open.pop();
                 continue;
             }
-            ModelState world = visit.next.get(visit.at);
+            Model world = visit.next.get(visit.at);
             StateKey key = visit.keys.get(visit.at++);
             actions++;
             if (seen.add(key)) {
@@ -88,22 +88,22 @@ final class ModelChecker {
         ways = seen.ways(start);
     }
 
-    private StateKey key(ModelState world) {
+    private StateKey key(Model world) {
         ByteBuffer hash = ByteBuffer.wrap(digest.digest(world.canonicalForm()));
         return new StateKey(hash.getLong(), hash.getLong());
     }
 
-    private Visit visit(ModelState world, StateKey key) {
-        if (world.isOver()) {
+    private Visit visit(Model world, StateKey key) {
+        if (world.jobState().isEnded()) {
             ends.merge(world.jobState(), 1, Integer::sum);
         }
-        List<ModelState> next = world.next();
+        List<? extends Model> next = world.next();
         List<StateKey> keys = new ArrayList<>(next.size());
         next.forEach(follower -> keys.add(key(follower)));
         if (seen.size() % TELL_EVERY == 0) {
             System.out.printf("%,d states, %,d actions so far%n", seen.size(), actions);
         }
-        return new Visit(key, world.isOver(), next, keys);
+        return new Visit(key, world.jobState().isEnded(), next, keys);
     }
 
     private void finish(Visit visit) {

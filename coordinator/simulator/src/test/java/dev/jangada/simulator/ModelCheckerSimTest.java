@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +35,15 @@ class ModelCheckerSimTest {
                 "deterministic " + isDeterministic + ", crashes " + CRASHES + ", leader changes " + TERMS + ": " + all);
         assertThat(all.states()).isGreaterThan(1_000);
         assertThat(all.ends()).containsKey(JobState.SUCCEEDED);
+    }
+
+    @Test
+    @Slow
+    void jobWithTwoStepsEndsRightAfterAnyFaultOfAWorker() {
+        ModelChecker all = ModelChecker.from(TwoStepModel.begin(CRASHES));
+        System.out.println("two steps, faults " + CRASHES + ": " + all);
+        assertThat(all.states()).isGreaterThan(1_000);
+        assertThat(all.ends()).containsOnlyKeys(JobState.SUCCEEDED);
     }
 
     /** Validates the state reduction: states with the same canonical form must have successors with the same forms. */

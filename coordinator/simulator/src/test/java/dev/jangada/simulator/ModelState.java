@@ -62,7 +62,7 @@ import java.util.TreeSet;
  *   <li>A new leader begins a term, and workers resend their commits, including acknowledged ones.
  * </ul>
  */
-final class ModelState {
+final class ModelState implements Model {
     private static final JobId JOB = new JobId("job-1");
     private static final CounterSet COUNTERS = new CounterSet(new TreeMap<>(Map.of("records", 1L)));
 
@@ -183,12 +183,13 @@ final class ModelState {
         return image.jobs().get(0).state().isEnded();
     }
 
-    JobState jobState() {
+    @Override
+    public JobState jobState() {
         return image.jobs().get(0).state();
     }
 
-    /** Returns all states that one action can lead to. */
-    List<ModelState> next() {
+    @Override
+    public List<ModelState> next() {
         List<ModelState> next = new ArrayList<>();
         if (!isOver()) {
             ClusterState state = ClusterState.of(image);
@@ -353,8 +354,8 @@ final class ModelState {
         }
     }
 
-    /** Returns bytes that are equal for states with equivalent futures. */
-    byte[] canonicalForm() {
+    @Override
+    public byte[] canonicalForm() {
         return CanonicalForm.of(image, environment);
     }
 

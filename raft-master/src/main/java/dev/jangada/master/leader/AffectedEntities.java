@@ -26,6 +26,7 @@ final class AffectedEntities {
             .ignore(Event.TermBegan.class)
             // This affects only masters.
             .ignore(Event.FormatRaised.class)
+            .ignore(Event.QuotaChanged.class)
             // The incarnation is sent with the descriptions of later jobs.
             .ignore(Event.IncarnationBegan.class)
             .on(Event.JobSubmitted.class, (all, event) -> all.jobs.add(event.job()))

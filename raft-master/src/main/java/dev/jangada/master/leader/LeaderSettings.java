@@ -12,6 +12,7 @@ import java.time.Duration;
  * @param tick the interval at which time-based policies run
  * @param waitingCommands the maximum number of client commands that may be pending
  * @param retention how long finished jobs and departed workers are kept
+ * @param isSchedulingStopped whether the leader assigns no tasks, apart from the cleanup of cancelled and failed jobs
  */
 public record LeaderSettings(
         Duration lease,
@@ -19,7 +20,8 @@ public record LeaderSettings(
         Duration heartbeat,
         Duration tick,
         int waitingCommands,
-        Retention retention) {
+        Retention retention,
+        boolean isSchedulingStopped) {
     /** The defaults, which suit both a cluster and a single machine. */
     public static final LeaderSettings DEFAULT = new LeaderSettings(
             Duration.ofSeconds(5),
@@ -27,7 +29,8 @@ public record LeaderSettings(
             Duration.ofSeconds(1),
             Duration.ofMillis(200),
             10_000,
-            Retention.DEFAULT);
+            Retention.DEFAULT,
+            false);
 
     public LeaderSettings {
         if (heartbeat.multipliedBy(2).compareTo(lease) > 0) {
@@ -39,7 +42,18 @@ public record LeaderSettings(
     /** Returns a copy that keeps finished jobs for {@code time}. */
     public LeaderSettings keepingJobsFor(Duration time) {
         return new LeaderSettings(
-                lease, detachedGrace, heartbeat, tick, waitingCommands, retention.keepingJobsFor(time.toMillis()));
+                lease,
+                detachedGrace,
+                heartbeat,
+                tick,
+                waitingCommands,
+                retention.keepingJobsFor(time.toMillis()),
+                isSchedulingStopped);
+    }
+
+    /** Returns a copy that stops scheduling, or does not. */
+    public LeaderSettings withSchedulingStopped(boolean isStopped) {
+        return new LeaderSettings(lease, detachedGrace, heartbeat, tick, waitingCommands, retention, isStopped);
     }
 
     /** Returns a copy in which workers have {@code factor} times as long to answer. Heartbeats stay as frequent. */
@@ -50,7 +64,8 @@ public record LeaderSettings(
                 heartbeat,
                 tick,
                 waitingCommands,
-                retention);
+                retention,
+                isSchedulingStopped);
     }
 
     /** Returns the factor by which these timeouts exceed the defaults. It is at least 1. */

@@ -9,6 +9,7 @@ import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.policy.FormatUpgrade;
+import dev.jangada.core.policy.QuotaSizing;
 import dev.jangada.core.policy.Timekeeper;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.MalformedMessageException;
@@ -90,7 +91,11 @@ public final class LeaderTerm {
         this.context = context;
         this.meters = meters;
         this.clock = context.clock();
-        this.soft = new SoftState(clock.getAsLong(), context.logClock(), core.clocks());
+        this.soft = new SoftState(
+                clock.getAsLong(),
+                context.logClock(),
+                core.clocks(),
+                context.settings().isSchedulingStopped());
         this.timekeeper = new Timekeeper(context.logClock().getAsLong());
         this.proposals = new CommandBatcher(term, core, pendingCommands, inbox);
         this.sessions =
@@ -159,12 +164,14 @@ public final class LeaderTerm {
     }
 
     /**
-     * Returns the cluster-wide commands that are due: raising the log format, and starting an incarnation.
+     * Returns the cluster-wide commands that are due: raising the log format, sizing the memory quota, and starting an
+     * incarnation.
      */
     private List<Command> maintenanceCommands(ClusterState state) {
         List<Command> due = new ArrayList<>();
         Optional<Command.RaiseFormat> raise = FormatUpgrade.due(state, core.knownFormats());
         raise.ifPresent(due::add);
+        QuotaSizing.due(state, core.knownHeaps()).ifPresent(due::add);
         if (!state.incarnation().isCurrentIn(term)) {
             due.add(new Command.BeginIncarnation(context.incarnation()));
         }
@@ -411,6 +418,8 @@ public final class LeaderTerm {
         if (fact instanceof Event.FormatRaised raised) {
             LOG.info("term={} all masters support log format {}; it is now in use", term, raised.format());
 
+        } else if (fact instanceof Event.QuotaChanged quota) {
+            LOG.info("term={} jobs may use {} MiB of each master's heap", term, quota.bytes() >> 20);
         } else if (fact instanceof Event.UploadFailed failed) {
             LOG.warn("attempt={} term={} could not store its output: {}", failed.output(), term, failed.error());
         } else if (fact instanceof Event.WorkerSuspected suspected) {

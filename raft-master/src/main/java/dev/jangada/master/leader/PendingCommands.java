@@ -161,6 +161,8 @@ final class PendingCommands {
                 || command instanceof Command.DrainWorker
                 || command instanceof Command.TimeOutAttempt
                 || command instanceof Command.ExpireJob
+                || command instanceof Command.EvictJob
+                || command instanceof Command.SetQuota
                 || command instanceof Command.RaiseFormat
                 || command instanceof Command.BeginIncarnation
                 || command instanceof Command.SummarizeJob

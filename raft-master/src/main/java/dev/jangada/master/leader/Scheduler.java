@@ -9,6 +9,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.decide.StateQuota;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
@@ -168,6 +169,7 @@ final class Scheduler implements WorkerReports.Listener {
         boolean couldCompute = !isLate && !state.suspected().isEmpty() && hasRunningWorker(state);
         wanted.addAll(outputWait.expired(state, couldCompute ? passedMillis : 0));
         wanted.addAll(Timeouts.expiredJobs(state, logClock.getAsLong()));
+        StateQuota.jobToEvict(state).ifPresent(job -> wanted.add(new Command.EvictJob(job.id())));
         if (ticks % TICKS_PER_ATTEMPT_CHECK == 0) {
             checkAttempts(state, nowMillis, wanted);
         }
@@ -233,7 +235,9 @@ final class Scheduler implements WorkerReports.Listener {
                         && pendingCommands.isEnding(release.attempt())))
                 .limit(MAX_ASSIGNMENTS_PER_ROUND)
                 .forEach(wanted::add);
-        wanted.addAll(speculate(state));
+        if (!soft.isSchedulingStopped()) {
+            wanted.addAll(speculate(state));
+        }
     }
 
     private void updateExclusion(ClusterState state) {
@@ -311,20 +315,23 @@ final class Scheduler implements WorkerReports.Listener {
                 open.add(new Placement.FreeCapacity(worker.ref(), free));
             }
         }
-        return open.isEmpty()
-                ? List.of()
-                : List.copyOf(Placement.assign(
-                        state,
-                        open,
-                        withheld(state),
-                        MAX_ASSIGNMENTS_PER_ROUND,
-                        logClock.getAsLong(),
-                        exclusion,
-                        shares(state)));
+        if (open.isEmpty()) {
+            return List.of();
+        }
+        Set<TaskId> withheld = withheld(state);
+        int limit = MAX_ASSIGNMENTS_PER_ROUND;
+        long now = logClock.getAsLong();
+        return List.copyOf(
+                soft.isSchedulingStopped()
+                        ? Placement.assignCleanups(state, open, withheld, limit, now, exclusion, shares(state))
+                        : Placement.assign(state, open, withheld, limit, now, exclusion, shares(state)));
     }
 
     /** Returns assignments that stop other attempts. Call it once per tick, when no free capacity is left to use. */
     List<Command> preempt(ClusterState state) {
+        if (soft.isSchedulingStopped()) {
+            return List.of();
+        }
         List<WorkerRef> workers = sessions.registered().stream()
                 .map(session -> session.ref().orElseThrow())
                 .toList();

@@ -30,11 +30,12 @@ import java.util.function.Predicate;
  */
 public final class SoftState {
     private static final int METRICS_BYTES = 2_048;
-    private static final SoftState NONE = new SoftState(0, () -> 0, new NodeClocks("", () -> 0, () -> 0));
+    private static final SoftState NONE = new SoftState(0, () -> 0, new NodeClocks("", () -> 0, () -> 0), false);
 
     private final long readyAtMillis;
     private final LongSupplier logClock;
     private final NodeClocks clocks;
+    private final boolean isSchedulingStopped;
     private final BlockingQueue<Refused> refusals = new LinkedBlockingQueue<>(1_000);
     private final Map<WorkerId, Contact> contacts = new ConcurrentHashMap<>();
     private final Map<WorkerId, WorkerMetrics> metrics = new ConcurrentHashMap<>();
@@ -53,7 +54,8 @@ public final class SoftState {
      */
     public record Contact(boolean isAttached, long heardMillis) {}
 
-    SoftState(long readyAtMillis, LongSupplier logClock, NodeClocks clocks) {
+    SoftState(long readyAtMillis, LongSupplier logClock, NodeClocks clocks, boolean isSchedulingStopped) {
+        this.isSchedulingStopped = isSchedulingStopped;
         this.logClock = logClock;
         this.clocks = clocks;
         this.readyAtMillis = readyAtMillis;
@@ -62,6 +64,11 @@ public final class SoftState {
     /** Returns the empty soft state that a follower uses. */
     public static SoftState none() {
         return NONE;
+    }
+
+    /** Returns whether this leader was started with scheduling stopped. */
+    public boolean isSchedulingStopped() {
+        return isSchedulingStopped;
     }
 
     /** Returns the current log time. On a follower, it is the time of {@code state}. */

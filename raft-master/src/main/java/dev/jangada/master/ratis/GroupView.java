@@ -23,7 +23,7 @@ final class GroupView {
     private final LeadershipTracker tracker;
     private final LeaderContactTracker leaderContact;
     private final AppliedCore core;
-    private final MasterFormats formats;
+    private final MasterCapabilities capabilities;
     private final CatchUp catchUp = new CatchUp();
 
     GroupView(
@@ -32,13 +32,13 @@ final class GroupView {
             LeadershipTracker tracker,
             LeaderContactTracker leaderContact,
             AppliedCore core,
-            MasterFormats formats) {
+            MasterCapabilities capabilities) {
         this.self = self;
         this.division = division;
         this.tracker = tracker;
         this.leaderContact = leaderContact;
         this.core = core;
-        this.formats = formats;
+        this.capabilities = capabilities;
     }
 
     Leadership leadership(boolean isOpen) {
@@ -97,6 +97,10 @@ final class GroupView {
     }
 
     FormatUpgrade.SupportedFormats formats() {
-        return formats.of(division.getRaftConf(), division.getId(), System.nanoTime());
+        return capabilities.of(division.getRaftConf(), division.getId(), System.nanoTime());
+    }
+
+    List<Long> heaps() {
+        return capabilities.heaps(division.getRaftConf(), division.getId());
     }
 }

@@ -29,7 +29,7 @@ public final class PeerIdentityCheck {
     private final DataDirectory directory;
     private final RaftServer.Division division;
     private final MasterAddress address;
-    private final MasterFormats formats;
+    private final MasterCapabilities capabilities;
     private final FatalErrorHandler fatal;
     private final ScheduledExecutorService thread;
     private volatile boolean ended;
@@ -38,12 +38,12 @@ public final class PeerIdentityCheck {
             DataDirectory directory,
             RaftServer.Division division,
             MasterAddress address,
-            MasterFormats formats,
+            MasterCapabilities capabilities,
             FatalErrorHandler fatal) {
         this.directory = directory;
         this.division = division;
         this.address = address;
-        this.formats = formats;
+        this.capabilities = capabilities;
         this.fatal = fatal;
         this.thread = DaemonThreads.scheduler(address.id() + "-encounters");
     }
@@ -79,7 +79,7 @@ public final class PeerIdentityCheck {
     }
 
     private void check(PeerHandshake other) {
-        formats.note(other, System.nanoTime());
+        capabilities.note(other, System.nanoTime());
         StaleDiskCheck.whileRunning(self(), other).ifPresent(this::end);
         // A master that is still starting is not recorded, because it has not written its boot count yet:
         //  1. m2 announces boot count 8, and crashes before it writes that count.
@@ -124,7 +124,7 @@ public final class PeerIdentityCheck {
         long held = Math.min(
                 division.getRaftLog().getLastCommittedIndex(),
                 division.getRaftLog().getFlushIndex());
-        return directory.handshake(address.apiAddress(), held, true, formats.self());
+        return directory.handshake(address.apiAddress(), held, true, capabilities.self());
     }
 
     void stop() {

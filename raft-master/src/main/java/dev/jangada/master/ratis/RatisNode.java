@@ -183,10 +183,10 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                     timeout,
                     new ReplicaWatchdog.Removal(machine::isDismissed, directory),
                     configuration);
-            MasterFormats formats =
-                    new MasterFormats(configuration.knownFormat(), () -> core.read(ClusterState::format));
-            this.view = new GroupView(self, division, tracker, leaderContact, core, formats);
-            this.identityCheck = new PeerIdentityCheck(directory, division, self, formats, configuration.fatal());
+            MasterCapabilities capabilities =
+                    new MasterCapabilities(configuration.knownFormat(), () -> core.read(ClusterState::format));
+            this.view = new GroupView(self, division, tracker, leaderContact, core, capabilities);
+            this.identityCheck = new PeerIdentityCheck(directory, division, self, capabilities, configuration.fatal());
             watchdog.start(this::advanceClock);
         } catch (IOException | RuntimeException | Error e) {
             stopHalfStarted(started);
@@ -426,6 +426,11 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     @Override
     public Leadership leadership() {
         return view.leadership(!closed.get());
+    }
+
+    @Override
+    public List<Long> knownHeaps() {
+        return view.heaps();
     }
 
     @Override

@@ -1,44 +1,35 @@
 package dev.jangada.master.replication;
 
 import dev.jangada.core.Limits;
+import dev.jangada.core.decide.StateQuota;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Checks that a master's heap can hold the largest replicated state that the cluster allows. Without the limit and this
- * check:
- *
- * <ol>
- *   <li>A client submits hundreds of large jobs, each within the limits for one job.
- *   <li>Every master applies them and runs out of memory.
- *   <li>Every master restarts, reads the same state, and runs out of memory again.
- * </ol>
- *
- * <p>The limit is a constant, because all masters must refuse the same jobs. A share of the smallest heap would have to
- * be agreed on, and would shrink when a smaller master joins.
- */
+/** Checks that a master's heap can hold the smallest {@linkplain StateQuota memory quota}. */
 public final class HeapCheck {
     private static final Logger LOG = LoggerFactory.getLogger(HeapCheck.class);
     private static final int SHIFT_TO_MIB = 20;
 
-    /**
-     * Room for the state, the log entries that carry it, and a snapshot being written. A JVM reports slightly less than
-     * -Xmx.
-     */
-    static final long MIN_HEAP_BYTES = 3 * Limits.STATE_BYTES;
+    static final long MIN_HEAP_BYTES = StateQuota.HEAP_PER_QUOTA * Limits.MIN_QUOTA_BYTES;
 
-    private static final long HEAP_MIB_ADVISED = (4 * Limits.STATE_BYTES) >> SHIFT_TO_MIB;
+    /** A JVM reports slightly less than -Xmx. */
+    private static final long HEAP_MIB_ADVISED = 256;
 
     private HeapCheck() {}
+
+    /** Returns the maximum heap size of this process. */
+    public static long heapBytes() {
+        return Runtime.getRuntime().maxMemory();
+    }
 
     /** Returns an error message if a heap of {@code bytes} is too small, and otherwise empty. */
     public static Optional<String> problem(long bytes) {
         return bytes >= MIN_HEAP_BYTES
                 ? Optional.empty()
                 : Optional.of("this master has a heap of " + (bytes >> SHIFT_TO_MIB)
-                        + " MiB, and jobs may need more than that: " + remedy());
+                        + " MiB, and jobs may need more than that: " + remedy(HEAP_MIB_ADVISED));
     }
 
     /**
@@ -53,8 +44,13 @@ public final class HeapCheck {
         });
     }
 
+    /** Returns what to do about a heap that has run out. */
     static String remedy() {
-        return "start it with JANGADA_JAVA_OPTS=-Xmx" + HEAP_MIB_ADVISED + "m or more; its data is intact";
+        return remedy(Math.max(HEAP_MIB_ADVISED, 2 * (heapBytes() >> SHIFT_TO_MIB)));
+    }
+
+    private static String remedy(long mebibytes) {
+        return "start it with JANGADA_JAVA_OPTS=-Xmx" + mebibytes + "m or more; its data is intact";
     }
 
     static boolean isExhausted(@Nullable Throwable thrown) {

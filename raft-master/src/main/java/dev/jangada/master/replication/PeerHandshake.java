@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param index a committed log index that it has on disk; before it has started, the index of its last entry
  * @param runs whether it participates in the group; false while it is starting
  * @param formats the log formats that it supports and uses
+ * @param heapBytes its maximum heap size
  * @param known its records of the other masters
  */
 public record PeerHandshake(
@@ -31,6 +32,7 @@ public record PeerHandshake(
         long index,
         boolean runs,
         Formats formats,
+        long heapBytes,
         List<KnownPeer> known) {
     public PeerHandshake {
         known = List.copyOf(known);

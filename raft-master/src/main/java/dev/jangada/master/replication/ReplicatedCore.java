@@ -1,6 +1,7 @@
 package dev.jangada.master.replication;
 
 import dev.jangada.core.policy.FormatUpgrade;
+import dev.jangada.core.policy.QuotaSizing;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.protocol.v1.LoggedCommand;
 import java.util.List;
@@ -47,6 +48,9 @@ public interface ReplicatedCore {
 
     /** Returns the newest log format that each member supports, as last reported to this master. */
     FormatUpgrade.SupportedFormats knownFormats();
+
+    /** Returns the maximum heap size of each member in bytes, or {@link QuotaSizing#UNKNOWN}. */
+    List<Long> knownHeaps();
 
     /** Returns the wall clocks of the nodes, as this master knows them. */
     NodeClocks clocks();

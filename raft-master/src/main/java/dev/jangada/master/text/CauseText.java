@@ -87,6 +87,7 @@ public final class CauseText {
                     StopReason.DeadlinePassed.class,
                     (text, reason) -> "it took longer than its deadline of " + reason.deadlineMillis() + " ms")
             .on(StopReason.TaskFailed.class, CauseText::taskFailed)
+            .on(StopReason.OverQuota.class, (text, reason) -> overQuota(reason))
             .exhaustive();
 
     private static final TypeSwitch.Expression<CauseText, ExclusionReason, String> EXCLUSIONS =
@@ -267,6 +268,7 @@ public final class CauseText {
             case NEAR_DATA -> "it has or caches the input";
             case WHERE_PLANNED -> "the job was planned there";
             case LAST_RESORT -> "no better worker has a free slot";
+            case ISOLATED -> "it may kill workers, and this one was empty";
         };
     }
 
@@ -303,8 +305,18 @@ public final class CauseText {
             case FAILURE_BUDGET_SPENT -> "task failed " + task.count() + " times, last as " + who;
             case LOSS_BUDGET_SPENT -> "task was lost or given back " + task.count() + " times, last as " + who;
             case RESULTS_LOST -> "results of its steps were lost " + task.count() + " times, last that of " + who;
+            case KILLED_WORKERS ->
+                "task " + task.attempt().task() + " kills its workers, probably by exhausting their memory. It was"
+                        + " running at " + task.count() + " deaths, and alone at the last "
+                        + (task.count() - Limits.DEATHS_BEFORE_ISOLATION);
         };
         return what + ": " + of(task.cause());
+    }
+
+    private static String overQuota(StopReason.OverQuota reason) {
+        return "the retries and counters of its tasks have grown it to " + (reason.jobBytes() >> 20)
+                + " MiB of master memory, and all jobs together may use " + (reason.quotaBytes() >> 20)
+                + " MiB: use fewer tasks or counters, or give the masters a larger heap";
     }
 
     private static String withoutPeriod(String error) {

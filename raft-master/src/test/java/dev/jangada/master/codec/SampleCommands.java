@@ -124,6 +124,8 @@ public final class SampleCommands {
                 new Command.CancelJob(JOB, "ana", "it hangs", true),
                 new Command.TimeOutAttempt(MAP_ATTEMPT, REF, 600_001, "about to wait"),
                 new Command.ExpireJob(JOB),
+                new Command.EvictJob(JOB),
+                new Command.SetQuota(100L << 20),
                 new Command.SetPriority(JOB, Priority.HIGH),
                 new Command.PauseJob(JOB),
                 new Command.ResumeJob(

@@ -133,6 +133,7 @@ class StoredBytesFuzzTest {
                                 100,
                                 true,
                                 new PeerHandshake.Formats(LogFormat.latest(), LogFormat.FIRST),
+                                1L << 30,
                                 List.of(known)))
                         .toByteArray());
     }

@@ -41,7 +41,7 @@ public final class SampleCluster {
     public static final WorkerRef W2 = new WorkerRef(new WorkerId("w2"), 1);
 
     private final Coordinator coordinator = new Coordinator(new ClusterState());
-    private final SoftState soft = new SoftState(0, () -> 0, new NodeClocks("m1", () -> 0, () -> 0));
+    private final SoftState soft = new SoftState(0, () -> 0, new NodeClocks("m1", () -> 0, () -> 0), false);
     private long term;
     private long index;
     private long now = 1_000;

@@ -2,14 +2,13 @@ package dev.jangada.master.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.Limits;
 import org.junit.jupiter.api.Test;
 
 class HeapCheckTest {
     @Test
     void heapBelowTheStateQuotaIsRefused() {
-        assertThat(HeapCheck.problem(3 * Limits.STATE_BYTES)).isEmpty();
-        assertThat(HeapCheck.problem(3 * Limits.STATE_BYTES - 1).orElseThrow())
+        assertThat(HeapCheck.problem(HeapCheck.MIN_HEAP_BYTES)).isEmpty();
+        assertThat(HeapCheck.problem(HeapCheck.MIN_HEAP_BYTES - 1).orElseThrow())
                 .contains("191 MiB")
                 .contains("JANGADA_JAVA_OPTS=-Xmx256m");
     }

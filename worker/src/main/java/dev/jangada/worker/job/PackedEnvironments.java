@@ -80,13 +80,16 @@ public final class PackedEnvironments {
     /** Returns the directory for a job's environment, if it has one. It need not exist. */
     public static Optional<Path> directory(Path worker, JobRequest job) {
         WorkerOptions options = JobRequests.workerOptions(job);
+        if (options.getEnvironment().isEmpty()) {
+            return Optional.empty();
+        }
         String key = job.getSubmitter() + "\0" + options.getEnvironment() + "\0" + options.getEnvironmentVersion();
         // In a sandbox, an executor takes sandboxes/ID/job.writable for the worker's directory.
         Path root =
                 SandboxDirectory.contains(worker) ? worker.resolve("../../..").normalize() : worker;
         String hash =
                 UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).toString();
-        return options.getEnvironment().isEmpty() ? Optional.empty() : Optional.of(root.resolve(ROOT + hash));
+        return Optional.of(root.resolve(ROOT + hash));
     }
 
     /** Returns the root of a job's environment, if it has been unpacked. */

@@ -148,7 +148,9 @@ public final class AttemptRunner {
         try {
             listener.started(attempt);
             control.check();
-            outcome = Outcomes.committed(attempt, retries.addTo(work(preparation)));
+            outcome = preparation == null && assignment.getDescribeOnly()
+                    ? Outcomes.failed(attempt, FailureKind.PERMANENT, TaskInput.describe(job, assignment), "")
+                    : Outcomes.committed(attempt, retries.addTo(work(preparation)));
             // Hadoop's file system creates missing directories, so it would write a part below an empty mount point.
             outcome = withoutStaging().orElse(outcome);
         } catch (TaskException | IOException | InterruptedException | RuntimeException | Error e) {

@@ -114,6 +114,7 @@ public final class ClusterDiagnosis {
         problems.addAll(WorkerProblems.all(state, soft, masters, nowMillis));
         problems.addAll(ConnectivityProblems.all(state, soft, masters));
         problems.addAll(SecurityProblems.problems(state, soft, masters));
+        problems.addAll(ContainmentProblems.all(state, soft));
         problems.addAll(clockProblems(soft.clockErrors(masters)));
         List<Job> recent = state.jobs().stream()
                 .filter(job -> !job.isEnded() || nowMillis - job.endedMillis() < RECENT_MILLIS)

@@ -25,6 +25,7 @@ public final class JobDiagnosis {
     public static Problem of(Job job, ClusterState state, SoftState soft, WaitReasons waiting) {
         return failure(job)
                 .or(() -> ConnectivityProblems.stalled(job, soft))
+                .or(() -> ContainmentProblems.suspect(job))
                 .or(() -> waiting.problem(job))
                 .or(() -> paused(job))
                 .or(() -> Skew.problem(job, state, soft))

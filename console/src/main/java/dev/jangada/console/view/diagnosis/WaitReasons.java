@@ -103,7 +103,7 @@ public final class WaitReasons {
 
     /** Returns a problem if the job has had no slot for longer than the threshold. */
     Optional<Problem> problem(Job job) {
-        if (holders.containsKey(job) || ready(job) == 0) {
+        if (holders.containsKey(job) || ready(job) == 0 || soft.isSchedulingStopped()) {
             return Optional.empty();
         }
         Step step = job.currentStep();
@@ -209,6 +209,9 @@ public final class WaitReasons {
     }
 
     private String reason() {
+        if (soft.isSchedulingStopped()) {
+            return "the leader was started with --stop-scheduling";
+        }
         int attached = 0;
         int draining = 0;
         int slots = 0;

@@ -12,11 +12,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Classifies the worker losses of the last 15 minutes. A loss counts against a worker only if that worker was lost
- * alone: neither together with another worker nor just after a leader change.
+ * alone: neither together with another worker nor just after a leader change. A loss that a task has caused counts
+ * against nobody.
  */
 public final class WorkerLosses {
     /** The number of losses at which a worker is reported. */
@@ -34,8 +36,10 @@ public final class WorkerLosses {
 
     WorkerLosses(ClusterState state, long nowMillis) {
         Journal journal = state.journal();
+        Set<Long> kills = ContainmentProblems.timesOfKills(state);
         List<Journal.Entry> losses = journal.entries(EventKind.WORKER_LOST).descendingMap().values().stream()
                 .takeWhile(entry -> nowMillis - entry.timeMillis() <= RECENT_MILLIS)
+                .filter(entry -> !kills.contains(entry.timeMillis()))
                 .toList();
         for (int i = 0; i < losses.size(); i++) {
             Journal.Entry loss = losses.get(i);

@@ -4,10 +4,17 @@ import static dev.jangada.master.leader.SampleCluster.W1;
 import static dev.jangada.master.leader.SampleCluster.W2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.core.Limits;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.report.Failure;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
 import dev.jangada.master.leader.SampleCluster;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerLink;
@@ -125,6 +132,43 @@ class ClusterDiagnosisTest {
 
         cluster.pass(16 * 60_000);
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void taskThatKillsItsWorkerIsBlamedInPlaceOfTheWorker() {
+        Job job = cluster.job("ana", Map.of(), 1);
+        for (int death = 1; death <= Limits.DEATHS_PER_TASK; death++) {
+            cluster.pass(1_000);
+            assignFirstReduce(job);
+            cluster.register(W1.worker());
+            if (death == Limits.DEATHS_BEFORE_ISOLATION) {
+                assertThat(problems()).contains("NOTICE TASK_SUSPECTED job/" + job);
+            }
+        }
+        Attempt last = assignFirstReduce(job);
+        Failure description = new Failure(Failure.Kind.PERMANENT, "it reads partition 0 of the shuffle", "");
+        cluster.apply(new Command.FailAttempt(last.id(), last.worker(), description));
+
+        assertThat(problems()).containsExactly("NOTICE JOB_FAILED job/" + job);
+        assertThat(status().getProblems(0).getMessage())
+                .contains("task " + job + "/reduce/0 kills its workers", "it reads partition 0");
+    }
+
+    private Attempt assignFirstReduce(Job job) {
+        TaskId task = new TaskId(job.id(), TaskKind.REDUCE, 0);
+        WorkerRef worker = cluster.state().worker(W1.worker()).orElseThrow().ref();
+        cluster.apply(new Command.AssignAttempt(task, worker, AssignmentReason.MAX_FREE_SLOTS));
+        return job.task(task).orElseThrow().liveAttempts().get(0);
+    }
+
+    @Test
+    void memoryQuotaIsReportedBeforeItIsUsedUp() {
+        cluster.job("ana", Map.of(), 60_000);
+        assertThat(problems()).isEmpty();
+
+        cluster.job("bob", Map.of(), 50_000);
+        assertThat(problems()).containsExactly("DEGRADED MASTER_MEMORY master");
+        assertThat(status().getSummary().getMessage()).startsWith("Jobs use 54 of the 64 MiB");
     }
 
     private static void link(MasterInfo.Builder from, String to, Reachability result, long heldMillis) {

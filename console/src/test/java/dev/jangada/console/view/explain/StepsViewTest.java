@@ -180,8 +180,9 @@ class StepsViewTest {
                 spot.worker(), "a", new WorkerProfile("h:1", "h", "/d", 2, "0", true, Resources.NONE), 0, List.of()));
         plan(SECOND, true);
         run(map(SECOND), spot, new AttemptResult.Mapped(words(5), 10, Optional.empty(), ShuffleSize.NONE, 0));
+        // The step is long, so its input on w2 is due as well.
         assertThat(explained().getFindingsList())
-                .anyMatch(finding -> finding.startsWith("1 finished output must still be uploaded by spot."));
+                .anyMatch(finding -> finding.startsWith("2 finished outputs must still be uploaded by spot, w2."));
 
         run(reduce(SECOND), spot, new AttemptResult.Intermediate(words(4), 10, 1, ShuffleSize.NONE));
         after(new Command.FenceWorker(spot, WorkerLoss.silentFor(5_000)));
@@ -282,7 +283,7 @@ class StepsViewTest {
                 .anySatisfy(finding -> assertThat(finding)
                         .startsWith("The job restarted from its inputs at ")
                         .contains("silent for 5000 ms")
-                        .contains("1 finished step had to run again. That discarded 99 finished tasks and"));
+                        .contains("1 finished step had to run again. That discarded 2 finished tasks and"));
     }
 
     @Test

@@ -46,7 +46,9 @@ public sealed interface AssignmentReason {
         /** The job was planned there, so its cleanup must run there. */
         WHERE_PLANNED,
         /** No better worker had a free slot. */
-        LAST_RESORT
+        LAST_RESORT,
+        /** The task is suspected of killing workers, and the worker was empty. */
+        ISOLATED
     }
 
     /** What marked an attempt as a straggler. */

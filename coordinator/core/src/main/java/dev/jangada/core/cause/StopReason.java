@@ -18,10 +18,17 @@ public sealed interface StopReason {
     record DeadlinePassed(long deadlineMillis) implements StopReason {}
 
     /**
+     * The job grew far beyond what its plans had reserved, and the masters could hold no more.
+     *
+     * @param jobBytes the estimated size of the job in a master
+     */
+    record OverQuota(long jobBytes, long quotaBytes) implements StopReason {}
+
+    /**
      * A task cannot be tried again.
      *
      * @param attempt its last attempt, which ran on {@code worker}
-     * @param count the number of failures, losses or rollbacks, as {@code limit} says
+     * @param count the number of failures, losses, rollbacks or deaths, as {@code limit} says
      * @param cause what happened to the last attempt or to its result
      */
     record TaskFailed(Limit limit, AttemptId attempt, WorkerRef worker, int count, Cause cause) implements StopReason {}
@@ -35,6 +42,8 @@ public sealed interface StopReason {
         /** Its attempts or outputs were lost or released too often. */
         LOSS_BUDGET_SPENT,
         /** The job rolled back too often, because results of its steps were lost. */
-        RESULTS_LOST
+        RESULTS_LOST,
+        /** Workers kept dying while they ran the task. The cause describes its input. */
+        KILLED_WORKERS
     }
 }

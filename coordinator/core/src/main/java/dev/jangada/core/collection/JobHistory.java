@@ -2,6 +2,7 @@ package dev.jangada.core.collection;
 
 import dev.jangada.core.Limits;
 import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.event.JobHistoryEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,9 +12,18 @@ import java.util.List;
  * job.
  */
 public final class JobHistory {
+    /** The approximate heap size of an entry that names a state, a step or a task. */
+    private static final long ENTRY_BYTES = 192;
+
+    /** What an entry adds if it names an attempt, a worker and a cause. */
+    private static final long DETAIL_BYTES = 320;
+
+    private static final long MAP_INDEX_BYTES = 20;
+
     private final ArrayList<HistoryEntry> head = new ArrayList<>();
     private final ArrayDeque<HistoryEntry> tail = new ArrayDeque<>();
     private long dropped;
+    private long stateBytes;
 
     public static JobHistory of(List<HistoryEntry> entries, long dropped) {
         JobHistory history = new JobHistory();
@@ -23,12 +33,13 @@ public final class JobHistory {
     }
 
     public void add(HistoryEntry entry) {
+        stateBytes += bytesOf(entry.event());
         if (head.size() < Limits.HISTORY_HEAD) {
             head.add(entry);
             return;
         }
         if (tail.size() == Limits.HISTORY_TAIL) {
-            tail.removeFirst();
+            stateBytes -= bytesOf(tail.removeFirst().event());
             dropped++;
         }
         tail.addLast(entry);
@@ -52,5 +63,29 @@ public final class JobHistory {
 
     public long dropped() {
         return dropped;
+    }
+
+    /** Returns the estimated heap size. */
+    public long stateBytes() {
+        return stateBytes;
+    }
+
+    /** A character takes up to two bytes. */
+    private static long bytesOf(JobHistoryEvent event) {
+        long detailed = ENTRY_BYTES + DETAIL_BYTES;
+        if (event instanceof JobHistoryEvent.AttemptEnded ended) {
+            return detailed + 2L * ended.cause().error().length();
+        } else if (event instanceof JobHistoryEvent.OutputsLost lost) {
+            return detailed
+                    + 2L * lost.cause().error().length()
+                    + MAP_INDEX_BYTES * lost.maps().size();
+        } else if (event instanceof JobHistoryEvent.ReduceOutputLost lost) {
+            return detailed + 2L * lost.cause().error().length();
+        } else if (event instanceof JobHistoryEvent.UploadFailed failed) {
+            return detailed + 2L * failed.error().length();
+        } else if (event instanceof JobHistoryEvent.RecordSkipped skipped) {
+            return detailed + 2L * skipped.where().length();
+        }
+        return event instanceof JobHistoryEvent.SpeculationStarted ? detailed : ENTRY_BYTES;
     }
 }

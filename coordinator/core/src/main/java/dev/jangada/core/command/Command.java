@@ -190,6 +190,9 @@ public sealed interface Command {
     /** Fails a job that has exceeded its deadline or its hold time. Sent by the leader. */
     record ExpireJob(JobId job) implements Command {}
 
+    /** Fails a job that has outgrown the memory quota. Sent by the leader. */
+    record EvictJob(JobId job) implements Command {}
+
     /**
      * Returns an unfinished attempt so that its task can run elsewhere. A worker sends it when it was told to stop the
      * attempt or is draining. The leader sends it for attempts that are queued on an unavailable worker.
@@ -246,6 +249,9 @@ public sealed interface Command {
      * cannot be undone.
      */
     record RaiseFormat(int format) implements Command {}
+
+    /** Sets the memory quota. The leader derives it from the smallest heap of the masters. */
+    record SetQuota(long bytes) implements Command {}
 
     /**
      * Names the current incarnation of the cluster. The first leader sends it after the cluster is bootstrapped or

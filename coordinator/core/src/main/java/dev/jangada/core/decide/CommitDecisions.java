@@ -24,6 +24,7 @@ import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.StateBytes;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import java.util.Collection;
@@ -158,6 +159,7 @@ final class CommitDecisions {
     private static Optional<Reply> checkPlan(CommandContext context, Step step, AttemptResult.Planned planned) {
         Optional<Reply> unfit = StepDecisions.checkPlan(step, planned);
         long from = planned.next().map(next -> next.from().size()).orElse(0);
+        long tasks = (long) planned.plan().maps() + planned.plan().reduces();
         return unfit.isPresent()
                 ? unfit
                 : StateQuota.checkBytes(
@@ -166,8 +168,9 @@ final class CommitDecisions {
                         "the plan of " + step,
                         planned.plan().shared().size()
                                 + planned.plan().outline().bytes()
-                                + from,
-                        "lower --reduce-tasks");
+                                + from
+                                + tasks * StateBytes.RESERVED_PER_TASK,
+                        "use fewer tasks, with a larger --split-size or fewer --reduce-tasks");
     }
 
     private static void commitWinner(
@@ -299,7 +302,7 @@ final class CommitDecisions {
         List<Blob> added = command.splits().subList(overlap, command.splits().size());
         long bytes = 0;
         for (Blob split : added) {
-            bytes += split.size();
+            bytes += StateBytes.SPLIT + split.size();
         }
         if (known.size() + (long) added.size() > Limits.TASKS_PER_JOB) {
             return CommandContext.refused(

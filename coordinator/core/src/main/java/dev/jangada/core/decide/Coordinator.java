@@ -37,6 +37,8 @@ public final class Coordinator {
             .on(Command.SummarizeJob.class, JobDecisions::summarize)
             .on(Command.ForgetJob.class, JobDecisions::forget)
             .on(Command.ExpireJob.class, JobDecisions::expire)
+            .on(Command.SetQuota.class, StateQuota::set)
+            .on(Command.EvictJob.class, StateQuota::evict)
             .on(Command.SetPriority.class, PreemptionDecisions::setPriority)
             .on(Command.GiveUpOutputs.class, RecoveryDecisions::giveUp)
             .on(Command.ResumeJob.class, ResumeDecisions::resume)

@@ -48,10 +48,11 @@ final class LossDecisions {
      */
     static void fence(CommandContext context, Worker worker, WorkerLoss reason) {
         WorkerRef ref = worker.ref();
+        boolean isDeath = WorkerDeaths.isUnannounced(worker, reason);
         context.emit(new Event.WorkerFenced(ref, reason, worker.isSuspected()));
         Cause cause = new Cause.WorkerLost(ref, Cause.Handling.FENCED, reason);
         RecoveryDecisions.releaseUndoneOn(context, ref);
-        loseAttempts(context, worker, cause, List.of());
+        loseAttempts(context, worker, cause, isDeath, List.of());
         for (Job job : List.copyOf(context.state().liveJobs())) {
             loseOutputs(context, job, worker, output -> true, cause);
         }
@@ -59,11 +60,15 @@ final class LossDecisions {
 
     /** Takes the live attempts from a worker that may be dead, and records their log tails. It keeps its outputs. */
     static void suspect(CommandContext context, Worker worker, WorkerLoss reason, List<LogTail> logs) {
+        boolean isDeath = WorkerDeaths.isUnannounced(worker, reason);
         context.emit(new Event.WorkerSuspected(worker.ref(), reason));
-        loseAttempts(context, worker, new Cause.WorkerLost(worker.ref(), Cause.Handling.SUSPECTED, reason), logs);
+        Cause cause = new Cause.WorkerLost(worker.ref(), Cause.Handling.SUSPECTED, reason);
+        loseAttempts(context, worker, cause, isDeath, logs);
     }
 
-    private static void loseAttempts(CommandContext context, Worker worker, Cause cause, List<LogTail> logs) {
+    private static void loseAttempts(
+            CommandContext context, Worker worker, Cause cause, boolean isDeath, List<LogTail> logs) {
+        boolean wasAlone = worker.live().size() == 1;
         Map<AttemptId, String> tails = new LinkedHashMap<>();
         for (LogTail log : logs) {
             tails.put(log.attempt(), Limits.truncateStart(log.text(), Limits.LOST_LOG_LENGTH));
@@ -72,7 +77,8 @@ final class LossDecisions {
             // The loss of an earlier attempt in this loop may have failed the job and stopped this attempt.
             if (attempt.isLive()) {
                 String tail = tails.getOrDefault(attempt.id(), "");
-                context.emit(new Event.AttemptLost(attempt.id(), cause, tail));
+                boolean countsDeath = isDeath && WorkerDeaths.countsAgainst(attempt.task(), wasAlone);
+                context.emit(new Event.AttemptLost(attempt.id(), cause, tail, countsDeath));
                 JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_LOST, cause);
             }
         }

@@ -30,6 +30,9 @@ public final class ResourceLedger {
     private final Map<WorkerRef, List<Resources>> proposedByWorker = new LinkedHashMap<>();
     private final Set<Attempt> ending = new LinkedHashSet<>();
 
+    /** The workers for which an isolated task is proposed. */
+    private final Set<WorkerRef> taken = new LinkedHashSet<>();
+
     /** The proposed attempts of each stage, less those that are ending. */
     private final Map<Stage, Integer> changeByStage = new LinkedHashMap<>();
 
@@ -42,6 +45,9 @@ public final class ResourceLedger {
     /** Counts an assignment that is not in the state yet. */
     public void addProposed(TaskId task, WorkerRef worker) {
         proposedByWorker.computeIfAbsent(worker, first -> new ArrayList<>()).add(state.needs(task));
+        if (isIsolated(task)) {
+            taken.add(worker);
+        }
         state.job(task.job())
                 .flatMap(job -> job.stage(task.step(), task.kind()))
                 .ifPresent(stage -> changeByStage.merge(stage, 1, Integer::sum));
@@ -58,14 +64,17 @@ public final class ResourceLedger {
 
     /**
      * Returns whether a worker has the resources for a task once it has stopped the {@code preempted} attempts. It
-     * visits only the attempts of that worker.
+     * visits only the attempts of that worker. A task that is suspected of killing workers needs the whole worker.
      */
     public boolean fits(TaskId task, WorkerRef worker, List<AttemptId> preempted) {
+        Worker known = state.trusted(worker).orElseThrow();
+        if (isTaken(known, preempted) || (isIsolated(task) && !isEmpty(known, preempted))) {
+            return false;
+        }
         Resources needs = state.needs(task);
         if (needs.amounts().isEmpty()) {
             return true;
         }
-        Worker known = state.trusted(worker).orElseThrow();
         List<Resources> held = new ArrayList<>(proposedByWorker.getOrDefault(worker, List.of()));
         for (Attempt attempt : known.live()) {
             AttemptId id = attempt.id();
@@ -76,6 +85,30 @@ public final class ResourceLedger {
             }
         }
         return fits(needs, known, held);
+    }
+
+    private boolean isIsolated(TaskId task) {
+        return state.task(task)
+                .filter(known -> known.restrictions().isIsolated())
+                .isPresent();
+    }
+
+    /** Returns whether an isolated task has a worker to itself. */
+    public boolean isTaken(Worker worker, List<AttemptId> preempted) {
+        if (taken.contains(worker.ref())) {
+            return true;
+        }
+        return worker.live().size() == 1
+                && worker.live().iterator().next().task().restrictions().isIsolated()
+                && !haveAllEnded(worker, preempted);
+    }
+
+    private boolean isEmpty(Worker worker, List<AttemptId> preempted) {
+        return !proposedByWorker.containsKey(worker.ref()) && haveAllEnded(worker, preempted);
+    }
+
+    private boolean haveAllEnded(Worker worker, List<AttemptId> preempted) {
+        return worker.live().stream().allMatch(attempt -> ending.contains(attempt) || preempted.contains(attempt.id()));
     }
 
     /** Returns whether a worker has enough for {@code needs} beside the resources that are {@code held}. */

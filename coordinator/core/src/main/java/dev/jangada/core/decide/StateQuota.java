@@ -1,59 +1,131 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
+import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.StopReason;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Enforces the limits on the size of the replicated state, in total and per submitter. A state that exceeds the heap
- * would crash every master, and again on each restart.
- *
- * <p>Limits on a single job are not enough:
+ * Enforces the memory quota, in total and per submitter. A state that exceeds the heap would crash every master, and
+ * again on each restart. Limits on a single job are not enough:
  *
  * <ol>
- *   <li>312 jobs are submitted with 0.6 MB of input names each, all within the limits of one job.
+ *   <li>20 jobs of 200,000 tasks are planned, each within the limits of one job.
  *   <li>The state fills the heap of every master.
  *   <li>Each master restarts, reads the same state, and crashes again.
  * </ol>
  *
- * <p>The limits are constants, because replicas with different heaps must refuse the same jobs.
+ * <p>A plan reserves the memory of its tasks, or is refused. Retries and counters can use more, and cannot be refused.
+ * They may take the state to 1.5 times the quota. A job that would take it further is evicted.
+ *
+ * <p>The quota is part of the state, because replicas with different heaps must refuse the same jobs.
  */
-final class StateQuota {
+public final class StateQuota {
+    /** The state reaches 1.5 times the quota, and writing a snapshot takes twice the state again. The rest is free. */
+    public static final int HEAP_PER_QUOTA = 6;
+
+    /** When the state is too large, a job may still exceed its reservation by this fraction of the quota. */
+    private static final int MAX_TOLERATED = 16;
+
+    /** The same fraction for a full state. All live jobs together then exceed their reservations by half the quota. */
+    private static final int MIN_TOLERATED = 2 * Limits.LIVE_JOBS;
+
     private StateQuota() {}
+
+    /** Returns the part of the quota that the live jobs of one submitter may use. */
+    public static long shareOfSubmitter(ClusterState state) {
+        return state.quotaBytes() - Math.min(state.quotaBytes() / 2, Limits.QUOTA_BYTES_LEFT_TO_OTHERS);
+    }
 
     /**
      * Returns a refusal if {@code bytes} more would exceed a limit. The message starts with {@code who} and ends with
      * {@code remedy}.
      */
     static Optional<Reply> checkBytes(CommandContext context, JobSpec spec, String who, long bytes, String remedy) {
-        long own = liveOfSubmitter(context, spec).mapToLong(Job::stateBytes).sum();
-        if (hasSubmitterQuota(spec) && own + bytes > Limits.STATE_BYTES_PER_SUBMITTER) {
+        ClusterState state = context.state();
+        String need = who + " needs " + size(bytes) + " of master memory, but ";
+        String choices = "give the masters a larger heap, or " + remedy;
+        long own = bytesOfSubmitter(state, spec);
+        if (hasSubmitterQuota(spec) && own + bytes > shareOfSubmitter(state)) {
             return Optional.of(CommandContext.refused(
                     Refusal.LIMIT,
-                    who + " needs " + kibibytes(bytes) + " of master memory, but the live jobs of "
-                            + spec.origin().submitter() + " already use " + kibibytes(own) + " of the "
-                            + kibibytes(Limits.STATE_BYTES_PER_SUBMITTER)
-                            + " allowed per user: wait for or cancel a job, or " + remedy));
+                    need + "the live jobs of " + spec.origin().submitter() + " already use " + size(own) + " of the "
+                            + size(shareOfSubmitter(state)) + " allowed per user: wait for or cancel a job, "
+                            + choices));
         }
-        long held = context.state().stateBytes();
-        if (held + bytes <= Limits.STATE_BYTES) {
+        long held = state.heldBytes();
+        if (held + bytes <= state.quotaBytes()) {
             return Optional.empty();
         }
         return Optional.of(CommandContext.refused(
                 Refusal.LIMIT,
-                who + " needs " + kibibytes(bytes) + " of master memory, but " + kibibytes(held) + " of "
-                        + kibibytes(Limits.STATE_BYTES)
-                        + " are used by other jobs, including recently finished ones: try again later,"
-                        + " or " + remedy));
+                need + size(held) + " of " + size(state.quotaBytes()) + " are in use: try again later, " + choices));
+    }
+
+    static Reply set(CommandContext context, Command.SetQuota command) {
+        if (command.bytes() < Limits.MIN_QUOTA_BYTES || command.bytes() > Limits.MAX_QUOTA_BYTES) {
+            return CommandContext.refused(
+                    Refusal.INVALID,
+                    "the memory quota must be from " + size(Limits.MIN_QUOTA_BYTES) + " to "
+                            + size(Limits.MAX_QUOTA_BYTES));
+        }
+        if (command.bytes() != context.state().quotaBytes()) {
+            context.emit(new Event.QuotaChanged(command.bytes()));
+        }
+        return CommandContext.accepted();
+    }
+
+    /**
+     * Returns the running job that has exceeded its reservation by most, if the masters can no longer afford that. They
+     * cannot once the state is above 1.25 times the quota, or once the job's submitter has taken half of what belongs
+     * to the others. Jobs with a few retries are spared, so the job that caused the shortage pays for it.
+     */
+    public static Optional<Job> jobToEvict(ClusterState state) {
+        long quota = state.quotaBytes();
+        List<Job> grown = state.liveJobs().stream()
+                .filter(job -> job.state().isWorking() && !job.isSuspended())
+                .filter(job -> job.unreservedBytes() > quota / MIN_TOLERATED)
+                .toList();
+        if (grown.isEmpty()) {
+            return Optional.empty();
+        }
+        long held = state.heldBytes();
+        long tolerated = Math.min(quota / MAX_TOLERATED, (quota + quota / 2 - held) / 4);
+        long submitterLimit = (shareOfSubmitter(state) + quota) / 2;
+        return grown.stream()
+                .filter(job -> job.unreservedBytes() > tolerated)
+                .filter(job -> held > quota + quota / 4
+                        || (hasSubmitterQuota(job.spec()) && bytesOfSubmitter(state, job.spec()) > submitterLimit))
+                .max(Comparator.comparingLong(Job::unreservedBytes));
+    }
+
+    /** An evicted job is not held, because it would keep its memory. */
+    static Reply evict(CommandContext context, Command.EvictJob command) {
+        return JobDecisions.withJob(context, command.job(), job -> {
+            if (!jobToEvict(context.state()).equals(Optional.of(job))) {
+                return CommandContext.refused(Refusal.WRONG_STATE, job + " has not outgrown the memory quota");
+            }
+            StopReason reason =
+                    new StopReason.OverQuota(job.stateBytes(), context.state().quotaBytes());
+            JobTermination.stop(context, job, JobState.FAILING, FailureCause.of(reason));
+            return CommandContext.accepted();
+        });
     }
 
     /** Returns a refusal if the submitter of {@code spec} already has the maximum number of live jobs. */
     static Optional<Reply> checkLiveJobs(CommandContext context, JobSpec spec) {
-        long live = liveOfSubmitter(context, spec).count();
+        long live = liveOfSubmitter(context.state(), spec).count();
 
         return hasSubmitterQuota(spec) && live >= Limits.LIVE_JOBS_PER_SUBMITTER
                 ? Optional.of(CommandContext.refused(
@@ -68,13 +140,19 @@ final class StateQuota {
         return !spec.origin().submitter().isEmpty();
     }
 
-    private static Stream<Job> liveOfSubmitter(CommandContext context, JobSpec spec) {
+    private static long bytesOfSubmitter(ClusterState state, JobSpec spec) {
+        return liveOfSubmitter(state, spec).mapToLong(Job::stateBytes).sum();
+    }
+
+    private static Stream<Job> liveOfSubmitter(ClusterState state, JobSpec spec) {
         String submitter = spec.origin().submitter();
-        return context.state().liveJobs().stream()
+        return state.liveJobs().stream()
                 .filter(job -> job.spec().origin().submitter().equals(submitter));
     }
 
-    private static String kibibytes(long bytes) {
-        return (bytes + 1023) / 1024 + " KiB";
+    /** Rounds up, to a unit that leaves at least two digits. */
+    private static String size(long bytes) {
+        long kibibytes = (bytes + 1023) / 1024;
+        return kibibytes < 10 * 1024 ? kibibytes + " KiB" : (kibibytes + 1023) / 1024 + " MiB";
     }
 }

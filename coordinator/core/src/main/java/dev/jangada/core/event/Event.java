@@ -47,6 +47,9 @@ public sealed interface Event {
     /** The log format was raised. */
     record FormatRaised(int format) implements Event {}
 
+    /** The memory quota was changed. */
+    record QuotaChanged(long bytes) implements Event {}
+
     /** A new {@link Incarnation} began. Jobs submitted from now on belong to it. */
     record IncarnationBegan(String name) implements Event {}
 
@@ -151,8 +154,12 @@ public sealed interface Event {
     /** An attempt failed. A fetch failure counts against the loss budget, any other against the failure budget. */
     record AttemptFailed(AttemptId attempt, RecordedFailure failure) implements Event {}
 
-    /** An attempt was lost with its worker. It counts against the loss budget. */
-    record AttemptLost(AttemptId attempt, Cause cause, String logTail) implements Event {}
+    /**
+     * An attempt was lost with its worker. It counts against the loss budget.
+     *
+     * @param countsDeath whether its task may have killed the worker
+     */
+    record AttemptLost(AttemptId attempt, Cause cause, String logTail, boolean countsDeath) implements Event {}
 
     /** An attempt was stopped or released. */
     record AttemptStopped(AttemptId attempt, StopCause kind, Cause cause) implements Event {}

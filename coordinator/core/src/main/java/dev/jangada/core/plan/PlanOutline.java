@@ -29,7 +29,7 @@ public record PlanOutline(int entry, List<Integer> branchMaps, Blob step, Blob u
                 upcoming.size() <= Limits.UPCOMING_STEPS_BYTES ? upcoming : Blob.EMPTY);
     }
 
-    /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
+    /** Returns the size that counts against the memory quota. */
     public long bytes() {
         return (long) step.size() + upcoming.size();
     }

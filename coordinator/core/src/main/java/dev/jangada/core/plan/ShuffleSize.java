@@ -1,6 +1,5 @@
 package dev.jangada.core.plan;
 
-import dev.jangada.core.Limits;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,7 +37,7 @@ public record ShuffleSize(long bytes, SortedMap<Integer, Long> hotPartitions) {
         return new ShuffleSize(Math.min(MAX_BYTES, bytes + other.bytes), sums);
     }
 
-    /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
+    /** Returns the size that counts against the memory quota. */
     public long stateBytes() {
         return ENTRY_BYTES * hotPartitions.size();
     }

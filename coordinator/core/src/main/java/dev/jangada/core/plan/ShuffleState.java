@@ -1,6 +1,5 @@
 package dev.jangada.core.plan;
 
-import dev.jangada.core.Limits;
 import java.util.Optional;
 
 /**
@@ -27,7 +26,7 @@ public record ShuffleState(ShuffleSize mapOutputs, ShuffleSize result, Optional<
         return new ShuffleState(mapOutputs, result, Optional.of(chosen));
     }
 
-    /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
+    /** Returns the size that counts against the memory quota. */
     public long bytes() {
         return mapOutputs.stateBytes() + result.stateBytes();
     }

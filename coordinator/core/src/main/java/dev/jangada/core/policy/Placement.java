@@ -49,11 +49,12 @@ import org.jspecify.annotations.Nullable;
  * {@link DiskSpace} keeps large tasks from workers with little free space, and {@link CleanupPlacement} restricts where
  * a cleanup runs.
  *
- * <p>A job that has no attempt for lack of resources goes first within its tier and priority.
+ * <p>A job that has no attempt for lack of resources goes first within its tier and priority. A task that is suspected
+ * of killing workers goes before all others, and waits until the least busy worker is empty.
  *
  * <p>A call visits each offered worker at most once for each stage that it cannot serve. Apart from that, an assignment
- * visits one task and one worker, and those workers on which the task has failed. Tasks that are in flight or wait for a
- * retry are skipped one by one.
+ * visits one task and one worker, and those workers on which the task has failed. Tasks that are in flight or wait for
+ * a retry are skipped one by one.
  */
 public final class Placement {
     private static final List<TaskKind> ORDER =
@@ -116,10 +117,27 @@ public final class Placement {
             ShareTracker tracker) {
         Placement placement = new Placement(state, inFlight, nowMillis, exclusion, tracker);
         placement.addCandidates(open);
+        placement.placeIsolated(limit);
         placement.queueJobs(true);
         placement.run(
                 limit,
                 queue -> placement.placeNearData(queue) || placement.placeNext(queue) || placement.reserve(queue));
+        return placement.assigned;
+    }
+
+    /** Like {@link #assign}, but returns only the cleanups of jobs that have failed or were cancelled. */
+    public static List<Command.AssignAttempt> assignCleanups(
+            ClusterState state,
+            List<FreeCapacity> open,
+            Set<TaskId> inFlight,
+            int limit,
+            long nowMillis,
+            Exclusion exclusion,
+            ShareTracker tracker) {
+        Placement placement = new Placement(state, inFlight, nowMillis, exclusion, tracker);
+        placement.addCandidates(open);
+        placement.queueJobs(false);
+        placement.run(limit, queue -> queue.job.state().isStopping() && placement.placeNext(queue));
         return placement.assigned;
     }
 
@@ -182,6 +200,47 @@ public final class Placement {
                 candidateByWorker.put(candidate.worker, candidate);
             }
         }
+    }
+
+    private void placeIsolated(int limit) {
+        for (Job job : state.liveJobs()) {
+            for (Stage stage : job.stages()) {
+                for (Task task : stage.suspects()) {
+                    boolean isDue = task.restrictions().isIsolated()
+                            && task.state() == TaskState.READY
+                            && !inFlight.contains(task.id())
+                            && notBefore(task) <= nowMillis
+                            && state.isAssignable(job, stage.kind());
+                    if (isDue && (assigned.size() >= limit || ledger.isAtLimit(stage) || !isolate(job, task.id()))) {
+                        break; // A job empties one worker at a time.
+                    }
+                }
+            }
+        }
+    }
+
+    /** Assigns a task to an empty worker. If there is none, keeps other tasks from one worker and returns false. */
+    private boolean isolate(Job job, TaskId task) {
+        Optional<WorkerRef> leastBusy = state.workers().stream()
+                .filter(worker -> worker.state() == WorkerState.ACTIVE && !ledger.isTaken(worker, List.of()))
+                .filter(worker -> ResourceLedger.fits(state.needs(task), worker, List.of()))
+                .filter(worker -> canRun(job, task, worker.ref()))
+                .min(Comparator.comparingInt(worker -> worker.live().size()))
+                .map(Worker::ref);
+        Candidate candidate = leastBusy.map(candidateByWorker::get).orElse(null);
+        if (candidate == null) {
+            return false;
+        }
+        boolean isEmpty = ledger.fits(task, candidate.worker, List.of());
+        if (isEmpty) {
+            assigned.add(new Command.AssignAttempt(
+                    task, candidate.worker, new AssignmentReason.Placed(AssignmentReason.Rule.ISOLATED)));
+            tracker.recordProposal(task, candidate.worker);
+            holdResources(task, candidate.worker);
+        }
+        candidates.remove(candidate);
+        candidate.free = 0;
+        return isEmpty;
     }
 
     private void queueJobs(boolean usesAffinity) {
@@ -330,12 +389,16 @@ public final class Placement {
             Optional<Task> tried = stage.task(index);
             if (!inFlight.contains(task)
                     && !queue.placedEarly.contains(task)
-                    && (tried.isEmpty() || notBefore(tried.get()) <= nowMillis)) {
+                    && (tried.isEmpty() || mayRetry(tried.get()))) {
                 queue.preferred.remove(task);
                 return task;
             }
         }
         return null;
+    }
+
+    private boolean mayRetry(Task task) {
+        return !task.restrictions().isIsolated() && notBefore(task) <= nowMillis;
     }
 
     /** Assigns a task. Returns false if no worker with free capacity may run it. */

@@ -1,12 +1,10 @@
 package dev.jangada.core.policy;
 
-import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,18 +36,9 @@ public record Retention(
      * @param minJobs the number of jobs that keep them regardless of age
      * @param keptMillis how long further jobs keep them, unless there are more than {@code maxJobs}
      * @param maxJobs the maximum number of jobs that keep them
-     * @param maxBytes the share of {@link Limits#STATE_BYTES} that all finished jobs may use, including summarized ones
+     * @param maxBytes the memory that all finished jobs may use, including summarized ones
      */
     public record Details(int minJobs, long keptMillis, int maxJobs, long maxBytes) {}
-
-    /** The approximate heap size of a job without its strings, attempts, history and step summaries. */
-    private static final int JOB_BYTES = 1_024;
-
-    /** The approximate heap size of a history entry. */
-    private static final int HISTORY_BYTES = 128;
-
-    /** The approximate heap size of an attempt in a master. */
-    static final int ATTEMPT_BYTES = 256;
 
     /** Lets a waiting client see how its job ended, even if the leader changes at that moment. */
     static final long MIN_RETENTION_MILLIS = 30_000;
@@ -65,11 +54,7 @@ public record Retention(
      * keep their details, up to 1,000 and fewer if they are large. Fences a worker after 10 minutes of suspicion.
      */
     public static final Retention DEFAULT = new Retention(
-            new Details(200, 3_600_000, 1_000, Limits.STATE_BYTES / 2),
-            30 * 24 * 3_600_000L,
-            3_000,
-            Limits.STATE_BYTES / 4,
-            600_000);
+            new Details(200, 3_600_000, 1_000, 32L << 20), 30 * 24 * 3_600_000L, 3_000, 16L << 20, 600_000);
 
     /** Returns a copy that keeps finished jobs for {@code millis}, and at least for 30 seconds. */
     public Retention keepingJobsFor(long millis) {
@@ -145,11 +130,14 @@ public record Retention(
         detailed.sort(Comparator.comparingLong(Job::endedMillis));
         long bytes =
                 summaryBytes + detailed.stream().mapToLong(Retention::bytesOf).sum();
+        long excess = detailed.isEmpty() ? 0 : state.stateBytes() - state.quotaBytes();
         int left = detailed.size();
         for (Job job : detailed) {
             long age = nowMillis - job.endedMillis();
             boolean isOld = left > details.minJobs() && (age > details.keptMillis() || left > details.maxJobs());
-            if (isOld || (bytes > details.maxBytes() && age > MIN_RETENTION_MILLIS)) {
+            // A plan may have reserved the space of these tasks, and cannot wait for the least retention time.
+            if (isOld || excess > 0 || (bytes > details.maxBytes() && age > MIN_RETENTION_MILLIS)) {
+                excess -= job.reclaimableBytes();
                 commands.add(new Command.SummarizeJob(job.id()));
                 bytes -= bytesOf(job);
             }
@@ -190,11 +178,8 @@ public record Retention(
 
     /** Returns the approximate heap size of a finished job. */
     static long bytesOf(Job job) {
-        long bytes = JOB_BYTES + job.stateBytes() + job.summaryBytes() + (long) HISTORY_BYTES * job.historySize();
-        for (Step step : job.steps()) {
-            bytes += (long) ATTEMPT_BYTES * step.counts().started();
-        }
-        return bytes
+        return job.stateBytes()
+                + job.summaryBytes()
                 + job.failureCause()
                         .map(cause -> cause.task()
                                         .map(task -> task.cause().error().length())

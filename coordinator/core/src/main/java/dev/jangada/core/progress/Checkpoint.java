@@ -2,7 +2,6 @@ package dev.jangada.core.progress;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.plan.ShuffleSize;
@@ -62,7 +61,7 @@ public record Checkpoint(
         return results.stream().map(Result::step).toList();
     }
 
-    /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
+    /** Returns the size that counts against the memory quota. */
     public long bytes() {
         return from.size()
                 + results.stream()

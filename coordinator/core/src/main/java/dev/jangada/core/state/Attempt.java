@@ -70,8 +70,8 @@ public final class Attempt {
     Attempt(Task task, Event.AttemptAssigned assigned, EntryPosition now) {
         this.task = task;
         this.number = assigned.attempt().number();
-        this.worker = assigned.worker();
-        this.reason = assigned.reason();
+        this.worker = task.stage().shared(WorkerRef.class, assigned.worker());
+        this.reason = shared(task.stage(), assigned.reason());
         this.isSpeculative = assigned.isSpeculative();
         this.term = now.term();
         this.assignedMillis = now.timeMillis();
@@ -80,11 +80,15 @@ public final class Attempt {
     private Attempt(Task task, ClusterImage.AttemptImage image) {
         this.task = task;
         this.number = image.number();
-        this.worker = image.worker();
-        this.reason = image.reason();
+        this.worker = task.stage().shared(WorkerRef.class, image.worker());
+        this.reason = shared(task.stage(), image.reason());
         this.isSpeculative = image.isSpeculative();
         this.term = image.term();
         this.assignedMillis = image.assignedMillis();
+    }
+
+    private static AssignmentReason shared(Stage stage, AssignmentReason reason) {
+        return reason instanceof AssignmentReason.Placed ? stage.shared(AssignmentReason.class, reason) : reason;
     }
 
     static Attempt of(Task task, ClusterImage.AttemptImage image) {

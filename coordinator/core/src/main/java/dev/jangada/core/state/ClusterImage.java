@@ -49,6 +49,7 @@ import java.util.Optional;
  * @param dates the conversion from log time to dates
  * @param jobsSubmitted the number of jobs ever submitted
  * @param format the log format that the masters have agreed on
+ * @param quotaBytes the memory quota
  * @param incarnation the current incarnation of the cluster
  * @param terms the recent terms, oldest first
  * @param jobs the jobs in submission order
@@ -64,6 +65,7 @@ public record ClusterImage(
         DateOffsets dates,
         long jobsSubmitted,
         int format,
+        long quotaBytes,
         Incarnation incarnation,
         List<TermRecord> terms,
         List<JobImage> jobs,

@@ -50,6 +50,7 @@ public final class ClusterState {
     private long jobsSubmitted;
     private long forgottenEpoch;
     private int format = LogFormat.FIRST;
+    private long quotaBytes = Limits.FIRST_QUOTA_BYTES;
     private Incarnation incarnation = Incarnation.NONE;
 
     /** The following indexes are derived from the jobs. */
@@ -88,6 +89,7 @@ public final class ClusterState {
         state.jobsSubmitted = image.jobsSubmitted();
         state.forgottenEpoch = image.forgottenEpoch();
         state.format = image.format();
+        state.quotaBytes = image.quotaBytes();
         state.incarnation = image.incarnation();
         state.terms.addAll(image.terms());
         image.journal().forEach(state.journal::put);
@@ -107,6 +109,7 @@ public final class ClusterState {
                 dates,
                 jobsSubmitted,
                 format,
+                quotaBytes,
                 incarnation,
                 List.copyOf(terms),
                 jobs.values().stream().map(Job::image).toList(),
@@ -154,6 +157,15 @@ public final class ClusterState {
 
     void raiseFormat(int next) {
         format = next;
+    }
+
+    /** Returns the memory quota: how much of a master's heap all jobs together may use. */
+    public long quotaBytes() {
+        return quotaBytes;
+    }
+
+    void setQuota(long bytes) {
+        quotaBytes = bytes;
     }
 
     /** Returns the current incarnation of the cluster. */
@@ -260,11 +272,20 @@ public final class ClusterState {
         return job.spec().output().flatMap(this::jobByOutput).filter(owner -> !owner.equals(job));
     }
 
-    /** Returns the total size that counts against {@link Limits#STATE_BYTES}. */
+    /** Returns the total size that counts against the memory quota. */
     public long stateBytes() {
         long bytes = 0;
         for (Job job : jobs.values()) {
             bytes += job.stateBytes();
+        }
+        return bytes;
+    }
+
+    /** Returns {@link #stateBytes} without the tasks of ended jobs, which are dropped when their space is needed. */
+    public long heldBytes() {
+        long bytes = 0;
+        for (Job job : jobs.values()) {
+            bytes += job.stateBytes() - job.reclaimableBytes();
         }
         return bytes;
     }

@@ -19,6 +19,13 @@ final class CounterTable {
      */
     private final ArrayList<BigInteger> totals = new ArrayList<>();
 
+    private long stateBytes;
+
+    /** Returns the estimated heap size. */
+    long stateBytes() {
+        return stateBytes;
+    }
+
     /** Registers names that have no values yet. */
     void registerNames(Iterable<String> earlier) {
         earlier.forEach(this::index);
@@ -85,6 +92,7 @@ final class CounterTable {
         }
         int index = names.size();
         names.add(name);
+        stateBytes += StateBytes.COUNTER + name.length();
         indexes.put(name, index);
         totals.add(BigInteger.ZERO);
         return index;

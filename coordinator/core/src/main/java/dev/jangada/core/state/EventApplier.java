@@ -5,7 +5,6 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.InvariantViolation;
 import dev.jangada.core.JobId;
-import dev.jangada.core.Limits;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
@@ -58,6 +57,7 @@ final class EventApplier {
                     EventApplier, Event>(Event.class)
             .on(Event.TermBegan.class, EventApplier::termBegan)
             .on(Event.FormatRaised.class, EventApplier::formatRaised)
+            .on(Event.QuotaChanged.class, EventApplier::quotaChanged)
             .on(Event.IncarnationBegan.class, EventApplier::incarnationBegan)
             .on(Event.JobSubmitted.class, EventApplier::jobSubmitted)
             .on(Event.JobStateChanged.class, EventApplier::jobStateChanged)
@@ -142,6 +142,10 @@ final class EventApplier {
                     "the log format cannot be raised from " + cluster.format() + " to " + event.format());
         }
         cluster.raiseFormat(event.format());
+    }
+
+    private void quotaChanged(Event.QuotaChanged event) {
+        cluster.setQuota(event.bytes());
     }
 
     private void incarnationBegan(Event.IncarnationBegan event) {
@@ -306,7 +310,7 @@ final class EventApplier {
         count(task.id(), counts -> counts.ended(AttemptState.COMMITTED));
         attempt.commit(event, step.counterTable(), now.timeMillis());
         cluster.usage().charge(step.job(), attempt, now, cluster.dates());
-        task.restrict(task.restrictions().withRunsAlone(false));
+        task.restrict(task.restrictions().afterCommit());
         step.counterTable().add(attempt.counters());
         stage(step.id(), event.attempt().task().kind()).move(task.index(), TaskState.COMMITTED, listener);
         if (task.isMap()) {
@@ -379,6 +383,9 @@ final class EventApplier {
     private void attemptLost(Event.AttemptLost event) {
         Attempt attempt = attempt(event.attempt());
         attempt.task().countLoss();
+        if (event.countsDeath()) {
+            attempt.task().restrict(attempt.task().restrictions().afterWorkerDeath());
+        }
         end(attempt, AttemptState.LOST, null, event.cause());
         if (!event.logTail().isEmpty()) {
             RecordedFailure loss = new RecordedFailure(Failure.Kind.ENVIRONMENT, event.cause(), event.logTail());
@@ -676,7 +683,7 @@ final class EventApplier {
      * keeps its exception.
      */
     private void recordFailure(AttemptId attempt, WorkerRef worker, RecordedFailure failure) {
-        boolean isFull = cluster.stateBytes() + StateBytes.of(failure) > Limits.STATE_BYTES;
+        boolean isFull = cluster.stateBytes() + StateBytes.of(failure) > cluster.quotaBytes();
         RecordedFailure kept = new RecordedFailure(
                 failure.kind(), failure.cause(), isFull ? "" : failure.logTail(), failure.record(), Blob.EMPTY);
         job(attempt.task().job()).remember(new FailedAttempt(attempt, worker, kept));

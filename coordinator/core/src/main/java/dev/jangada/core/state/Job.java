@@ -74,6 +74,9 @@ public final class Job {
     private long failureBytes;
     private long summaryBytes;
 
+    /** The size of a summarized job, which no longer changes. There are thousands, and each submission adds them up. */
+    private long finalBytes;
+
     /** Creates a job with its first step. */
     Job(JobId id, String token, JobSpec spec, long submittedMillis, String incarnation) {
         this.id = id;
@@ -106,6 +109,7 @@ public final class Job {
         if (job.currentStep().state().isWorking()) {
             job.results(job.currentStep()).forEach(result -> result.setResultNeeded(true));
         }
+        job.finalBytes = job.measure();
         return job;
     }
 
@@ -207,9 +211,15 @@ public final class Job {
         return history.dropped();
     }
 
-    /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
+    /** Returns the size that counts against the memory quota. */
     public long stateBytes() {
-        long bytes = specBytes
+        return isSummarized() ? finalBytes : measure();
+    }
+
+    private long measure() {
+        long bytes = StateBytes.JOB
+                + specBytes
+                + history.stateBytes()
                 + failureBytes
                 + resume.bytes()
                 + resume.pending()
@@ -220,7 +230,26 @@ public final class Job {
         for (Step step : steps.values()) {
             bytes += step.stateBytes();
         }
+        for (Stage stage : stages.values()) {
+            bytes += StateBytes.STAGE + stage.usedBytes();
+        }
         return bytes;
+    }
+
+    /** Returns the part of {@link #stateBytes} that a summary would free. It is 0 unless the job has ended. */
+    public long reclaimableBytes() {
+        return isEnded() && !isSummarized()
+                ? steps.values().stream().mapToLong(Step::usedBytes).sum()
+                : 0;
+    }
+
+    /** Returns the part of {@link #stateBytes} that has grown without a reservation, mostly through retries. */
+    public long unreservedBytes() {
+        Step step = currentStep();
+        return history.stateBytes()
+                + failureBytes
+                + (undone == null ? 0 : undone.stateBytes())
+                + Math.max(0, step.usedBytes() - step.reservedBytes());
     }
 
     /**
@@ -483,6 +512,7 @@ public final class Job {
         while (failures.size() > Limits.FAILURES_OF_SUMMARIZED_JOB) {
             failureBytes -= StateBytes.of(failures.removeFirst().failure());
         }
+        finalBytes = measure();
     }
 
     void setCheckpoints(Checkpoints changed) {

@@ -9,8 +9,12 @@ import dev.jangada.core.lifecycle.Transitions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +34,16 @@ public final class Stage {
     private final BitSet ready;
     private final StageTotals totals = new StageTotals();
 
+    /** The indexes of the tasks that are suspected of killing workers. They are derived from the tasks. */
+    private final NavigableSet<Integer> suspects = new TreeSet<>();
+
+    /** One copy of each value that many attempts have in common. */
+    private final Map<Object, Object> shared = new LinkedHashMap<>();
+
     /** No task below this index is ready. It saves a search through the finished tasks. */
     private int readyFrom;
 
+    private int assignedTasks;
     private int stored;
     private boolean feedsReduces;
 
@@ -54,6 +65,7 @@ public final class Stage {
         }
         for (ClusterImage.TaskImage task : image.tasks()) {
             stage.tasks[task.index()] = Task.of(stage, task);
+            stage.assignedTasks++;
             stage.stored += task.attempts().stream().anyMatch(ClusterImage.AttemptImage::isStored) ? 1 : 0;
         }
         return stage;
@@ -101,6 +113,31 @@ public final class Stage {
     /** Returns the sums over the attempts. */
     public StageTotals totals() {
         return totals;
+    }
+
+    /** Returns the estimated heap size of the tasks that have been assigned, and of their attempts. */
+    long usedBytes() {
+        return StateBytes.ASSIGNED_TASK * assignedTasks + totals.stateBytes();
+    }
+
+    /** Returns a value that equals {@code value}, and that the attempts of this stage share. */
+    <T> T shared(Class<T> type, T value) {
+        return type.cast(shared.computeIfAbsent(value, first -> first));
+    }
+
+    /** Returns the tasks that are {@linkplain RetryRestrictions#isSuspect suspected} of killing workers, in order. */
+    public List<Task> suspects() {
+        return suspects.isEmpty()
+                ? List.of()
+                : suspects.stream().map(index -> task(index).orElseThrow()).toList();
+    }
+
+    void setSuspect(int index, boolean isSuspect) {
+        if (isSuspect) {
+            suspects.add(index);
+        } else {
+            suspects.remove(index);
+        }
     }
 
     /** Returns the number of committed tasks whose output is stored. */
@@ -157,6 +194,7 @@ public final class Stage {
         if (task == null) {
             task = new Task(this, index);
             tasks[index] = task;
+            assignedTasks++;
         }
         return task;
     }

@@ -26,6 +26,7 @@ public final class StageTotals {
     private int live;
     private long outputBytes;
     private long runMillis;
+    private long attemptBytes;
 
     StageTotals() {}
 
@@ -63,6 +64,11 @@ public final class StageTotals {
         return overtakenByWorker.containsKey(worker);
     }
 
+    /** Returns the estimated heap size of the attempts. */
+    long stateBytes() {
+        return attemptBytes + StateBytes.WORKER_OF_STAGE * committedByWorker.size();
+    }
+
     void add(Attempt attempt) {
         count(attempt, 1);
     }
@@ -73,6 +79,7 @@ public final class StageTotals {
 
     private void count(Attempt attempt, int change) {
         AttemptState state = attempt.state();
+        attemptBytes += change * StateBytes.of(attempt);
         if (attempt.isLive()) {
             live += change;
         } else if (state == AttemptState.COMMITTED) {
@@ -101,6 +108,7 @@ public final class StageTotals {
         return live == fresh.live
                 && outputBytes == fresh.outputBytes
                 && runMillis == fresh.runMillis
+                && attemptBytes == fresh.attemptBytes
                 && interruptedByTime.equals(fresh.interruptedByTime)
                 && committedByWorker.equals(fresh.committedByWorker)
                 && overtakenByWorker.equals(fresh.overtakenByWorker);

@@ -3,7 +3,6 @@ package dev.jangada.core.state;
 import dev.jangada.api.Resources;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.collection.FetchFailures;
@@ -213,12 +212,34 @@ public final class Step {
         return stages.get(kind);
     }
 
-    /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
+    /** Returns the size that counts against the memory quota. */
     long stateBytes() {
         long planBytes =
                 plan == null ? 0 : plan.shared().size() + plan.outline().bytes();
         long nextBytes = next == null ? 0 : next.from().size();
-        return spec.from().size() + splitBytes + planBytes + nextBytes + shuffle.bytes();
+        long bytes = spec.from().size() + splitBytes + planBytes + nextBytes + shuffle.bytes();
+        for (Stage stage : stages.values()) {
+            bytes += StateBytes.STAGE + StateBytes.WAITING_TASK * stage.size();
+        }
+        return bytes + Math.max(reservedBytes(), usedBytes());
+    }
+
+    /** Returns what the plan has reserved for the tasks. A step that has ended keeps only what it uses. */
+    long reservedBytes() {
+        long tasks = 0;
+        for (Stage stage : stages.values()) {
+            tasks += stage.size();
+        }
+        return state.isWorking() ? StateBytes.RESERVED_PER_TASK * tasks : 0;
+    }
+
+    /** Returns the estimated heap size of what grows while the tasks run. */
+    long usedBytes() {
+        long bytes = counters.stateBytes() + StateBytes.SKIP * skips;
+        for (Stage stage : stages.values()) {
+            bytes += stage.usedBytes();
+        }
+        return bytes;
     }
 
     /** Returns the plan, once there is one. Its shared data is dropped when the maps and reduces are done. */
@@ -372,11 +393,12 @@ public final class Step {
 
     void addSplit(Blob split) {
         splits.add(split);
-        splitBytes += split.size();
+        splitBytes += StateBytes.SPLIT + split.size();
     }
 
     void dropSplits() {
         splits.clear();
+        splits.trimToSize();
         splitBytes = 0;
         if (plan != null && plan.shared().size() > 0) {
             plan = plan.withoutShared();

@@ -42,7 +42,7 @@ public final class Task {
         task.releases = image.releases();
         task.lastChange = image.lastChange();
         task.outputChecksum = image.outputChecksum();
-        task.restrictions = image.restrictions();
+        task.restrict(image.restrictions());
         image.attempts().forEach(attempt -> task.attempts.add(Attempt.of(task, attempt)));
         task.attempts.forEach(stage.totals()::add);
         return task;
@@ -217,7 +217,7 @@ public final class Task {
         failures = 0;
         losses = 0;
         releases = 0;
-        restrictions = RetryRestrictions.NONE;
+        restrict(RetryRestrictions.NONE);
         attempts.forEach(Attempt::loseForGood);
     }
 
@@ -231,7 +231,9 @@ public final class Task {
     }
 
     void restrict(RetryRestrictions now) {
-        restrictions = now;
+        // Nearly all tasks share one object.
+        restrictions = now.equals(RetryRestrictions.NONE) ? RetryRestrictions.NONE : now;
+        stage.setSuspect(index, now.isSuspect());
     }
 
     void countLoss() {

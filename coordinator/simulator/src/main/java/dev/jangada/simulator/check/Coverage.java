@@ -37,6 +37,8 @@ public enum Coverage {
     FAILURE_BUDGET_SPENT,
     /** A job failed because its loss budget was exhausted. */
     LOSS_BUDGET_SPENT,
+    /** A job failed or was held because one of its tasks killed workers. */
+    TASK_KILLED_WORKERS,
     /** A permanent failure ended a job. */
     PERMANENT_FAILURE,
     /** An attempt was lost with its worker. */

@@ -132,6 +132,12 @@ public enum SimCheck {
     DRAINED_STAYS_DRAINED,
     /** A later revocation never weakens an earlier one. */
     REVOKED_STAYS_REVOKED,
+    /** Without other faults, a task kills at most five workers. */
+    KILLERS_ARE_STOPPED,
+    /** A task is blamed for killing workers only after five deaths, of which two were without other attempts. */
+    BYSTANDERS_ARE_SPARED,
+    /** A plan whose tasks do not fit in the memory quota is refused. */
+    PLANS_FIT,
     /** Each submitter can use exactly its quota of live jobs and state size, regardless of other submitters. */
     QUOTAS_ARE_KEPT,
     /** A worker that no fault has touched is never suspected or fenced, whatever happens to the masters. */

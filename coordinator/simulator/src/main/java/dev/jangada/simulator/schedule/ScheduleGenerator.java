@@ -57,6 +57,7 @@ public final class ScheduleGenerator {
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x4E5E).withSuspensions(faults, jobs);
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x54A2).withContention(faults, jobs);
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x0E57).withOverstay(faults, jobs, workers);
+        faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0xD1E5).withKiller(faults, jobs);
         return new Schedule(seed, mode, masters, slots, hosts, snapshotEvery, jobs, faults, rates, Map.of(), false);
     }
 
@@ -125,6 +126,7 @@ public final class ScheduleGenerator {
                     && kind != SimFault.Kind.FENCE_WORKER
                     && kind != SimFault.Kind.PAUSE_JOB
                     && kind != SimFault.Kind.BUG_IN_JOB
+                    && kind != SimFault.Kind.KILLER_TASK
                     && !kind.isContention()
                     && !kind.isLasting()
                     && random.nextInt(3) == 0) {
@@ -237,6 +239,16 @@ public final class ScheduleGenerator {
         return merge(faults, more);
     }
 
+    /** In one run in thirty, a task of one job kills its workers. */
+    private List<SimFault> withKiller(List<SimFault> faults, List<SimJobPlan> jobs) {
+        if (random.nextInt(30) > 0) {
+            return faults;
+        }
+        long restart = any(50, 300, 3_000) * EventQueue.MILLI;
+        return merge(
+                faults, List.of(new SimFault(0, SimFault.Kind.KILLER_TASK, random.nextInt(jobs.size()), 0, restart)));
+    }
+
     private SimFault fault(SimFault.Kind kind, int masters, int workers) {
         long at = random.nextLong(FAULTS_UNTIL);
         long length = any(50, 300, 1_500, 3_000, 7_000) * EventQueue.MILLI;
@@ -249,7 +261,7 @@ public final class ScheduleGenerator {
             case JUMP_CLOCK ->
                 new SimFault(
                         at, kind, master, 0, any(-3 * DAY_SECONDS, -5, 3_600, 2 * DAY_SECONDS) * EventQueue.SECOND);
-            case CRASH_ALL_MASTERS, PAUSE_JOB, BUG_IN_JOB, LONG_JOB, SET_PRIORITY ->
+            case CRASH_ALL_MASTERS, PAUSE_JOB, BUG_IN_JOB, LONG_JOB, KILLER_TASK, SET_PRIORITY ->
                 new SimFault(at, kind, 0, 0, length);
             case CRASH_WORKER -> new SimFault(at, kind, worker, (int) (at % 3), length);
             case OVERSTAY_WORKER,

@@ -59,6 +59,8 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
          * Each map and reduce attempt of a job takes {@code length}. If {@code other} is 1, so do its other attempts.
          */
         LONG_JOB,
+        /** The first map task of a job kills each worker that runs it. The worker restarts after {@code length}. */
+        KILLER_TASK,
         /** A job gets the priority with the ordinal {@code other}. */
         SET_PRIORITY,
         /** All messages from one node to another are lost. */

@@ -17,14 +17,19 @@ public final class TaskJvms {
             "-XX:Tier4CompileThreshold=150000",
             "-XX:Tier4BackEdgeThreshold=400000");
 
+    /** Tasks keep running during the cycles of a concurrent collector. Listing the beans is too slow for each task. */
+    private static final List<GarbageCollectorMXBean> PAUSING_COLLECTORS =
+            ManagementFactory.getGarbageCollectorMXBeans().stream()
+                    .filter(bean -> !bean.getName().endsWith("Cycles"))
+                    .toList();
+
     private TaskJvms() {}
 
     /** Returns the time for which garbage collection has paused this JVM. */
     public static long gcMillis() {
         long millis = 0;
-        for (GarbageCollectorMXBean bean : ManagementFactory.getGarbageCollectorMXBeans()) {
-            // Tasks keep running during the cycles of a concurrent collector.
-            millis += bean.getName().endsWith("Cycles") ? 0 : bean.getCollectionTime();
+        for (GarbageCollectorMXBean bean : PAUSING_COLLECTORS) {
+            millis += bean.getCollectionTime();
         }
         return millis;
     }

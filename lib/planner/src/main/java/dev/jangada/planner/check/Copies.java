@@ -106,8 +106,8 @@ final class Copies {
     }
 
     /**
-     * Gives views the contents that they had in an earlier copy. The copy of a view does not follow the container behind
-     * it, so two copies would otherwise see different records in a reused buffer.
+     * Gives views the contents that they had in an earlier copy. The copy of a view does not follow the container
+     * behind it, so two copies would otherwise see different records in a reused buffer.
      */
     Copies withViewsOf(Copies earlier) {
         earlier.containers.forEach((original, copy) -> {

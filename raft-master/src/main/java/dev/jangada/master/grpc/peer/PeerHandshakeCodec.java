@@ -31,7 +31,8 @@ public final class PeerHandshakeCodec {
                 .setIndex(handshake.index())
                 .setRunning(handshake.runs())
                 .setKnownFormat(handshake.formats().known())
-                .setAgreedFormat(handshake.formats().agreed());
+                .setAgreedFormat(handshake.formats().agreed())
+                .setHeapBytes(handshake.heapBytes());
         for (KnownPeer known : handshake.known()) {
             message.addKnown(KnownMaster.newBuilder()
                     .setMaster(known.master())
@@ -70,6 +71,7 @@ public final class PeerHandshakeCodec {
                 message.getIndex(),
                 message.getRunning(),
                 new PeerHandshake.Formats(message.getKnownFormat(), message.getAgreedFormat()),
+                message.getHeapBytes(),
                 known);
     }
 

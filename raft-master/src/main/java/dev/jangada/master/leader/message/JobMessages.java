@@ -80,6 +80,7 @@ public final class JobMessages {
         assignment.putAllResources(state.needs(attempt.id().task()).amounts());
         RetryRestrictions restrictions = attempt.task().restrictions();
         assignment.setAlone(restrictions.runsAlone());
+        assignment.setDescribeOnly(restrictions.killsWorkers());
         restrictions.skips().forEach(record -> assignment.addSkip(record.position()));
         return assignment.build();
     }

@@ -6,6 +6,7 @@ import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.StartMode;
 import dev.jangada.master.ratis.workaround.OfflineLog;
 import dev.jangada.master.replication.HandshakeClient;
+import dev.jangada.master.replication.HeapCheck;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
@@ -246,6 +247,7 @@ public final class DataDirectory {
                 index,
                 runs,
                 formats,
+                HeapCheck.heapBytes(),
                 knownPeers.all());
     }
 
@@ -347,6 +349,7 @@ public final class DataDirectory {
                 -1,
                 false,
                 PeerHandshake.Formats.beforeStart(configuration.knownFormat()),
+                HeapCheck.heapBytes(),
                 List.of());
         long generation = 0;
         List<PeerHandshake> answers = handshakes.handshake(uninitialized, others);

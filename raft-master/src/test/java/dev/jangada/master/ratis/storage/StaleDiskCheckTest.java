@@ -27,12 +27,12 @@ class StaleDiskCheckTest {
 
     private static PeerHandshake self(String disk, long boot, long generation, long index) {
         return new PeerHandshake(
-                "blue", "m3", "h:3", disk, boot, "fourth", generation, index, false, FORMATS, List.of());
+                "blue", "m3", "h:3", disk, boot, "fourth", generation, index, false, FORMATS, 0, List.of());
     }
 
     private static PeerHandshake other(long generation, KnownPeer... known) {
         return new PeerHandshake(
-                "blue", "m1", "h:1", "disk-1", 9, "ninth", generation, 500, true, FORMATS, List.of(known));
+                "blue", "m1", "h:1", "disk-1", 9, "ninth", generation, 500, true, FORMATS, 0, List.of(known));
     }
 
     private static Reason refusal(PeerHandshake self, PeerHandshake other) {
@@ -123,7 +123,7 @@ class StaleDiskCheckTest {
     }
 
     private static PeerHandshake met(String disk, long boot, String start, long index) {
-        return new PeerHandshake("blue", "m3", "h:3", disk, boot, start, 0, index, true, FORMATS, List.of());
+        return new PeerHandshake("blue", "m3", "h:3", disk, boot, start, 0, index, true, FORMATS, 0, List.of());
     }
 
     @Test

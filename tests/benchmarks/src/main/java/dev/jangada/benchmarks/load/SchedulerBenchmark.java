@@ -206,7 +206,7 @@ public final class SchedulerBenchmark {
             slotNanos += Math.max(
                     0, Math.min(from + nanos, TimeUnit.MILLISECONDS.toNanos(PHASE_MILLIS)) - Math.max(from, 0));
             Outcome.Builder outcome =
-                    Outcome.newBuilder().setAttempt(attempt).setRunMillis((int) TimeUnit.NANOSECONDS.toMillis(nanos));
+                    Outcome.newBuilder().setAttempt(attempt).setRunMillis(TimeUnit.NANOSECONDS.toMillis(nanos));
             AttemptOutcome.Builder result = outcome.getCommittedBuilder();
             if (isPlan) {
                 result.setPlanned(plan(attempt));

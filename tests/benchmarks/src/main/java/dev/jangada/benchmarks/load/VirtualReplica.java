@@ -6,6 +6,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
+import dev.jangada.master.replication.HeapCheck;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.LeadershipListener;
 import dev.jangada.master.replication.NodeClocks;
@@ -70,6 +71,11 @@ final class VirtualReplica implements ReplicatedCore {
     @Override
     public OptionalLong termAt(long index) {
         return OptionalLong.of(TERM);
+    }
+
+    @Override
+    public List<Long> knownHeaps() {
+        return List.of(HeapCheck.heapBytes());
     }
 
     @Override

@@ -2,13 +2,16 @@ package dev.jangada.integration.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
 import dev.jangada.client.RefusedException;
 import dev.jangada.integration.support.ServerGroup;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +66,40 @@ class MasterMemoryIT {
             group.startUnder(heapOf(256), "m1");
             group.leader();
             assertThat(group.runs("m1")).isTrue();
+        }
+    }
+
+    /** Each job alone is within the limits. Twenty of them used to fill the heap, again after each restart. */
+    @Test
+    void plansAreRefusedBeforeTheirTasksExhaustTheHeap() {
+        try (ServerGroup group = new ServerGroup(directory.resolve("servers"), 1, 0)) {
+            group.startUnder(heapOf(256), "m1", "--bootstrap");
+            group.leader();
+            group.startWorker("w1");
+            Job noop = Job.builtIn("noop").arg("tasks", "30000");
+            try (Jangada jangada = Jangada.connect(group.api())) {
+                JobHandle first = jangada.submit(noop);
+                await().atMost(Timeouts.LONG)
+                        .until(() -> first.status().attempts().started() > 1);
+                first.pause();
+
+                assertThatThrownBy(() -> jangada.run(noop)).hasMessageContaining("give the masters a larger heap");
+                jangada.run(Job.builtIn("noop").arg("tasks", "10"));
+                first.resume(JobHandle.ResumeOptions.NONE);
+            }
+
+            group.kill("m1");
+            group.startUnder(heapOf(256), "m1", "--stop-scheduling");
+            group.leader();
+            try (Jangada jangada = Jangada.connect(group.api())) {
+                JobHandle waiting = jangada.submit(Job.builtIn("noop").arg("tasks", "10"));
+                jangada.job("job-1").cancel("too large");
+                await().atMost(Timeouts.LONG)
+                        .until(() -> jangada.job("job-1").status().isTerminal());
+
+                assertThat(waiting.explain().toString()).contains("--stop-scheduling");
+                assertThat(waiting.status().attempts().started()).isZero();
+            }
         }
     }
 }

@@ -71,9 +71,8 @@ final class LogFlow {
             + "|[^(]*\\.(toString|length|get(Message|Name|SimpleName|Class)|context|file|offset|lineNumber)\\(\\)");
 
     /** The methods that change nothing but their receiver. */
-    private static final Pattern KEEPS = Pattern.compile(
-            "java/(lang/StringBuilder|util/(concurrent/atomic/\\w+|Date"
-                    + "|Optional|(concurrent/Concurrent)?(Hash|Array|Tree)?(List|Set|Map)))"
+    private static final Pattern KEEPS = Pattern.compile("java/(lang/StringBuilder|util/(concurrent/atomic/\\w+|Date"
+            + "|Optional|(concurrent/Concurrent)?(Hash|Array|Tree)?(List|Set|Map)))"
             + "\\.(?!toArray|getChars|orElseThrow)");
 
     private final ClassFiles classes;

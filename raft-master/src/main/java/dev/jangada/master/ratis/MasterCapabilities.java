@@ -1,6 +1,8 @@
 package dev.jangada.master.ratis;
 
 import dev.jangada.core.policy.FormatUpgrade;
+import dev.jangada.core.policy.QuotaSizing;
+import dev.jangada.master.replication.HeapCheck;
 import dev.jangada.master.replication.PeerHandshake;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +13,8 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 
-/** Records the newest log format that each other master supports. Thread-safe. */
-final class MasterFormats {
+/** Records the newest log format that each other master supports, and the size of its heap. Thread-safe. */
+final class MasterCapabilities {
     /**
      * Masters exchange handshakes every few seconds. A master that is silent for this long may return as an older
      * version.
@@ -26,14 +28,14 @@ final class MasterFormats {
     private final IntSupplier agreed;
     private final Map<String, Heard> heard = new ConcurrentHashMap<>();
 
-    private record Heard(int format, long atNanos) {}
+    private record Heard(int format, long heapBytes, long atNanos) {}
 
     /**
      * Creates the record for a master that supports formats up to {@code own}.
      *
      * @param agreed supplies the format that the log currently uses
      */
-    MasterFormats(int own, IntSupplier agreed) {
+    MasterCapabilities(int own, IntSupplier agreed) {
         this.own = own;
         this.agreed = agreed;
     }
@@ -45,7 +47,7 @@ final class MasterFormats {
 
     void note(PeerHandshake other, long nowNanos) {
         if (heard.size() < MAX_PEERS || heard.containsKey(other.master())) {
-            heard.put(other.master(), new Heard(other.formats().known(), nowNanos));
+            heard.put(other.master(), new Heard(other.formats().known(), other.heapBytes(), nowNanos));
         }
     }
 
@@ -61,14 +63,26 @@ final class MasterFormats {
      * </ol>
      */
     FormatUpgrade.SupportedFormats of(RaftConfiguration group, RaftPeerId self, long nowNanos) {
-        List<Integer> others = Stream.concat(group.getCurrentPeers().stream(), group.getPreviousPeers().stream())
-                .map(RaftPeer::getId)
-                .filter(peer -> !peer.equals(self))
-                .distinct()
+        List<Integer> others = others(group, self)
                 .map(peer -> heard.get(peer.toString()))
                 .map(last ->
                         last == null || nowNanos - last.atNanos() > FRESH_NANOS ? FormatUpgrade.UNHEARD : last.format())
                 .toList();
         return new FormatUpgrade.SupportedFormats(own, others);
+    }
+
+    /** Returns the heap sizes of all members. An old report counts, because a master rarely returns with less. */
+    List<Long> heaps(RaftConfiguration group, RaftPeerId self) {
+        Stream<Long> others = others(group, self)
+                .map(peer -> heard.get(peer.toString()))
+                .map(last -> last == null ? QuotaSizing.UNKNOWN : last.heapBytes());
+        return Stream.concat(Stream.of(HeapCheck.heapBytes()), others).toList();
+    }
+
+    private static Stream<RaftPeerId> others(RaftConfiguration group, RaftPeerId self) {
+        return Stream.concat(group.getCurrentPeers().stream(), group.getPreviousPeers().stream())
+                .map(RaftPeer::getId)
+                .filter(peer -> !peer.equals(self))
+                .distinct();
     }
 }
