@@ -47,7 +47,7 @@ public record Gate(Path file) {
     }
 
     /** Waits until the gate is open. */
-    void pass() throws IOException {
+    public void pass() throws IOException {
         while (Files.exists(file) && !Thread.currentThread().isInterrupted()) {
             Files.write(reached(), new byte[0]);
             LockSupport.parkNanos(POLL_INTERVAL_NANOS);
