@@ -12,8 +12,29 @@ const SPANS = { '15m': ['15 minutes', 15], '1h': ['1 hour', 60], '6h': ['6 hours
 const MARKERS_LISTED = 6;
 export const MAX_SERIES = 8;
 
-const hueOf = (index) => SERIES_HUES[index % SERIES_HUES.length];
-const isDashed = (index) => index >= SERIES_HUES.length;
+/** A series has a current value if one of this many last points is measured. The very last one may be incomplete. */
+const CURRENT_POINTS = 2;
+const STYLES = 2 * SERIES_HUES.length;
+
+/** A style is a number below STYLES. A series has that of its position, unless it has a `style` or a `hue`. */
+const hueOf = (series, index) => series.hue ?? SERIES_HUES[(series.style ?? index) % SERIES_HUES.length];
+const isDashed = (series, index) => (series.style ?? index) >= SERIES_HUES.length;
+
+/**
+ * Returns the style of each node. It follows from the number at the end of the node's id, or from a hash of the id, so
+ * that it is the same in all charts and at all times. If two nodes of a page collide, the second takes the next style.
+ */
+function nodeStyles(ids) {
+  const hash = (id) => [...id].reduce((sum, letter) => (31 * sum + letter.codePointAt(0)) % 65521, 0);
+  const styles = new Map();
+  for (const id of [...new Set(ids)].sort()) {
+    const number = Number(/\d{1,9}$/.exec(id)?.[0] ?? hash(id));
+    let style = number === 0 ? SERIES_HUES.indexOf('text') : (number - 1) % STYLES;
+    while (styles.size < STYLES && [...styles.values()].includes(style)) style = (style + 1) % STYLES;
+    styles.set(id, style);
+  }
+  return styles;
+}
 
 function drawMarkers(plot, markers, colors) {
   const { ctx, bbox } = plot;
@@ -54,8 +75,8 @@ function options(element, width, latest, point) {
       { ...axis, size: 68, space: 30, grid: { stroke: hueColor(element, 'line'), width: 1 }, values: (plot, ticks) => ticks.map((tick) => (tick ? format(tick) : '0')), ...(isWhole && { incrs: wholeSteps }) },
     ],
     series: [{}, ...series.map((each, index) => {
-      const stroke = hueColor(element, hueOf(index));
-      return { stroke, width: 1.75, dash: isDashed(index) ? [3, 3] : [], points: { size: 4, fill: stroke, filter: (plot, at, isShown) => (isShown ? null : isolated(plot, at)) } };
+      const stroke = hueColor(element, hueOf(each, index));
+      return { stroke, width: 1.75, dash: isDashed(each, index) ? [3, 3] : [], points: { size: 4, fill: stroke, filter: (plot, at, isShown) => (isShown ? null : isolated(plot, at)) } };
     })],
     hooks: { draw: [(plot) => drawMarkers(plot, latest.current.markers ?? [], colors)], setCursor: [(plot) => point(plot.cursor.idx)] },
   };
@@ -69,23 +90,28 @@ export function Chart(props) {
   const latest = useRef();
   latest.current = props;
   const [pointed, point] = useState(null);
-  const data = [x, ...series.map((each) => each.values)];
+  // A warning color is drawn only if there is something to warn of.
+  const data = [x, ...series.map(({ hue, values }) => (hue && !values.some(Boolean) ? values.map(() => null) : values))];
   useEffect(() => {
     if (!width) return undefined;
     plot.current = new uPlot(options(element.current, width, latest, point), data, element.current);
     return () => plot.current.destroy();
-  }, [width, useTheme(), series.map((each) => each.name).join()]);
+  }, [width, useTheme(), series.map((each) => `${each.name} ${each.style}`).join()]);
   useEffect(() => plot.current?.setData(data), [x]);
-  const peak = (values) => Math.max(...values.filter((value) => value !== null));
-  const shown = ({ values }) => {
-    const value = x[pointed] === undefined ? peak(values) : values[pointed];
-    return Number.isFinite(value) ? format(value) : '–';
+  const isPointed = x[pointed] !== undefined;
+  const text = (value) => (Number.isFinite(value) ? format(value) : '–');
+  const entry = (each, index) => {
+    const peak = Math.max(...each.values.filter((value) => value !== null));
+    const value = isPointed ? each.values[pointed] : each.values.slice(-CURRENT_POINTS).findLast((last) => last !== null);
+    return html`
+      <span><span class="swatch hue-${hueOf(each, index)} ${isDashed(each, index) ? 'dotted' : ''}" />${each.name} <b>${text(value)}</b>${
+        !isPointed && text(peak) !== text(value) && html`${' '}<span class="quiet">(${text(peak)})</span>`}</span>`;
   };
   return html`
     <figure class="chart">
-      <figcaption><strong>${title}</strong><span class="quiet">${x[pointed] === undefined ? 'peak' : isTime ? time(x[pointed] * 1000) : `iteration ${x[pointed]}`}</span></figcaption>
-      <div ref=${element} class="plot" role="img" aria-label="${title}; the peak values follow" />
-      <div class="legend">${series.map((each, index) => html`<span><span class="swatch hue-${hueOf(index)} ${isDashed(index) ? 'dotted' : ''}" />${each.name} <b>${shown(each)}</b></span>`)}</div>
+      <figcaption><strong>${title}</strong><span class="quiet">${!isPointed ? 'latest (peak)' : isTime ? time(x[pointed] * 1000) : `iteration ${x[pointed]}`}</span></figcaption>
+      <div ref=${element} class="plot" role="img" aria-label="${title}; the latest and the peak values follow" />
+      <div class="legend">${series.map(entry)}</div>
     </figure>`;
 }
 
@@ -94,14 +120,22 @@ const amount = (value) => String(Math.round(value * 10) / 10);
 const percent = (value) => `${Math.round(value * 100)} %`;
 const millis = (value) => (value < 10 ? `${amount(value)} ms` : duration(value));
 
+/** The metrics whose color has a meaning. */
+const HUES = { failed_attempts_per_second: 'bad', lost_attempts_per_second: 'warn', outputs_at_risk: 'warn' };
+
 /** Each chart has a title, a format, and a name for each of its metrics. `minRange` is the lowest top of its axis. */
 const CHARTS = {
+  tasks: {
+    title: 'Finished and failed tasks',
+    format: (value) => `${compact(value)}/s`,
+    metrics: { finished_tasks_per_second: 'finished', failed_attempts_per_second: 'failed', lost_attempts_per_second: 'lost with a worker' },
+  },
   records: { title: 'Records read', format: (value) => `${compact(value)}/s`, minRange: 10, metrics: { input_records_per_second: 'records' } },
   throughput: { title: 'Throughput', format: rate, minRange: 1000, metrics: { input_bytes_per_second: 'input', shuffle_bytes_per_second: 'shuffle' } },
   input: { title: 'Input', format: rate, minRange: 1000, metrics: { input_bytes_per_second: 'input' } },
   slots: { title: 'Slots', format: amount, isWhole: true, metrics: { busy_slots: 'busy', slots: 'all' } },
   busy: { title: 'Busy slots', format: amount, isWhole: true, metrics: { busy_slots: 'busy' } },
-  queued: { title: 'Queued tasks', format: compact, isWhole: true, metrics: { queued_tasks: 'waiting for a slot' } },
+  queued: { title: 'Tasks to run', format: compact, isWhole: true, metrics: { queued_tasks: 'waiting for a slot', outputs_at_risk: 'outputs at risk' } },
   cpu: { title: 'CPU', format: percent, metrics: { cpu_load: 'of the hosts' } },
   memory: { title: 'Memory', format: bytes, metrics: { heap_bytes: 'heap in use' } },
   disk: { title: 'Disk writes', format: rate, minRange: 1000, metrics: { disk_bytes_per_second: 'run files' } },
@@ -114,8 +148,8 @@ const CHARTS = {
   lag: { title: 'Follower lag', format: (value) => `${compact(value)} ${value === 1 ? 'entry' : 'entries'}`, isWhole: true, metrics: { follower_lag: 'behind' } },
 };
 const CHARTS_OF = {
-  '': ['throughput', 'slots', 'queued', 'cpu', 'memory', 'disk', 'network', 'records', 'commit'],
-  job: ['throughput', 'slots', 'queued', 'cpu', 'memory', 'disk'],
+  '': ['tasks', 'slots', 'queued', 'throughput', 'records', 'cpu', 'memory', 'disk', 'network', 'commit'],
+  job: ['tasks', 'slots', 'queued', 'throughput', 'cpu', 'memory', 'disk'],
   worker: ['input', 'busy', 'cpu', 'memory', 'disk', 'wait', 'received', 'free'],
   'worker/': ['throughput', 'slots', 'cpu', 'memory', 'disk', 'wait', 'network', 'free'],
   master: ['slowCommits', 'lag', 'memory'],
@@ -137,12 +171,14 @@ export function MetricCharts({ history, kind }) {
   if (first < 0 || first === measured.lastIndexOf(true)) return html`<p class="quiet">The leader takes a sample every 2 seconds, and this period has too few for a chart.</p>`;
   const x = history.times.slice(first).map((at) => at / 1000);
   const isEach = kind === 'worker' || kind === 'master';
+  const node = (series) => series.subject.split('/')[1];
+  const styles = nodeStyles(isEach ? history.series.map(node) : []);
   return html`
     <div class="charts">
       ${CHARTS_OF[kind].map((key) => {
         const { metrics, ...chart } = CHARTS[key];
         const series = history.series.filter((each) => each.metric in metrics).slice(0, MAX_SERIES).map((each) => ({
-          name: isEach ? each.subject.split('/')[1] : metrics[each.metric],
+          ...(isEach ? { name: node(each), style: styles.get(node(each)) } : { name: metrics[each.metric], hue: HUES[each.metric] }),
           values: each.values.slice(first).map((value) => (value < 0 ? null : value)),
         }));
         return series.length > 0 && html`<${Chart} key=${key} ...${chart} x=${x} series=${series} markers=${history.markers} isTime=${true} />`;

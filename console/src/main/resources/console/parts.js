@@ -8,7 +8,7 @@ const TONES = {
   HEALTHY: ['SUCCEEDED', 'COMMITTED', 'FINISHED', 'ACTIVE', 'LEADER'],
   WORKING: ['PLANNING', 'RUNNING', 'RESUMING', 'PUBLISHING'],
   DEGRADED: ['PAUSED', 'CANCELLING', 'CANCELLED', 'DRAINING', 'DRAINED', 'CANDIDATE', 'OUTPUT_LOST', 'VOIDED', 'UNDONE'],
-  DOWN: ['FAILING', 'FAILED', 'HELD', 'LOST', 'SUSPECTED', 'FENCED', 'UNREACHABLE'],
+  DOWN: ['FAILING', 'FAILED', 'HELD', 'LOST', 'UNREACHABLE'],
 };
 const SPANS = { '1h': 'last hour', '12h': '12 hours', '24h': '24 hours', '7d': '7 days', '30d': '30 days' };
 export const HOUR = 3600000;

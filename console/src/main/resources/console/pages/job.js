@@ -31,6 +31,9 @@ const Stages = ({ job }) => html`
       ['stage', (stage) => words(stage.stage), 'plain'],
       ['progress', (stage) => html`<${Progress} of=${stage.progress} />`, 'plain'],
       ['done', (stage) => (isSized(stage) ? `${number(stage.committed)} of ${number(stage.tasks)}` : 'not begun'), 'number'],
+      ...(job.stages.some((stage) => stage.atRisk)
+        ? [['of these, at risk', (stage) => stage.atRisk > 0 && html`<span class="tone DEGRADED">${number(stage.atRisk)}</span>`, 'number']]
+        : []),
       ['running', (stage) => stage.running || null, 'number'],
       ['waiting', (stage) => (isSized(stage) && stage.ready + stage.blocked) || null, 'number'],
     ]} />

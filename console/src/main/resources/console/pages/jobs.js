@@ -23,6 +23,7 @@ export const JobProgress = ({ of: job }) => html`
   <span class="advance">
     ${!job.mayEndEarly && html`<span><${Progress} of=${job.progress} /></span>`}
     ${[position(job), remaining(job)].filter(Boolean).map((text) => html`<span class="quiet">${text}</span>`)}
+    ${job.outputsAtRisk > 0 && html`<span class="tone DEGRADED">${count(job.outputsAtRisk, 'output')} at risk</span>`}
   </span>`;
 
 export const Labels = ({ of }) => Object.entries(of).map(([key, value]) => html`<a class="slot" href=${to('jobs', { search: `${key}=${value}` })}>${key}=${value}</a>`);

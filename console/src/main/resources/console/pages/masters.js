@@ -14,7 +14,7 @@ export function masterColumns() {
   const committed = Math.max(...live.status.masters.map((master) => master.commitIndex));
   return [
     ['master', (master) => html`<a href=${to('masters', { id: master.id })}>${master.id}</a>`, 'plain long'],
-    ['role', (master) => html`<${State} of=${master.role} />`, 'plain'],
+    ['role', (master) => html`<${State} of=${master.alive ? master.role : 'UNREACHABLE'} />`, 'plain'],
     ['term', known((master) => master.term), 'number'],
     ['behind by', known((master) => number(Math.max(0, committed - master.appliedIndex))), 'number'],
   ];

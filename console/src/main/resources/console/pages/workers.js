@@ -6,7 +6,8 @@ import { History } from '../charts.js';
 import { bytes, count, duration, number, time } from '../format.js';
 import { Action, Card, Facts, LatestEvents, Pending, State, Table, SummaryOn, disk, heap } from '../parts.js';
 
-const state = (worker) => (worker.state === 'GONE' && worker.resumable ? 'DRAINED' : worker.state);
+/** The sentences of the masters use the same words. A worker that is suspected, fenced or retired after that is lost. */
+const state = (worker) => (worker.loss ? 'LOST' : worker.state === 'GONE' ? 'DRAINED' : worker.state);
 const busy = (worker) => Math.min(worker.liveAttempts, worker.details.slots);
 
 export const workerColumns = [
@@ -26,8 +27,8 @@ function trust(worker) {
   const since = `since ${time(worker.sinceMillis)}`;
   if (worker.state === 'ACTIVE') return `Active ${since}${worker.reason && `, but ${worker.reason}`}.${losses}`;
   if (worker.state === 'DRAINING') return `Draining ${since}; ${count(worker.outputs, 'output')} still needed.${losses}`;
-  if (worker.state === 'SUSPECTED') return `Suspected ${since}: ${worker.reason}. Its attempts run elsewhere, and its outputs are kept in case it returns.${losses}`;
-  return worker.reason ? `Fenced, and its attempts and outputs are discarded: ${worker.reason}.${losses}` : `Drained ${since}: it is safe to stop.${losses}`;
+  if (worker.state === 'SUSPECTED') return `Lost ${since}: ${worker.reason}. Its attempts run elsewhere, and its outputs are kept in case it returns.${losses}`;
+  return worker.reason ? `Lost for good: ${worker.reason}. Its attempts and outputs are discarded.${losses}` : `Drained ${since}: it is safe to stop.${losses}`;
 }
 
 function action({ id, state: now, resumable }) {

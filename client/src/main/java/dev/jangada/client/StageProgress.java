@@ -9,8 +9,18 @@ package dev.jangada.client;
  * @param ready tasks that are waiting for a free slot
  * @param running tasks that have a running attempt
  * @param committed tasks that have finished successfully
+ * @param atRisk those of the committed tasks whose output exists only on a lost worker. They run again unless that
+ *     worker returns
  * @param failed tasks that have failed permanently
- * @param progress the progress from 0 to 1, including the progress that running attempts report
+ * @param progress the progress from 0 to 1, with the progress of running attempts and without the tasks at risk
  */
 public record StageProgress(
-        Stage stage, int tasks, int blocked, int ready, int running, int committed, int failed, double progress) {}
+        Stage stage,
+        int tasks,
+        int blocked,
+        int ready,
+        int running,
+        int committed,
+        int atRisk,
+        int failed,
+        double progress) {}

@@ -4,6 +4,7 @@ import dev.jangada.console.http.ApiClient;
 import dev.jangada.console.http.ConsoleServer;
 import dev.jangada.console.http.HttpAuthenticator;
 import dev.jangada.console.monitor.ClusterMonitor;
+import dev.jangada.console.monitor.EndedAttempts;
 import dev.jangada.console.monitor.JobTelemetry;
 import dev.jangada.console.monitor.MasterMetrics;
 import dev.jangada.console.monitor.MetricHistory;
@@ -54,7 +55,8 @@ public final class ConsoleExtension implements MasterExtension {
         JobTelemetry telemetry = new JobTelemetry(
                 guard.core(), guard.clusterId(), master.configuration().otlpEndpoint());
         parts.push(telemetry);
-        observer = telemetry;
+        EndedAttempts attempts = new EndedAttempts();
+        observer = telemetry.andThen(attempts);
         ClusterMonitor monitor = new ClusterMonitor(guard.core(), guard.currentLeadership(), master.peers());
         parts.push(monitor);
         parts.push(new MetricRecorder(
@@ -63,6 +65,7 @@ public final class ConsoleExtension implements MasterExtension {
                 master.peers(),
                 monitor::masters,
                 master.commitTimes(),
+                attempts,
                 history));
         if (!master.configuration().self().httpAddress().isEmpty()) {
             DescribeRequest brief = DescribeRequest.newBuilder().setBrief(true).build();

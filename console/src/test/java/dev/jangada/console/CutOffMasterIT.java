@@ -53,7 +53,7 @@ class CutOffMasterIT {
             awaitStatus(leader, "\"stale\":false");
 
             others.get(0).close();
-            awaitStatus(leader, "Master " + others.get(0).address().id() + " is down");
+            awaitStatus(leader, "Master " + others.get(0).address().id() + " is unreachable: it is not running");
 
             others.get(1).close();
             try (ServerSocket first = silence(others.get(0));

@@ -126,7 +126,7 @@ class FirstClusterIT {
                 bed,
                 "jangada status --masters blue/user/olga",
                 1,
-                "Master m3 is running and answers this client, but m1 and m2 get no answer at m3:7102");
+                "m1 and m2 get no answer at m3:7102, although it is running and answers this client");
         assertThat(status).doesNotContain("masters replace");
         bed.heal();
     }

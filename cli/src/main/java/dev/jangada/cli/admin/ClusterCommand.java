@@ -5,6 +5,7 @@ import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.cluster.LocalSecurity;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.options.WarehouseOption;
+import dev.jangada.cli.render.StatusReport;
 import dev.jangada.cli.render.Table;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
@@ -237,7 +238,7 @@ public final class ClusterCommand {
         for (String worker : cluster.layout().workers()) {
             String state = workers.stream()
                     .filter(info -> info.getId().equals(worker))
-                    .map(info -> info.getAttached() ? info.getState() : "DETACHED")
+                    .map(info -> info.getAttached() || info.hasLoss() ? StatusReport.state(info) : "DETACHED")
                     .findFirst()
                     .orElse("RUNNING");
             rows.add(row(cluster, worker, state, ""));

@@ -4,6 +4,7 @@ import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.ClusterReader;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.render.Format;
+import dev.jangada.cli.render.StatusReport;
 import dev.jangada.cli.render.Table;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.WorkerStatus;
@@ -93,7 +94,7 @@ public final class WorkersCommand {
                         table.row(
                                 worker.id(),
                                 worker.epoch(),
-                                worker.state(),
+                                StatusReport.state(info),
                                 worker.attached() ? "yes" : "no",
                                 worker.liveAttempts(),
                                 worker.slots(),

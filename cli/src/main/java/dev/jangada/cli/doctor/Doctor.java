@@ -207,7 +207,7 @@ public final class Doctor {
             boolean isReported = switch (problem.getKind()) {
                 case "DISK_FULL", "CERTIFICATE_EXPIRING", "CLOCK_WRONG" ->
                     !status.getHeader().getStale();
-                case "MASTER_DOWN", "MASTERS_PARTITIONED" -> connections.hasFailureBetweenMasters();
+                case "MASTER_UNREACHABLE", "MASTERS_PARTITIONED" -> connections.hasFailureBetweenMasters();
                 default -> false;
             };
             if (!isReported) {

@@ -132,7 +132,7 @@ public final class JobsCommand {
             }
             return;
         }
-        Table table = new Table("STAGE", "TASKS#", "BLOCKED#", "READY#", "RUNNING#", "DONE#", "PROGRESS#");
+        Table table = new Table("STAGE", "TASKS#", "BLOCKED#", "READY#", "RUNNING#", "DONE#", "AT RISK#", "PROGRESS#");
         job.stages()
                 .forEach(stage -> table.row(
                         stage.stage(),
@@ -141,6 +141,7 @@ public final class JobsCommand {
                         stage.ready(),
                         stage.running(),
                         stage.committed(),
+                        stage.atRisk(),
                         Format.percent(stage.progress())));
         table.print(terminal.out());
     }

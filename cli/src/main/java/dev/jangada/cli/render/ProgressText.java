@@ -123,6 +123,10 @@ final class ProgressText {
             boolean isPlanning = job.state() == JobState.RUNNING && job.steps().isPresent();
             parts.add(isPlanning ? "planning" : job.state().name().toLowerCase(Locale.ROOT));
         }
+        int atRisk = job.stages().stream().mapToInt(StageProgress::atRisk).sum();
+        if (atRisk > 0) {
+            parts.add(atRisk + " at risk");
+        }
         if (job.attempts().live() > 0) {
             parts.add(job.attempts().live() + " running");
         }

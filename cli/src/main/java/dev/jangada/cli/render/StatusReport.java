@@ -86,6 +86,11 @@ public final class StatusReport {
         return table;
     }
 
+    /** Returns the word for a worker's state that the console and the sentences of the masters use. */
+    public static String state(WorkerInfo worker) {
+        return worker.hasLoss() ? "LOST" : worker.getState().equals("GONE") ? "DRAINED" : worker.getState();
+    }
+
     public static Table load(List<WorkerInfo> workers) {
         Table table = new Table("WORKER", "STATE", "BUSY#", "DISK FREE#", "HEAP#", "EXECUTOR HEAP#", "RUNNING");
         for (WorkerInfo worker : workers) {
@@ -94,7 +99,7 @@ public final class StatusReport {
             LongFunction<String> bytes = count -> worker.hasMetrics() ? Format.bytes(count) : "";
             table.row(
                     worker.getId(),
-                    worker.getState(),
+                    state(worker),
                     Math.min(slots, worker.getLiveAttempts()) + "/" + slots,
                     bytes.apply(metrics.getResources().getDiskFreeBytes()),
                     bytes.apply(metrics.getResources().getHeapUsedBytes()),

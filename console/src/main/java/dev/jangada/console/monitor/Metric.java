@@ -24,7 +24,11 @@ enum Metric {
     COMMIT_MEDIAN_MILLIS,
     COMMIT_P99_MILLIS,
     /** In log entries. */
-    FOLLOWER_LAG;
+    FOLLOWER_LAG,
+    FINISHED_TASKS_PER_SECOND,
+    FAILED_ATTEMPTS_PER_SECOND,
+    LOST_ATTEMPTS_PER_SECOND,
+    OUTPUTS_AT_RISK;
 
     /** The value of a metric that was not measured. */
     static final float UNKNOWN = -1;

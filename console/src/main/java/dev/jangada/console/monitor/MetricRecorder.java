@@ -37,6 +37,7 @@ public final class MetricRecorder implements AutoCloseable {
     private final PeerCalls peers;
     private final Supplier<List<MasterInfo>> masters;
     private final Timer commits;
+    private final EndedAttempts attempts;
     private final MetricHistory history;
     private final MetricSampler sampler = new MetricSampler();
     private final ScheduledExecutorService thread = DaemonThreads.scheduler("metric-history");
@@ -62,12 +63,14 @@ public final class MetricRecorder implements AutoCloseable {
             PeerCalls peers,
             Supplier<List<MasterInfo>> masters,
             Timer commits,
+            EndedAttempts attempts,
             MetricHistory history) {
         this.core = core;
         this.currentLeadership = currentLeadership;
         this.peers = peers;
         this.masters = masters;
         this.commits = commits;
+        this.attempts = attempts;
         this.history = history;
         long period = MetricHistory.PERIOD_MILLIS;
         var unused = thread.scheduleAtFixedRate(
@@ -77,7 +80,8 @@ public final class MetricRecorder implements AutoCloseable {
     private void tick() {
         try {
             Optional<LeaderSession> leader = currentLeadership.session();
-            leader.ifPresent(session -> sample(session.soft()));
+            Map<Metric, Double> rates = attempts.takeRates();
+            leader.ifPresent(session -> sample(session.soft(), rates));
             Leadership here = core.leadership();
             List<MasterAddress> others = peers.others();
             sources.keySet().retainAll(others.stream().map(MasterAddress::id).toList());
@@ -95,13 +99,14 @@ public final class MetricRecorder implements AutoCloseable {
         }
     }
 
-    private void sample(SoftState soft) {
+    private void sample(SoftState soft, Map<Metric, Double> rates) {
         long now = core.dateMillis();
         long period = MetricHistory.PERIOD_MILLIS;
         history.record(sampler.sample(
                 (now + period / 2) / period * period,
                 core.read(state -> WorkerView.all(state, soft, LogClock.monotonicMillis(), soft.nowMillis(state))),
                 core.read(ClusterDiagnosis::runnableTasks),
+                rates,
                 masters.get(),
                 commits.getSnapshot()));
     }

@@ -30,13 +30,26 @@ final class MetricSampler {
      * Returns one sample.
      *
      * @param runnableTasks the tasks that are running or waiting for a slot
+     * @param rates the rates at which attempts have ended
      * @param commits the recent times from proposing a log entry to applying it
      */
     MetricSample sample(
-            long atMillis, List<WorkerInfo> workers, long runnableTasks, List<MasterInfo> masters, Snapshot commits) {
+            long atMillis,
+            List<WorkerInfo> workers,
+            long runnableTasks,
+            Map<Metric, Double> rates,
+            List<MasterInfo> masters,
+            Snapshot commits) {
         MetricSample.Builder sample =
                 MetricSample.newBuilder().setAtMillis(atMillis).setPeriodMillis(MetricHistory.PERIOD_MILLIS);
         Map<Metric, Double> cluster = new EnumMap<>(Map.of(Metric.SLOTS, 0.0, Metric.BUSY_SLOTS, 0.0));
+        cluster.putAll(rates);
+        cluster.put(
+                Metric.OUTPUTS_AT_RISK,
+                workers.stream()
+                        .filter(WorkerInfo::hasLoss)
+                        .mapToDouble(WorkerInfo::getOutputs)
+                        .sum());
         Map<String, WorkerMetrics> latest = new HashMap<>();
         Set<String> hosts = new HashSet<>();
         for (WorkerInfo worker : workers) {

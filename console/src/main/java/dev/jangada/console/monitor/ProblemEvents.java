@@ -22,7 +22,7 @@ final class ProblemEvents {
 
     /** The kinds of problem that the core cannot detect itself. */
     private static final Set<EventKind> RECORDED = EnumSet.of(
-            EventKind.MASTER_DOWN,
+            EventKind.MASTER_UNREACHABLE,
             EventKind.MASTER_BEHIND,
             EventKind.DISK_SLOW,
             EventKind.DISK_FULL,

@@ -119,7 +119,7 @@ final class Queries {
         JobId id = IdCodec.step(request.getJob()).job();
         return reads.read(
                 request.getHeader(),
-                at -> GraphView.of(at.job(id), at.soft(), at.nowMillis())
+                at -> GraphView.of(at.job(id), at.state(), at.soft(), at.nowMillis())
                         .setHeader(at.header())
                         .build());
     }

@@ -3,6 +3,7 @@ package dev.jangada.console.view;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.summary.StepSummary;
 import dev.jangada.master.codec.Codecs;
@@ -65,13 +66,13 @@ public final class GraphView {
     }
 
     /** Returns the graph of a submitted job. It is empty until the job is planned. */
-    public static JobGraphResponse.Builder of(Job job, SoftState soft, long nowMillis) {
+    public static JobGraphResponse.Builder of(Job job, ClusterState state, SoftState soft, long nowMillis) {
         GraphView view = new GraphView(
                 StepGraph.of(job),
                 job.spec().inputs().stream().map(Codecs.INPUT::encode).toList());
         view.current = StepViews.currentSummary(job, nowMillis);
         view.addSteps(
-                JobView.stepProgress(job, soft),
+                JobView.stepProgress(job, state, soft),
                 job.spec().output().map(GraphView::shortName).orElse(""));
         if (view.graph.runsInOneTask()) {
             view.nodes.values().forEach(GraphNode.Builder::clearState);

@@ -29,7 +29,7 @@ public final class Problems {
         return switch (kind) {
             case NO_WORKERS -> Severity.DOWN;
             case WORKER_LOST,
-                    MASTER_DOWN,
+                    MASTER_UNREACHABLE,
                     MASTER_BEHIND,
                     DISK_SLOW,
                     DISK_FULL,

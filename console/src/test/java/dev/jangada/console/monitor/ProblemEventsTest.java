@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProblemEventsTest {
-    private static final Problem DOWN = problem(EventKind.MASTER_DOWN, "master/m2");
+    private static final Problem DOWN = problem(EventKind.MASTER_UNREACHABLE, "master/m2");
 
     private final SampleCluster cluster = new SampleCluster();
     private ProblemEvents conditions = new ProblemEvents();
@@ -52,7 +52,7 @@ class ProblemEventsTest {
         conditions = new ProblemEvents();
 
         assertThat(look(5, DOWN)).isEmpty();
-        assertThat(look(5)).containsExactly("Master m2 is no longer missing.");
+        assertThat(look(5)).containsExactly("Master m2 is no longer unreachable.");
         assertThat(look(5, DOWN)).hasSize(1);
     }
 

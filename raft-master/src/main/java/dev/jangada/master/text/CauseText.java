@@ -227,7 +227,7 @@ public final class CauseText {
         String handling = switch (cause.handling()) {
             case SUSPECTED -> " was lost: ";
             case GIVEN_UP -> " did not return in time: ";
-            case FENCED -> " was fenced: ";
+            case FENCED -> " was lost for good: ";
         };
         return "worker " + name(cause.worker()) + handling + of(cause.loss());
     }

@@ -92,7 +92,7 @@ public final class JournalText {
     private static String problemEnded(Observation.ProblemEnded problem) {
         String id = problem.subject().substring(problem.subject().indexOf('/') + 1);
         return switch (problem.kind()) {
-            case MASTER_DOWN -> "Master " + id + " is no longer missing.";
+            case MASTER_UNREACHABLE -> "Master " + id + " is no longer unreachable.";
             case MASTER_BEHIND -> "Master " + id + " is no longer reported as behind.";
             case DISK_SLOW -> "The disk of " + id + " is no longer reported as slow.";
             case DISK_FULL -> "The disk of " + id + " is no longer reported as full.";

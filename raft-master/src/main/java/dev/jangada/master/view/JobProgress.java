@@ -5,6 +5,7 @@ import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.summary.StepSummary;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The progress of a whole job, and the remaining time of its loop or stage.
@@ -40,23 +42,26 @@ final class JobProgress {
     private JobProgress() {}
 
     /**
-     * Sets the progress and the remaining time of a job.
+     * Sets the progress, the outputs at risk and the remaining time of a job.
      *
      * @param ofStep the progress of the current step, from 0 to 1
      */
-    static void addTo(JobInfo.Builder info, Job job, double ofStep, long nowMillis) {
+    static void addTo(JobInfo.Builder info, Job job, ClusterState state, double ofStep, long nowMillis) {
         info.setProgress(ofStep);
         if (job.state() == JobState.SUCCEEDED) {
             return;
         }
-        boolean isRunning = job.currentStep().state().isWorking() && !job.isSuspended();
-        for (TaskKind kind : isRunning ? List.of(TaskKind.REDUCE, TaskKind.MAP) : List.<TaskKind>of()) {
-            job.currentStep()
-                    .stage(kind)
-                    .ifPresent(stage -> ofStage(stage, nowMillis)
-                            .ifPresent(millis -> info.setRemainingMillis(millis)
-                                    .setRemainingIn(kind.name().toLowerCase(Locale.ROOT) + " stage")));
-        }
+        OutputsAtRisk atRisk = OutputsAtRisk.of(job, state);
+        info.setOutputsAtRisk(atRisk.total());
+        // No rate tells what a rollback costs.
+        boolean isRunning = job.currentStep().state().isWorking() && !job.isSuspended() && atRisk.ofEarlierSteps() == 0;
+        Stream.of(TaskKind.MAP, TaskKind.REDUCE)
+                .flatMap(kind -> job.currentStep().stage(kind).stream())
+                .filter(stage -> isRunning && tasksLeft(stage, state) > 0)
+                .findFirst()
+                .ifPresent(stage -> ofStage(stage, state, nowMillis)
+                        .ifPresent(millis -> info.setRemainingMillis(millis)
+                                .setRemainingIn(stage.kind().name().toLowerCase(Locale.ROOT) + " stage")));
         StepGraph graph = StepGraph.of(job);
         if (graph.nodes().size() <= 1 || graph.runsInOneTask()) {
             return;
@@ -73,7 +78,7 @@ final class JobProgress {
             left += later + (node.isCurrent ? 1 - ofStep : node.isUpcoming ? 1 : 0);
             if (later > 0 && node.step.getLoop().getMayConverge()) {
                 info.setMayEndEarly(true);
-            } else if (later > 0 && isRunning) {
+            } else if (later > 0 && isRunning && atRisk.total() == 0) {
                 ofLoop(node, nowMillis)
                         .ifPresent(millis -> info.setRemainingMillis(millis).setRemainingIn("loop"));
             }
@@ -113,13 +118,19 @@ final class JobProgress {
         return isSteady ? OptionalLong.of(iterations * period - since) : OptionalLong.empty();
     }
 
+    /** Returns the tasks that are not committed, and those whose outputs are at risk. */
+    private static int tasksLeft(Stage stage, ClusterState state) {
+        return stage.size() - stage.count(TaskState.COMMITTED) + OutputsAtRisk.in(stage, state);
+    }
+
     /**
-     * Estimates from the number of tasks that finished lately. The window is twice as long as a task, so that tasks
-     * which finish in waves give a steady rate. Once all tasks have started, no rate predicts how long the slowest one
-     * takes.
+     * Estimates from the number of tasks that finished lately on the workers that are left. The window is twice as long
+     * as a task, so that tasks which finish in waves give a steady rate. Once all tasks have started, no rate predicts
+     * how long the slowest one takes.
      */
-    private static OptionalLong ofStage(Stage stage, long nowMillis) {
-        if (stage.count(TaskState.READY) == 0 || stage.count(TaskState.RUNNING) == 0) {
+    private static OptionalLong ofStage(Stage stage, ClusterState state, long nowMillis) {
+        double left = tasksLeft(stage, state);
+        if (left == stage.count(TaskState.RUNNING) || stage.count(TaskState.RUNNING) == 0) {
             return OptionalLong.empty();
         }
         int stride = 1 + stage.size() / MAX_TASKS;
@@ -128,6 +139,7 @@ final class JobProgress {
             stage.task(i).ifPresent(task -> finished.addAll(task.attempts()));
         }
         finished.removeIf(each -> each.state() != AttemptState.COMMITTED && each.state() != AttemptState.OUTPUT_LOST);
+        finished.removeIf(each -> state.trusted(each.worker()).isEmpty());
         double taskMillis = finished.stream()
                 .mapToLong(each -> each.statistics().runMillis())
                 .average()
@@ -138,7 +150,6 @@ final class JobProgress {
         boolean isSteady = recent >= MIN_TASKS
                 && 4 * Math.min(latest, recent - latest) >= recent
                 && finished.stream().anyMatch(each -> each.slotSinceMillis() <= nowMillis - window);
-        double left = stage.count(TaskState.READY) + stage.count(TaskState.RUNNING);
         return isSteady ? OptionalLong.of(Math.round(left * window / (recent * stride))) : OptionalLong.empty();
     }
 

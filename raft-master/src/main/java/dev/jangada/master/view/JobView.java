@@ -125,13 +125,13 @@ public final class JobView {
         addCounts(job.counts(), info);
         for (Stage stage : StepViews.stages(job)) {
             if (stage.size() > 0) {
-                info.addStages(stage(stage, soft));
+                info.addStages(stage(stage, state, soft));
             }
         }
         double ofStep = progress(job, info.getStagesList());
         StepViews.position(job)
                 .ifPresent(steps -> info.setSteps(steps.toBuilder().setProgress(ofStep)));
-        JobProgress.addTo(info, job, ofStep, soft.nowMillis(state));
+        JobProgress.addTo(info, job, state, ofStep, soft.nowMillis(state));
         job.steps().stream()
                 .filter(step -> step.spec().from().size() == 0) // A resume may have listed the inputs again.
                 .flatMap(step -> step.plan().stream())
@@ -233,9 +233,10 @@ public final class JobView {
                 .setAttemptsLive(counts.live());
     }
 
-    private static StageInfo stage(Stage stage, SoftState soft) {
+    private static StageInfo stage(Stage stage, ClusterState state, SoftState soft) {
         int committed = stage.count(TaskState.COMMITTED);
-        double done = committed;
+        int atRisk = OutputsAtRisk.in(stage, state);
+        double done = committed - atRisk;
         if (stage.count(TaskState.RUNNING) > 0) {
             done += soft.progressOf(stage.step(), stage.kind());
         }
@@ -246,18 +247,19 @@ public final class JobView {
                 .setReady(stage.count(TaskState.READY))
                 .setRunning(stage.count(TaskState.RUNNING))
                 .setCommitted(committed)
+                .setAtRisk(atRisk)
                 .setFailed(stage.count(TaskState.FAILED))
                 .setProgress(Math.min(1, done / stage.size()))
                 .build();
     }
 
     /** Returns the progress of the current step, from 0 to 1. */
-    public static double stepProgress(Job job, SoftState soft) {
+    public static double stepProgress(Job job, ClusterState state, SoftState soft) {
         return progress(
                 job,
                 StepViews.stages(job).stream()
                         .filter(stage -> stage.size() > 0)
-                        .map(stage -> stage(stage, soft))
+                        .map(stage -> stage(stage, state, soft))
                         .toList());
     }
 

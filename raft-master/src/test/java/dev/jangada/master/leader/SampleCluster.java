@@ -13,10 +13,12 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.plan.PlanSummary;
+import dev.jangada.core.plan.ShuffleSize;
 import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.report.PartMetadata;
@@ -26,14 +28,17 @@ import dev.jangada.core.spec.JobOrigin;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
 import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.WorkerMetrics;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A leader's state with two single-slot workers, for tests of views. Every command must be accepted. */
 public final class SampleCluster {
@@ -116,8 +121,64 @@ public final class SampleCluster {
         return state().job(id).orElseThrow();
     }
 
+    /** Submits and plans a job with map tasks, reduce tasks and an output. */
+    public Job jobWithMaps(int maps, int reduces) {
+        JobId id = state().nextJobId();
+        TaskId plan = new TaskId(id, TaskKind.PLAN, 0);
+        JobSpec spec = new JobSpec(
+                "count",
+                JobSpec.Program.builtIn("d"),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(JobSpec.Output.files("/out/" + id)),
+                JobSpec.Options.DEFAULT);
+        apply(
+                new Command.SubmitJob(id.value(), spec),
+                new Command.AssignAttempt(plan, W1, AssignmentReason.MAX_FREE_SLOTS));
+        for (int from = 0; from < maps; from += 500) {
+            List<Blob> splits = Collections.nCopies(Math.min(500, maps - from), Blob.EMPTY);
+            apply(new Command.AddSplits(plan.attempt(0), W1, from, splits));
+        }
+        apply(new Command.CommitAttempt(
+                plan.attempt(0),
+                W1,
+                new AttemptResult.Planned(
+                        new PlanSummary(maps, reduces, true, true, Blob.EMPTY, 1, 1),
+                        Optional.empty(),
+                        CounterSet.EMPTY)));
+        return state().job(id).orElseThrow();
+    }
+
+    /** Starts the first map task that is ready. */
+    public AttemptId startMap(Job job, WorkerRef worker) {
+        Stage maps = job.stage(TaskKind.MAP).orElseThrow();
+        return start(job, maps.id(maps.nextReady(0)), worker);
+    }
+
+    /** Runs one map task on each of the workers, all at the same time. */
+    public void map(Job job, long millis, WorkerRef... workers) {
+        List<AttemptId> attempts =
+                Stream.of(workers).map(worker -> startMap(job, worker)).toList();
+        pass(millis);
+        for (int i = 0; i < workers.length; i++) {
+            apply(new Command.CommitAttempt(
+                    attempts.get(i),
+                    workers[i],
+                    new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0),
+                    new AttemptStatistics(millis, "", 0)));
+        }
+    }
+
+    public void suspect(WorkerRef worker) {
+        apply(new Command.SuspectWorker(worker, WorkerLoss.silentFor(5_000), List.of()));
+    }
+
     public AttemptId start(Job job, int reduce, WorkerRef worker) {
-        TaskId task = new TaskId(job.id(), TaskKind.REDUCE, reduce);
+        return start(job, new TaskId(job.id(), TaskKind.REDUCE, reduce), worker);
+    }
+
+    private AttemptId start(Job job, TaskId task, WorkerRef worker) {
         AttemptId attempt = task.attempt(job.task(task).map(Task::started).orElse(0));
         apply(
                 new Command.AssignAttempt(task, worker, AssignmentReason.MAX_FREE_SLOTS),
@@ -134,7 +195,7 @@ public final class SampleCluster {
         apply(new Command.CommitAttempt(
                 attempt,
                 W1,
-                new AttemptResult.Reduced(counters, part, 0),
+                new AttemptResult.Reduced(counters, part, job.currentStep().mapOutputsVersion()),
                 new AttemptStatistics(millis, hotKey, records / 2)));
     }
 }

@@ -47,8 +47,8 @@ class FactsTest {
         WorkerRef worker = new WorkerRef(new WorkerId("w1"), 3);
         Cause cause = new Cause.WorkerLost(worker, Cause.Handling.FENCED, WorkerLoss.silentFor(5_001));
 
-        assertThat(CauseText.DETAILED.of(cause)).isEqualTo("worker w1@3 was fenced: silent for 5001 ms");
-        assertThat(CauseText.PLAIN.of(cause)).isEqualTo("worker w1 was fenced: silent for 5001 ms");
+        assertThat(CauseText.DETAILED.of(cause)).isEqualTo("worker w1@3 was lost for good: silent for 5001 ms");
+        assertThat(CauseText.PLAIN.of(cause)).isEqualTo("worker w1 was lost for good: silent for 5001 ms");
     }
 
     private <V, M extends Message> void check(Class<V> type, Codec<V, M> codec, Function<V, String> text)

@@ -229,6 +229,7 @@ public final class StatusDecoder {
                 info.getReady(),
                 info.getRunning(),
                 info.getCommitted(),
+                info.getAtRisk(),
                 info.getFailed(),
                 info.getProgress());
     }

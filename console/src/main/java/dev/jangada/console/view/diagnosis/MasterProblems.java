@@ -80,7 +80,7 @@ final class MasterProblems {
 
     /** Returns whether the problem from {@link #noLeader} already covers {@code problem}. */
     boolean isPartOfNoLeader(Problem problem) {
-        return !reachesMajority() && problem.getKind().equals(EventKind.MASTER_DOWN.name());
+        return !reachesMajority() && problem.getKind().equals(EventKind.MASTER_UNREACHABLE.name());
     }
 
     /** Returns the problem that master {@code self} reports when it has no leader. */
@@ -112,7 +112,7 @@ final class MasterProblems {
         }
         return problem.setMessage("Master " + self + " has no leader: " + unreached + " ("
                         + missing.stream().map(links::failures).collect(Collectors.joining("; "))
-                        + "). They may be down, or they may have a leader and " + self + " is cut off.")
+                        + "). They may have stopped, or they may have a leader and " + self + " is cut off.")
                 .setRemedy("Ask another master. Start the masters that have stopped, and check the network:")
                 .build();
     }
@@ -177,22 +177,22 @@ final class MasterProblems {
     }
 
     /**
-     * Describes a master that does not respond. It is called "down" only if its connections are refused: a timeout does
-     * not prove that it has stopped.
+     * Describes a master that does not respond. It is said to have stopped only if its connections are refused, because
+     * a timeout does not prove that.
      */
     private Problem missing(MasterInfo master) {
-        String name = "Master " + master.getId();
+        String start = "Master " + master.getId() + " is unreachable: ";
         String subject = "master/" + master.getId();
         String restart = Problems.restartCommand(masters, master.getId());
         String startAgain = restart.isEmpty() ? "start it again." : "start it again:";
         if (links.hasStopped(master)) {
             String meaning = spare() == 0
-                    ? ": losing one more master stops the cluster"
-                    : ": the cluster can tolerate losing " + spare() + " more";
+                    ? " Losing one more master stops the cluster."
+                    : " The cluster can tolerate losing " + spare() + " more.";
             return Problems.of(
-                    EventKind.MASTER_DOWN,
+                    EventKind.MASTER_UNREACHABLE,
                     subject,
-                    name + " is down" + (spare() < 0 ? "" : meaning) + ".",
+                    start + "it is not running." + (spare() < 0 ? "" : meaning),
                     "Only if its disk is lost, replace it with 'jangada masters replace " + master.getId()
                             + " NEW=RAFT/API/HTTP'. Otherwise " + startAgain,
                     restart);
@@ -201,17 +201,17 @@ final class MasterProblems {
         List<String> witnesses = links.witnesses(master);
         return witnesses.isEmpty()
                 ? Problems.of(
-                        EventKind.MASTER_DOWN,
+                        EventKind.MASTER_UNREACHABLE,
                         subject,
-                        name + " cannot be reached: " + links.failures(master) + "." + risk,
+                        start + links.failures(master) + "." + risk,
                         "It may have stopped, or it may be cut off. Check its host and the network ('jangada doctor')."
                                 + " If it has stopped, " + startAgain,
                         restart)
                 : Problems.of(
-                        EventKind.MASTER_DOWN,
+                        EventKind.MASTER_UNREACHABLE,
                         subject,
-                        name + " is running and answers " + Phrases.and(witnesses) + ", but " + links.failures(master)
-                                + "." + risk,
+                        start + links.failures(master) + ", although it is running and answers "
+                                + Phrases.and(witnesses) + "." + risk,
                         "Do not replace it. Check the network and the firewall between the masters:",
                         Problems.DOCTOR);
     }

@@ -170,15 +170,14 @@ final class WorkerProblems {
                 EventKind.WORKER_LOST,
                 "worker/" + worker.id(),
                 "Worker " + worker.id() + " is lost, with its "
-                        + Phrases.count(worker.profile().slots(), "slot") + ": "
+                        + Phrases.count(worker.profile().slots(), "slot")
+                        + (worker.neededOutputs() > 0
+                                ? " and " + Phrases.count(worker.neededOutputs(), "finished output") + " at risk: "
+                                : ": ")
                         + CauseText.of(worker.loss().get()) + ".",
                 "If it is only cut off, it rejoins automatically once it reaches the leader. If it "
                         + "has stopped, start it again"
-                        + (restart.isEmpty() ? ", with its other options as before" : "")
-                        + (worker.neededOutputs() > 0 && restart.isEmpty()
-                                ? ", so that jobs can use its "
-                                        + Phrases.count(worker.neededOutputs(), "finished output") + ":"
-                                : ":"),
+                        + (restart.isEmpty() ? ", with its other options as before:" : ":"),
                 restart.isEmpty()
                         ? "jangada worker --id " + worker.id() + " --directory "
                                 + worker.profile().directory()

@@ -4,6 +4,7 @@ import dev.jangada.console.view.Finding;
 import dev.jangada.console.view.StepsView;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
+import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.WorkerLoss;
@@ -22,6 +23,7 @@ import dev.jangada.core.summary.StepDetails;
 import dev.jangada.master.text.CauseText;
 import dev.jangada.master.text.HistoryText;
 import dev.jangada.master.text.Phrases;
+import dev.jangada.master.view.OutputsAtRisk;
 import dev.jangada.master.view.StepViews;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -80,6 +82,7 @@ final class JobFindings {
 
     private void fromDetails() {
         List<HistoryEntry> history = job.history();
+        outputsAtRisk();
         skips();
         if (StepViews.hasUnconvergedLoop(job)) {
             findings.add(Finding.urgent(
@@ -104,6 +107,24 @@ final class JobFindings {
         if (job.historyDropped() > 0 && job.counts().failed() + job.counts().lost() + job.failovers() > 0) {
             findings.add(new Finding(0, "A part of the history was dropped, so these findings may be incomplete."));
         }
+    }
+
+    private void outputsAtRisk() {
+        OutputsAtRisk atRisk = OutputsAtRisk.of(job, state);
+        if (atRisk.total() == 0) {
+            return;
+        }
+        List<String> holders = atRisk.holders().stream().map(WorkerId::value).toList();
+        boolean isOneWorker = holders.size() == 1;
+        boolean isOne = atRisk.total() == 1;
+        String cost = atRisk.ofEarlierSteps() > 0
+                ? "the job rolls back and repeats finished steps."
+                : isOne ? "its task runs again." : "their tasks run again.";
+        findings.add(Finding.urgent(Phrases.count(atRisk.total(), "finished output") + (isOne ? " is" : " are")
+                + " at risk: " + (isOneWorker ? "worker " : "workers ") + Phrases.and(holders)
+                + (isOneWorker ? " is lost, and has" : " are lost, and have")
+                + (isOne ? " the only copy." : " the only copies.")
+                + (isOneWorker ? " Unless it returns, " : " Unless they return, ") + cost));
     }
 
     /** Describes the latest rollback, which a lost result of an earlier step has caused, and counts the others. */

@@ -80,7 +80,7 @@ class ClusterDiagnosisTest {
     void mastersAreLostOneByOne() {
         m3.setAlive(false);
         assertThat(status().getSummary().getMessage())
-                .isEqualTo("Master m3 is down: losing one more master stops the cluster.");
+                .isEqualTo("Master m3 is unreachable: it is not running. Losing one more master stops the cluster.");
 
         header.setStale(true);
         assertThat(status().getSummary().getMessage()).startsWith("No leader responds, although a majority");
@@ -190,32 +190,35 @@ class ClusterDiagnosisTest {
     }
 
     @Test
-    void silentMasterIsNotSaidToBeDown() {
+    void silentMasterIsNotSaidToHaveStopped() {
         unreachable(m3);
         link(m1, "m3", Reachability.NO_ANSWER, 9_000);
         link(m2, "m3", Reachability.NO_ANSWER, 9_000);
 
         assertThat(status().getSummary().getMessage())
-                .isEqualTo("Master m3 cannot be reached: m1 and m2 get no answer at m3:7102. Losing one more master"
+                .isEqualTo("Master m3 is unreachable: m1 and m2 get no answer at m3:7102. Losing one more master"
                         + " may stop the"
                         + " cluster.");
         assertNoRemovalIsAdvised();
 
         m3.setAnswersCaller(true);
         assertThat(status().getSummary().getMessage())
-                .startsWith("Master m3 is running and answers this client, but m1 and m2 get no answer at m3:7102.");
+                .startsWith("Master m3 is unreachable: m1 and m2 get no answer at m3:7102, although it is running and"
+                        + " answers this client.");
         assertThat(status().getSummary().getRemedy()).contains("Do not replace it");
     }
 
     @Test
-    void masterIsDownOnlyIfItsHostRefusesEverybody() {
+    void masterHasStoppedOnlyIfItsHostRefusesEverybody() {
         unreachable(m3);
         link(m1, "m3", Reachability.CONNECTION_REFUSED, 0);
         link(m2, "m3", Reachability.REACHED, 60_000); // m2 has not called since m1 was first refused
-        assertThat(status().getSummary().getMessage()).startsWith("Master m3 is down");
+        assertThat(status().getSummary().getMessage()).startsWith("Master m3 is unreachable: it is not running");
 
         link(m1.clearLinks(), "m3", Reachability.CONNECTION_REFUSED, 9_000);
-        assertThat(status().getSummary().getMessage()).startsWith("Master m3 is running and answers m2, but m1 is");
+        assertThat(status().getSummary().getMessage())
+                .startsWith("Master m3 is unreachable: m1 is")
+                .contains("is running and answers m2");
     }
 
     @Test
@@ -347,7 +350,9 @@ class ClusterDiagnosisTest {
 
         assertThat(problems())
                 .containsExactly(
-                        "DOWN NO_WORKERS worker", "DEGRADED MASTER_DOWN master/m3", "DEGRADED WORKER_LOST worker/w1");
+                        "DOWN NO_WORKERS worker",
+                        "DEGRADED MASTER_UNREACHABLE master/m3",
+                        "DEGRADED WORKER_LOST worker/w1");
         assertThat(status().getSummary().getCommand()).isEqualTo("jangada workers resume w2");
     }
 }

@@ -141,12 +141,12 @@ class JobExplanationTest {
     }
 
     @Test
-    void failoverIsNeitherBlamedNorClearedForALaterLoss() {
+    void failoverIsNotLinkedToTheLossOfAWorkerThatReachedTheNewLeader() {
         failover();
         at(10_000, new Command.FenceWorker(FIRST, WorkerLoss.silentFor(5_000)));
         at(10_100, assign(map(0), SECOND));
         List<String> findings = explain().getFindingsList();
-        assertThat(findings.get(0)).endsWith("finished work was lost 5.07 s later.");
+        assertThat(findings.get(0)).endsWith("no finished task ran again because of it.");
         assertThat(findings)
                 .contains("Worker w1 was lost at 00:00:10 (silent for 5000 ms), with 1 finished task and 1"
                         + " running attempt.");
@@ -161,6 +161,20 @@ class JobExplanationTest {
         assertThat(explain().getFindingsList()).hasSize(2);
         assertThat(explain().getFindings(0)).contains("workers that did not reach the new leader were lost");
         assertThat(explain().getFindings(1)).startsWith("Workers w1 and w2 were lost, first at ");
+    }
+
+    @Test
+    void failoverIsNotLinkedToAWorkerThatMissedAnEarlierLeader() {
+        failover();
+        at(10_000, new Command.SuspectWorker(FIRST, WorkerLoss.of(WorkerLoss.Kind.MISSED_NEW_LEADER), List.of()));
+        term++;
+        at(20_000, new Command.BeginTerm("m2", 500), new Command.GiveUpOutputs(JOB, FIRST));
+
+        assertThat(explain().getFindingsList())
+                .filteredOn(finding -> finding.startsWith("Leader changed from m3 to m2"))
+                .singleElement()
+                .asString()
+                .contains("no finished task ran again because of it");
     }
 
     @Test

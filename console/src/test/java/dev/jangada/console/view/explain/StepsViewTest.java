@@ -277,7 +277,7 @@ class StepsViewTest {
                         .setNumber(1)
                         .setId("job-1-3")
                         .setRollbacks(1)
-                        .setRollbackCause("worker w2@1 was fenced: silent for 5000 ms")
+                        .setRollbackCause("worker w2@1 was lost for good: silent for 5000 ms")
                         .build());
         assertThat(explained().getFindingsList())
                 .anySatisfy(finding -> assertThat(finding)

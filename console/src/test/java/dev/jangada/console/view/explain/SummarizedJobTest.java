@@ -55,7 +55,8 @@ class SummarizedJobTest {
         assertThat(new StepsView(job, cluster.now()).list().getStepsCount()).isEqualTo(1);
         assertThat(AttemptsView.page(job, cluster.state(), 0, 0).getAttemptsList())
                 .isEmpty();
-        assertThat(GraphView.of(job, cluster.soft(), cluster.now())).isNotNull();
+        assertThat(GraphView.of(job, cluster.state(), cluster.soft(), cluster.now()))
+                .isNotNull();
         assertThat(explain().getFindings(0)).startsWith("Only the summary of this job is kept.");
         return after;
     }

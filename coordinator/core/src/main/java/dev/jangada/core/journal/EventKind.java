@@ -29,7 +29,7 @@ public enum EventKind {
     /** Calls were refused. */
     CALL_REFUSED,
     /** A master is not responding. */
-    MASTER_DOWN,
+    MASTER_UNREACHABLE,
     /** A master is lagging behind the leader's log. */
     MASTER_BEHIND,
     /** A disk is slow or hangs. */

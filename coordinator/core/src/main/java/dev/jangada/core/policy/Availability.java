@@ -285,9 +285,8 @@ public final class Availability {
         return conflicts.getOrDefault(report.worker().worker(), Set.of()).stream()
                 .filter(isRunning)
                 .flatMap(id -> state.worker(id).stream())
-                .map(holder -> holder.unstoredOutputs().getOrDefault(step, Set.of()).stream()
+                .map(holder -> holder.outputs(step, TaskKind.MAP).stream()
                         .map(Attempt::id)
-                        .filter(output -> output.task().kind() == TaskKind.MAP)
                         .toList())
                 .filter(outputs -> !outputs.isEmpty() && !outputs.contains(report.lost()))
                 .map(outputs -> new Command.ReportOutputLost(

@@ -1,10 +1,12 @@
 package dev.jangada.core.policy;
 
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.HeldOutputs;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
@@ -14,9 +16,7 @@ import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Decides how long a job waits for the outputs on a suspected worker before it computes them again.
@@ -98,13 +98,13 @@ public final class OutputWait {
                     job.checkpoints().latest().isPresent() ? job.checkpoints().sinceMillis() : job.startedMillis();
             return worker.sinceMillis() - since;
         }
-        LongSummaryStatistics runs = worker.unstoredOutputs().getOrDefault(step.id(), Set.of()).stream()
-                .mapToLong(output -> output.statistics().runMillis())
-                .summaryStatistics();
+        HeldOutputs maps = worker.outputs(step.id(), TaskKind.MAP);
+        HeldOutputs reduces = worker.outputs(step.id(), TaskKind.REDUCE);
         long slots = state.workers().stream()
                 .filter(other -> other.state() == WorkerState.ACTIVE)
                 .mapToLong(other -> other.profile().slots())
                 .sum();
-        return Math.max(runs.getMax(), runs.getSum() / Math.max(1, slots));
+        long longest = Math.max(maps.maxRunMillis(), reduces.maxRunMillis());
+        return Math.max(longest, (maps.runMillis() + reduces.runMillis()) / Math.max(1, slots));
     }
 }

@@ -6,22 +6,21 @@ import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.policy.link.LinkSpeeds;
+import dev.jangada.core.progress.FinishedWork;
 import dev.jangada.core.report.FetchErrorKind;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.HeldOutputs;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
-import dev.jangada.core.state.Task;
+import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Keeps a job from waiting for a worker with a slow link. It gives up the outputs there if the other workers can
@@ -87,34 +86,35 @@ public final class SlowLinkRecovery {
     private void giveUpOutputs(Worker holder, Step step) {
         boolean isResult =
                 step.isResultNeeded() && job.currentStep().spec().reads().contains(step.id());
-        List<Attempt> outputs = holder.unstoredOutputs().getOrDefault(step.id(), Set.of()).stream()
-                .filter(output -> isResult || output.task().kind() == TaskKind.MAP)
-                .sorted(Comparator.comparing(Attempt::id))
-                .toList();
+        HeldOutputs outputs = holder.outputs(step.id(), isResult ? StepResult.producerKind(step) : TaskKind.MAP);
         Optional<Attempt> reader = live.stream()
                 .filter(attempt -> isResult ? attempt.task().kind() == TaskKind.MAP : isFetching(attempt))
                 .findFirst();
-        if (outputs.isEmpty() || reader.isEmpty() || !(isResult || step.equals(job.currentStep()))) {
+        if (outputs.size() == 0 || reader.isEmpty() || !(isResult || step.equals(job.currentStep()))) {
             return;
         }
-        double bytes =
-                outputs.stream().mapToLong(Attempt::outputBytes).sum() * (isResult ? unread(step) : unfetched(step));
+        double bytes = outputs.bytes() * (isResult ? unread(step) : unfetched(step));
         double fetchMillis = bytes * Byte.SIZE / slow.getOrDefault(holder.id(), LinkSpeeds.FAST);
         // A lost result rolls the job back, at worst to its beginning.
         double computeMillis =
                 isResult ? job.currentStep().beganMillis() - job.startedMillis() : computeMillis(step, outputs);
+        if (fetchMillis <= 2 * computeMillis + MIN_GAIN_MILLIS) {
+            return;
+        }
         int losses = isResult
                 ? job.taken().undone()
                 : outputs.stream()
                         .mapToInt(output -> output.task().losses())
                         .max()
                         .orElse(0);
-        if (fetchMillis > 2 * computeMillis + MIN_GAIN_MILLIS
-                && losses + 1 < job.spec().options().lossBudget()) {
+        if (losses + 1 < job.spec().options().lossBudget()) {
             commands.add(new Command.ReportOutputLost(
                     reader.get().id(),
                     reader.get().worker(),
-                    outputs.get(0).id(),
+                    outputs.stream()
+                            .map(Attempt::id)
+                            .min(Comparator.naturalOrder())
+                            .orElseThrow(),
                     FetchErrorKind.SLOW_LINK,
                     "",
                     Math.round(fetchMillis)));
@@ -151,29 +151,20 @@ public final class SlowLinkRecovery {
     }
 
     /** Estimates the time to compute map outputs again. The slow link may have lengthened their own run times. */
-    private double computeMillis(Step step, List<Attempt> outputs) {
-        double own = outputs.stream()
-                .mapToLong(output -> output.statistics().runMillis())
-                .average()
-                .orElse(0);
-        LongSummaryStatistics others = runMillis(step, TaskKind.MAP);
-        double maps = Math.min(own, others.getCount() > 0 ? others.getAverage() : own)
+    private double computeMillis(Step step, HeldOutputs outputs) {
+        double own = (double) outputs.runMillis() / outputs.size();
+        FinishedWork others = fastWork(step, TaskKind.MAP);
+        double maps = Math.min(own, others.tasks() > 0 ? (double) others.runMillis() / others.tasks() : own)
                 * Math.ceil((double) outputs.size() / fastSlots);
         // If the maps may write other data the second time, the finished reduce tasks run again too.
         return maps
                 + (step.isDeterministic()
                         ? 0
-                        : (double) runMillis(step, TaskKind.REDUCE).getSum() / fastSlots);
+                        : (double) fastWork(step, TaskKind.REDUCE).runMillis() / fastSlots);
     }
 
-    /** Returns the run times of the tasks that workers with a fast link have committed. */
-    private LongSummaryStatistics runMillis(Step step, TaskKind kind) {
-        Stage stage = step.stage(kind).orElseThrow();
-        return IntStream.range(0, stage.size())
-                .mapToObj(index -> stage.task(index).flatMap(Task::committed))
-                .flatMap(Optional::stream)
-                .filter(winner -> !slow.containsKey(winner.worker().worker()))
-                .mapToLong(winner -> winner.statistics().runMillis())
-                .summaryStatistics();
+    /** Returns the tasks that workers with a fast link have committed. */
+    private FinishedWork fastWork(Step step, TaskKind kind) {
+        return step.stage(kind).orElseThrow().totals().committedOn(worker -> !slow.containsKey(worker.worker()));
     }
 }

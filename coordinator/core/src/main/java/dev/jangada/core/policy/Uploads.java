@@ -1,11 +1,11 @@
 package dev.jangada.core.policy;
 
-import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.HeldOutputs;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
@@ -13,7 +13,6 @@ import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Selects the outputs that a worker should copy to the storage now. The choice affects only the cost of a job, never
@@ -34,27 +33,32 @@ public final class Uploads {
      * @param nowMillis the leader's log time. That of the state stands still during a long, silent task
      */
     public static List<Attempt> due(ClusterState state, Worker worker, int limit, long nowMillis) {
-        List<Attempt> parts = new ArrayList<>();
-        List<Attempt> mapOutputs = new ArrayList<>();
-        worker.unstoredOutputs().forEach((id, outputs) -> {
-            Step step = state.step(id).orElseThrow();
-            boolean storesAll = storesAll(worker, step);
-            boolean isAwaited = storesAll || StoredOutputs.isAwaited(step);
-            if (StoredOutputs.isPossible(step) && (isAwaited || protectsLongStep(step, nowMillis))) {
-                TaskKind producer = StepResult.producerKind(step);
-                for (Attempt output : outputs) {
-                    if (!isAwaited && output.uploadFailures() >= Limits.UPLOAD_FAILURES) {
-                        continue; // Nothing else would end the retries on a full or read-only storage.
-                    }
-                    if (output.task().kind() == producer) {
-                        parts.add(output);
-                    } else if (storesAll) {
-                        mapOutputs.add(output);
-                    }
+        List<Attempt> due = new ArrayList<>();
+        for (boolean isPart : List.of(true, false)) {
+            for (StepId id : worker.stepsWithOutputs()) {
+                Step step = state.step(id).orElseThrow();
+                TaskKind kind = isPart ? StepResult.producerKind(step) : TaskKind.MAP;
+                int count = Math.min(limit - due.size(), countDue(worker, step, kind, nowMillis));
+                if (count > 0 && isPart == (kind == StepResult.producerKind(step))) {
+                    worker.outputs(id, kind).stream().limit(count).forEach(due::add);
                 }
             }
-        });
-        return Stream.concat(parts.stream(), mapOutputs.stream()).limit(limit).toList();
+        }
+        return due;
+    }
+
+    /** Returns how many outputs of a stage a worker should copy. They are the first ones of its outputs. */
+    public static int countDue(Worker worker, Step step, TaskKind kind, long nowMillis) {
+        HeldOutputs outputs = worker.outputs(step.id(), kind);
+        boolean storesAll = storesAll(worker, step);
+        boolean isPart = kind == StepResult.producerKind(step);
+        if (outputs.size() == 0 || !StoredOutputs.isPossible(step) || !(isPart || storesAll)) {
+            return 0;
+        }
+        boolean isAwaited = storesAll || StoredOutputs.isAwaited(step);
+        // If nobody waits for an upload, nothing else would end its retries on a full or read-only storage.
+        int count = isAwaited ? outputs.size() : outputs.sizeWithRetries();
+        return (isAwaited || protectsLongStep(step, nowMillis)) ? count : 0;
     }
 
     /**

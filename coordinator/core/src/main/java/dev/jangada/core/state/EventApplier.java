@@ -504,6 +504,9 @@ final class EventApplier {
                     new JobHistoryEvent.UploadFailed(event.output(), output.worker(), event.error()));
         }
         output.setUploadFailures(event.failures());
+        worker(output.worker())
+                .outputs(event.output().task().step(), output.task().kind())
+                .uploadFailed(output);
     }
 
     private void resultAwaited(Event.ResultAwaited event) {

@@ -461,8 +461,11 @@ public final class Invariants {
         }
         for (Job job : state.jobs()) {
             for (Step step : job.steps()) {
-                int outputs = outputsOn(worker, step, TaskKind.MAP) + outputsOn(worker, step, TaskKind.REDUCE);
-                require(worker.neededOutputs(step.id()) == outputs, "its count of outputs is wrong", worker);
+                for (TaskKind kind : List.of(TaskKind.MAP, TaskKind.REDUCE)) {
+                    HeldOutputs held = worker.outputs(step.id(), kind);
+                    require(held.size() == outputsOn(worker, step, kind), "its count of outputs is wrong", worker);
+                    require(held.isConsistent(), "the sums over its outputs are wrong", worker);
+                }
             }
         }
     }

@@ -46,6 +46,7 @@ public final class Stage {
     private int assignedTasks;
     private int stored;
     private boolean feedsReduces;
+    private long visits;
 
     Stage(StepId step, TaskKind kind, int size, TaskState initial) {
         this.step = step;
@@ -102,6 +103,7 @@ public final class Stage {
 
     /** Returns the state of the task at {@code index}. */
     public TaskState state(int index) {
+        visits++;
         return STATES[states[index]];
     }
 
@@ -170,11 +172,13 @@ public final class Stage {
 
     /** Returns the task at {@code index}, if it has been assigned at least once. */
     public Optional<Task> task(int index) {
+        visits++;
         return Optional.ofNullable(tasks[index]);
     }
 
     /** Returns the tasks that have been assigned at least once, in order. */
     public List<Task> assigned() {
+        visits += size();
         List<Task> assigned = new ArrayList<>();
         for (Task task : tasks) {
             if (task != null) {
@@ -182,6 +186,15 @@ public final class Stage {
             }
         }
         return assigned;
+    }
+
+    /** Returns how often this master has looked at a task. It is not part of the state. Tests bound costs with it. */
+    public long visits() {
+        return visits;
+    }
+
+    void countVisits(int more) {
+        visits += more;
     }
 
     @Nullable

@@ -4,12 +4,14 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.progress.FinishedWork;
 import dev.jangada.core.report.Failure;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Sums over the retained attempts of a stage, so that scheduling never scans its tasks. An attempt removes itself
@@ -21,7 +23,7 @@ public final class StageTotals {
     public static final long MAX_COUNTED_BYTES = 1L << 42;
 
     private final NavigableMap<Long, Integer> interruptedByTime = new TreeMap<>();
-    private final Map<WorkerRef, Integer> committedByWorker = new LinkedHashMap<>();
+    private final Map<WorkerRef, FinishedWork> committedByWorker = new LinkedHashMap<>();
     private final Map<WorkerId, Integer> overtakenByWorker = new LinkedHashMap<>();
     private int live;
     private long outputBytes;
@@ -56,7 +58,15 @@ public final class StageTotals {
 
     /** Returns how many of the committed attempts ran on a worker. */
     public int committedOn(WorkerRef worker) {
-        return committedByWorker.getOrDefault(worker, 0);
+        return (int) committedByWorker.getOrDefault(worker, FinishedWork.NONE).tasks();
+    }
+
+    /** Returns the committed attempts that ran on some workers. */
+    public FinishedWork committedOn(Predicate<WorkerRef> isIncluded) {
+        return committedByWorker.entrySet().stream()
+                .filter(each -> isIncluded.test(each.getKey()))
+                .map(Map.Entry::getValue)
+                .reduce(FinishedWork.NONE, FinishedWork::plus);
     }
 
     /** Returns whether an attempt on a worker has lost the race to one that started later. */
@@ -85,7 +95,10 @@ public final class StageTotals {
         } else if (state == AttemptState.COMMITTED) {
             outputBytes += change * Math.min(MAX_COUNTED_BYTES, attempt.outputBytes());
             runMillis += change * attempt.statistics().runMillis();
-            count(committedByWorker, attempt.worker(), change);
+            committedByWorker.merge(
+                    attempt.worker(),
+                    new FinishedWork(change, change * attempt.statistics().runMillis()),
+                    (before, added) -> before.tasks() + added.tasks() == 0 ? null : before.plus(added));
         } else if (state == AttemptState.STOPPED
                 || state == AttemptState.LOST
                 || attempt.failure().equals(Optional.of(Failure.Kind.TIMED_OUT))) {
@@ -97,7 +110,7 @@ public final class StageTotals {
         }
     }
 
-    private static <K> void count(Map<K, Integer> counts, K key, int change) {
+    static <K> void count(Map<K, Integer> counts, K key, int change) {
         counts.merge(key, change, (before, added) -> before + added == 0 ? null : before + added);
     }
 

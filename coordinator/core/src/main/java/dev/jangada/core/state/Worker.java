@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class Worker {
     /** Derived from the tasks: the worker's live attempts, and the needed outputs that only it holds. */
     private final Set<Attempt> live = new LinkedHashSet<>();
 
-    private final Map<StepId, Set<Attempt>> outputs = new LinkedHashMap<>();
+    private final Map<StepId, Map<TaskKind, HeldOutputs>> outputs = new LinkedHashMap<>();
 
     Worker(WorkerRef ref, String incarnation, WorkerProfile profile, long sinceMillis) {
         this.ref = ref;
@@ -126,21 +127,21 @@ public final class Worker {
     /** Returns the number of committed outputs on this worker that jobs still need and that are not stored. */
     public int neededOutputs() {
         int sum = 0;
-        for (Set<Attempt> ofStep : outputs.values()) {
-            sum += ofStep.size();
+        for (StepId step : outputs.keySet()) {
+            sum += neededOutputs(step);
         }
         return sum;
     }
 
     /** Returns the number of committed outputs on this worker that {@code step} still needs and that are not stored. */
     public int neededOutputs(StepId step) {
-        return outputs.getOrDefault(step, Set.of()).size();
+        return outputs(step, TaskKind.MAP).size()
+                + outputs(step, TaskKind.REDUCE).size();
     }
 
     /** Returns whether {@code step} needs an output of a task of this kind that only this worker has. */
     public boolean holds(Step step, TaskKind kind) {
-        return outputs.getOrDefault(step.id(), Set.of()).stream()
-                .anyMatch(output -> output.task().kind() == kind);
+        return outputs(step.id(), kind).size() > 0;
     }
 
     /** Returns whether {@code step} may read a part of an earlier result that only this worker has. */
@@ -148,12 +149,14 @@ public final class Worker {
         return step.spec().reads().stream().anyMatch(outputs::containsKey);
     }
 
-    /**
-     * Returns the needed outputs that are not stored, by step. The order may differ between replicas. The caller must
-     * not change the sets.
-     */
-    public Map<StepId, Set<Attempt>> unstoredOutputs() {
-        return Collections.unmodifiableMap(outputs);
+    /** Returns the steps that need an output which only this worker has. The order may differ between replicas. */
+    public Set<StepId> stepsWithOutputs() {
+        return Collections.unmodifiableSet(outputs.keySet());
+    }
+
+    /** Returns the needed outputs of a stage that only this worker has. */
+    public HeldOutputs outputs(StepId step, TaskKind kind) {
+        return outputs.getOrDefault(step, Map.of()).getOrDefault(kind, HeldOutputs.NONE);
     }
 
     void register(WorkerRef next, String process, WorkerProfile reported) {
@@ -196,12 +199,14 @@ public final class Worker {
     }
 
     void addOutput(StepId step, Attempt output) {
-        outputs.computeIfAbsent(step, first -> new LinkedHashSet<>()).add(output);
+        outputs.computeIfAbsent(step, first -> new EnumMap<>(TaskKind.class))
+                .computeIfAbsent(output.task().kind(), first -> new HeldOutputs())
+                .add(output);
     }
 
     void removeOutput(StepId step, Attempt output) {
-        Set<Attempt> ofStep = outputs.get(step);
-        if (ofStep != null && ofStep.remove(output) && ofStep.isEmpty()) {
+        outputs(step, output.task().kind()).remove(output);
+        if (neededOutputs(step) == 0) {
             outputs.remove(step);
         }
     }

@@ -101,13 +101,13 @@ class IncidentsIT {
         String victim = cluster.followers().get(0);
         cluster.kill(victim);
         // Its proxy still accepts connections, so the others have no evidence that it has stopped.
-        String summary = "Master " + victim + " cannot be reached";
+        String summary = "Master " + victim + " is unreachable";
         wakeUp(summary, "Losing one more master may stop the cluster.");
         browser.click("Details of " + victim);
         browser.sees("td", summary);
         allAgree("master-down", 1, summary, "JangadaMasterDown", Map.of(victim, "no answer"));
         cluster.start(victim);
-        browser.sees("td", "is no longer missing");
+        browser.sees("td", "is no longer unreachable");
     }
 
     @Test

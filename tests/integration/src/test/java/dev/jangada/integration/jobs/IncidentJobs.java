@@ -61,16 +61,19 @@ public final class IncidentJobs {
         }
     }
 
-    /** Waits in each task. */
+    /** Waits in each task, except in the first {@code free} ones. */
     @SuppressCheck(Check.HOST)
     public static final class Holding implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
             Path gate = Path.of(job.arguments().string("gate"));
+            int free = job.arguments().intValue("free", 0);
             job.generate(job.arguments().intValue("tasks"))
                     .flatMapToPairs(Type.LONG, Type.LONG, (task, out) -> {
                         System.out.println("task " + task + " waits <b>here</b>");
-                        while (!Files.exists(gate) && !Thread.currentThread().isInterrupted()) {
+                        while (task >= free
+                                && !Files.exists(gate)
+                                && !Thread.currentThread().isInterrupted()) {
                             LockSupport.parkNanos(50_000_000);
                         }
                         System.out.println("task " + task + " goes on");

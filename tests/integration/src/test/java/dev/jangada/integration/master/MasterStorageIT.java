@@ -130,7 +130,7 @@ class MasterStorageIT {
                 status.run("status", "--masters", group.api());
                 assertThat(status.out())
                         .contains("The disk of master " + leader + " hangs")
-                        .doesNotContain("cannot be reached");
+                        .doesNotContain("is unreachable");
             } finally {
                 strace.destroyForcibly();
             }
