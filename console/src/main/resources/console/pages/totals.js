@@ -49,7 +49,7 @@ export function Totals({ explained, rows, graph }) {
   const unknown = ['–', job.summarized ? 'no longer kept' : ''];
   const totals = [
     ['Time', duration(millis), work ? `${work.atLeast}${duration(work.taskMillis)} in all tasks` : ''],
-    ['Waiting', ...(waitingMillis === undefined ? ['–', 'no longer kept'] : [duration(waitingMillis), `${share(waitingMillis, millis)} of the time`])],
+    ['Waiting', ...(waitingMillis === undefined ? ['–', job.finishedAtMillis ? 'no longer kept' : 'not known now'] : [duration(waitingMillis), `${share(waitingMillis, millis)} of the time`])],
     ['Input', ...input(job, graph)],
     ['Output', ...output(job)],
     ['Repeated work', ...(!work ? unknown : work.vainAttempts ? [duration(work.vainMillis), `${work.atLeast}${count(work.vainAttempts, 'attempt')} ran in vain`, 'DEGRADED'] : ['none', work.atLeast && 'in the attempts that are kept'])],

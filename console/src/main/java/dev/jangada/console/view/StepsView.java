@@ -4,7 +4,7 @@ import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.progress.ResumeState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.StepSummarizer;
+import dev.jangada.core.state.StepSampler;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
@@ -48,8 +48,11 @@ public final class StepsView {
         this.nowMillis = nowMillis;
         this.current = StepViews.currentSummary(job, nowMillis);
         this.details = new ArrayList<>(job.summaries().details());
-        current.ifPresent(
-                step -> details.add(StepSummarizer.details(job.currentStep(), step.activeMillis(), nowMillis)));
+        current.ifPresent(step -> details.add(StepSampler.details(job.currentStep(), step.activeMillis(), nowMillis)));
+    }
+
+    private boolean isSampled() {
+        return current.isPresent() && StepSampler.isSampled(job.currentStep());
     }
 
     private List<StepSummary> summaries() {
@@ -112,7 +115,7 @@ public final class StepsView {
         return until - job.submittedMillis();
     }
 
-    /** Returns the time in which no task of the job ran, or empty if the times of some tasks are no longer kept. */
+    /** Returns the time in which no task of the job ran, or empty if the times of some tasks are not known. */
     public Optional<Long> waitingMillis() {
         long steps = summaries().stream().mapToLong(StepSummary::activeMillis).sum();
         long others = job.stages().stream()
@@ -123,7 +126,7 @@ public final class StepsView {
                         attempt -> (attempt.isLive() ? nowMillis : attempt.endedMillis()) - attempt.slotSinceMillis())
                 .sum();
         return Optional.of(Math.max(0, elapsedMillis() - steps - others))
-                .filter(millis -> job.summaries().dropped() == 0 && !job.isSummarized());
+                .filter(millis -> job.summaries().dropped() == 0 && !job.isSummarized() && !isSampled());
     }
 
     /**
@@ -135,6 +138,9 @@ public final class StepsView {
                 .flatMap(step -> step.timeline().stream())
                 .mapToLong(AttemptSpan::runMillis)
                 .sum();
+        if (isSampled()) { // The current step has no timeline.
+            all += total(List.of(details.get(details.size() - 1)), StageSummary.Measure.RUN_MILLIS);
+        }
         return all <= active ? taskMillis : Math.round((double) taskMillis * active / all);
     }
 

@@ -7,7 +7,7 @@ import dev.jangada.core.progress.StepsTaken;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
-import dev.jangada.core.state.StepSummarizer;
+import dev.jangada.core.state.StepSampler;
 import dev.jangada.core.summary.StepSummary;
 import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.v1.StepsInfo;
@@ -79,7 +79,7 @@ public final class StepViews {
         Step step = job.currentStep();
         if (step.state().isWorking()) {
             boolean isHeld = job.resume().heldFailure().isPresent();
-            return Optional.of(StepSummarizer.summary(
+            return Optional.of(StepSampler.summary(
                     step,
                     isHeld ? StepSummary.Outcome.FAILED : StepSummary.Outcome.RUNNING,
                     isHeld ? job.resume().suspension().orElseThrow().sinceMillis() : nowMillis));

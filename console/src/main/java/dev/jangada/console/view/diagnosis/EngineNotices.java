@@ -1,14 +1,14 @@
 package dev.jangada.console.view.diagnosis;
 
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Stage;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.text.Phrases;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** Extracts the engine's own warnings, such as those about hot keys, from the logs of running attempts. */
 public final class EngineNotices {
@@ -23,27 +23,25 @@ public final class EngineNotices {
     private EngineNotices() {}
 
     /** Returns the latest notice of each running attempt. Stops searching once it has found {@link #MAX_NOTICES}. */
-    public static List<String> of(Collection<Stage> stages, SoftState soft) {
-        List<String> notices = new ArrayList<>();
-        for (Stage stage : stages) {
-            for (int i = 0; i < stage.size() && notices.size() < MAX_NOTICES; i++) {
-                if (stage.state(i) == TaskState.RUNNING) {
-                    stage.task(i).orElseThrow().attempts().stream()
-                            .filter(Attempt::isLive)
-                            .map(Attempt::id)
-                            .forEach(attempt -> add(attempt, soft, notices));
-                }
-            }
+    public static List<String> of(Collection<Stage> stages, ClusterState state, SoftState soft) {
+        if (stages.stream().allMatch(stage -> stage.totals().live() == 0)) {
+            return List.of();
         }
-        return notices;
+        return state.workers().stream()
+                .flatMap(worker -> worker.live().stream())
+                .filter(attempt -> stages.contains(attempt.task().stage()))
+                .map(Attempt::id)
+                .sorted()
+                .flatMap(attempt -> notice(attempt, soft).stream())
+                .limit(MAX_NOTICES)
+                .toList();
     }
 
-    private static void add(AttemptId attempt, SoftState soft, List<String> notices) {
-        soft.log(attempt)
+    private static Optional<String> notice(AttemptId attempt, SoftState soft) {
+        return soft.log(attempt)
                 .lines()
                 .filter(line -> line.startsWith(MARK))
                 .reduce((earlier, last) -> last)
-                .ifPresent(line -> notices.add(
-                        "Task " + Phrases.task(attempt.task()) + ": " + line.substring(MARK.length()) + "."));
+                .map(line -> "Task " + Phrases.task(attempt.task()) + ": " + line.substring(MARK.length()) + ".");
     }
 }

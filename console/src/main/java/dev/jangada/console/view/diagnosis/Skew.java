@@ -12,6 +12,7 @@ import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.StepSampler;
 import dev.jangada.core.state.StepSummarizer;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.Quantiles;
@@ -137,7 +138,7 @@ public final class Skew {
         Stream<Finished> others = job.steps().stream()
                 .filter(step -> !numbers.contains(step.id().number()))
                 .flatMap(step -> kinds.stream()
-                        .flatMap(kind -> StepSummarizer.stage(step, kind).stream())
+                        .flatMap(kind -> StepSampler.stage(step, kind).stream())
                         .map(stage -> new Finished(step.id(), StepSummarizer.splitsHotKeys(step), stage)));
         return Stream.concat(stored.stream().flatMap(step -> stages(job.id(), step)), others)
                 .filter(finished -> kinds.contains(finished.stage().kind()));
@@ -156,7 +157,7 @@ public final class Skew {
                 .map(StageDistribution::getMessage)
                 .or(() -> isReported || StepSummarizer.splitsHotKeys(job.currentStep())
                         ? Optional.empty()
-                        : EngineNotices.of(running, soft).stream()
+                        : EngineNotices.of(running, state, soft).stream()
                                 .filter(notice -> notice.contains(EngineNotices.OF_KEY))
                                 .findFirst());
         return finding.map(message -> Problems.of(

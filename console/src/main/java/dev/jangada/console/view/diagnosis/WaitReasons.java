@@ -2,7 +2,6 @@ package dev.jangada.console.view.diagnosis;
 
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
-import dev.jangada.console.view.AttemptsView;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.decide.FairShares;
 import dev.jangada.core.decide.ResourceLedger;
@@ -11,7 +10,6 @@ import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.DiskSpace;
 import dev.jangada.core.policy.OutputWait;
-import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
@@ -108,8 +106,7 @@ public final class WaitReasons {
         }
         Step step = job.currentStep();
         long since = job.stages().stream()
-                .flatMap(AttemptsView::attempts)
-                .mapToLong(Attempt::endedMillis)
+                .mapToLong(stage -> stage.totals().lastEndedMillis())
                 .reduce(step.beganMillis(), Math::max);
         if (nowMillis - since < WAIT_THRESHOLD_MILLIS) {
             return Optional.empty();

@@ -2,23 +2,43 @@ package dev.jangada.console.view.explain;
 
 import dev.jangada.console.view.Finding;
 import dev.jangada.console.view.StepsView;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.policy.Uploads;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
+import dev.jangada.core.state.Worker;
 import dev.jangada.master.text.HistoryText;
 import dev.jangada.master.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /** Describes the checkpoints and uploads of a job for {@code jobs explain}. */
 final class CheckpointFindings {
 
     private CheckpointFindings() {}
+
+    /** Some outputs, and the workers that have them. */
+    private record Holders(int outputs, List<String> workers) {
+        static Holders of(ClusterState state, ToIntFunction<Worker> count) {
+            List<Worker> holders = state.workers().stream()
+                    .filter(worker -> count.applyAsInt(worker) > 0)
+                    .toList();
+            return new Holders(
+                    holders.stream().mapToInt(count).sum(),
+                    holders.stream().map(worker -> worker.id().value()).toList());
+        }
+
+        String names() {
+            return Phrases.list(workers, workers.size());
+        }
+    }
 
     /**
      * Describes checkpoints that were slow or abandoned. If a job without checkpoints rolled back, says why it has
@@ -62,16 +82,17 @@ final class CheckpointFindings {
     /** Describes the uploads that the job waits for, and those that have failed. */
     static List<Finding> uploads(Job job, ClusterState state, List<HistoryEntry> history) {
         List<Finding> findings = new ArrayList<>();
-        List<String> holders = StoredOutputs.awaited(job.currentStep()).stream()
-                .flatMap(result -> StepResult.parts(result).stream())
-                .filter(part -> !part.isStored())
-                .map(part -> part.worker().worker().value())
-                .toList();
-        if (!holders.isEmpty()) {
-            List<String> workers = holders.stream().distinct().sorted().toList();
+        List<Step> awaited = StoredOutputs.awaited(job.currentStep());
+        Holders parts = Holders.of(
+                state,
+                worker -> awaited.stream()
+                        .mapToInt(result -> worker.outputs(result.id(), StepResult.producerKind(result))
+                                .size())
+                        .sum());
+        if (parts.outputs() > 0) {
             findings.add(Finding.urgent("The step has finished its tasks and waits for the storage: "
-                    + Phrases.count(holders.size(), "part") + " of its result must still be uploaded by "
-                    + Phrases.list(workers, workers.size()) + "."));
+                    + Phrases.count(parts.outputs(), "part") + " of its result must still be uploaded by "
+                    + parts.names() + "."));
         } else {
             backlog(job, state).ifPresent(text -> findings.add(new Finding(0, text)));
         }
@@ -91,16 +112,16 @@ final class CheckpointFindings {
 
     /** Describes the outputs that workers should have stored by now. */
     private static Optional<String> backlog(Job job, ClusterState state) {
-        List<String> holders = state.workers().stream()
-                .flatMap(worker -> Uploads.due(state, worker, Integer.MAX_VALUE, state.timeMillis()).stream())
-                .filter(output -> output.task().id().job().equals(job.id()))
-                .map(output -> output.worker().worker().value())
-                .toList();
-        List<String> workers = holders.stream().distinct().toList();
-        return holders.isEmpty()
+        Holders due = Holders.of(
+                state,
+                worker -> job.steps().stream()
+                        .mapToInt(step -> Uploads.countDue(worker, step, TaskKind.MAP, state.timeMillis())
+                                + Uploads.countDue(worker, step, TaskKind.REDUCE, state.timeMillis()))
+                        .sum());
+        return due.outputs() == 0
                 ? Optional.empty()
-                : Optional.of(Phrases.count(holders.size(), "finished output") + " must still be uploaded by "
-                        + Phrases.list(workers, workers.size())
+                : Optional.of(Phrases.count(due.outputs(), "finished output") + " must still be uploaded by "
+                        + due.names()
                         + ". An output that is not stored is lost with its worker. If this number grows,"
                         + " the storage is slower than the tasks.");
     }

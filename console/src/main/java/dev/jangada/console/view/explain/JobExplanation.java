@@ -7,12 +7,10 @@ import dev.jangada.console.view.diagnosis.EngineNotices;
 import dev.jangada.console.view.diagnosis.JobDiagnosis;
 import dev.jangada.console.view.diagnosis.Skew;
 import dev.jangada.console.view.diagnosis.WaitReasons;
-import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
-import dev.jangada.core.state.Task;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.SoftState;
@@ -56,7 +54,7 @@ public final class JobExplanation {
 
         List<Finding> findings = new ArrayList<>(new JobFindings(job, state, soft.availability(), zone, steps).all());
         ConnectivityProblems.findings(job, state, soft).forEach(text -> findings.add(Finding.urgent(text)));
-        EngineNotices.of(StepViews.stages(job), soft).stream()
+        EngineNotices.of(StepViews.stages(job), state, soft).stream()
                 .limit(1)
                 .forEach(text -> findings.add(Finding.urgent(text)));
         if (!reasons.isEmpty()) { // It is normal that tasks wait while others run.
@@ -80,13 +78,9 @@ public final class JobExplanation {
     }
 
     private static void addTasks(Stage stage, ExplainJobResponse.Builder explanation) {
-        for (int i = 0; i < stage.size() && explanation.getTasksCount() < TASKS_SHOWN; i++) {
-            boolean isPlain = stage.state(i) == TaskState.COMMITTED
-                    && stage.task(i).map(Task::started).orElse(0) <= 1;
-            if (!isPlain) {
-                explanation.addTasks(task(stage, i));
-            }
-        }
+        stage.unfinishedOrRetried()
+                .limit(TASKS_SHOWN - explanation.getTasksCount())
+                .forEach(index -> explanation.addTasks(task(stage, index)));
     }
 
     private static TaskInfo task(Stage stage, int index) {

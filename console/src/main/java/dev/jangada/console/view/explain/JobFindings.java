@@ -17,6 +17,8 @@ import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.PublicationStatus;
+import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.summary.StepDetails;
@@ -193,10 +195,17 @@ final class JobFindings {
 
     private void skips() {
         List<String> skipped = new ArrayList<>();
-        for (Task task : job.allStages().stream()
-                .flatMap(stage -> stage.assigned().stream())
-                .toList()) {
-            task.restrictions().skips().forEach(record -> skipped.add(Phrases.task(task.id()) + ": " + record.where()));
+        for (Step step : job.steps()) {
+            int all = skipped.size() + step.skips();
+            for (Stage stage : step.stages()) {
+                stage.unfinishedOrRetried()
+                        .takeWhile(index -> skipped.size() < all)
+                        .mapToObj(stage::task)
+                        .flatMap(Optional::stream)
+                        .forEach(task -> task.restrictions()
+                                .skips()
+                                .forEach(record -> skipped.add(Phrases.task(task.id()) + ": " + record.where())));
+            }
         }
         if (!skipped.isEmpty()) {
             findings.add(Finding.urgent(Phrases.count(skipped.size(), "record") + " skipped after two failed attempts ("

@@ -205,6 +205,7 @@ public final class Invariants {
             }
         }
         require(stage.totals().matches(stage), "the sums over the attempts are wrong", stage.kind());
+        require(stage.isIndexed(), "the index of the tasks is wrong", stage.kind());
         require(stored == stage.stored(), "the count of stored outputs is wrong", stage.kind());
         require(sum == stage.count(TaskState.COMMITTED), "the count of committed tasks is wrong", stage.kind());
     }

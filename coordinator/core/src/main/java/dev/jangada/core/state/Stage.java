@@ -32,6 +32,10 @@ public final class Stage {
     private final @Nullable Task[] tasks;
     private final int[] counts = new int[STATES.length];
     private final BitSet ready;
+
+    /** The tasks that their first attempt has committed. */
+    private final BitSet plain = new BitSet();
+
     private final StageTotals totals = new StageTotals();
 
     /** The indexes of the tasks that are suspected of killing workers. They are derived from the tasks. */
@@ -44,6 +48,10 @@ public final class Stage {
     private int readyFrom;
 
     private int assignedTasks;
+
+    /** No task at or above this index has been assigned. */
+    private int assignedUntil;
+
     private int stored;
     private boolean feedsReduces;
     private long visits;
@@ -67,6 +75,8 @@ public final class Stage {
         for (ClusterImage.TaskImage task : image.tasks()) {
             stage.tasks[task.index()] = Task.of(stage, task);
             stage.assignedTasks++;
+            stage.assignedUntil = Math.max(stage.assignedUntil, task.index() + 1);
+            stage.plain.set(task.index(), stage.isPlain(task.index()));
             stage.stored += task.attempts().stream().anyMatch(ClusterImage.AttemptImage::isStored) ? 1 : 0;
         }
         return stage;
@@ -178,14 +188,43 @@ public final class Stage {
 
     /** Returns the tasks that have been assigned at least once, in order. */
     public List<Task> assigned() {
-        visits += size();
-        List<Task> assigned = new ArrayList<>();
-        for (Task task : tasks) {
+        return sample(size());
+    }
+
+    /** Returns at most {@code limit} of the tasks that have been assigned, evenly spaced and in order. */
+    List<Task> sample(int limit) {
+        int stride = assignedUntil <= limit ? 1 : (assignedUntil - 1) / limit + 1;
+        List<Task> sample = new ArrayList<>();
+        for (int i = 0; i < assignedUntil; i += stride) {
+            visits++;
+            Task task = tasks[i];
             if (task != null) {
-                assigned.add(task);
+                sample.add(task);
             }
         }
-        return assigned;
+        return sample;
+    }
+
+    /** Returns the number of tasks up to the last one that has been assigned. */
+    int assignedUntil() {
+        return assignedUntil;
+    }
+
+    /** Returns the indexes of the tasks that are not committed or had several attempts, lazily and in order. */
+    public IntStream unfinishedOrRetried() {
+        return IntStream.iterate(
+                plain.nextClearBit(0), index -> index < size(), index -> plain.nextClearBit(index + 1));
+    }
+
+    /** Returns whether the index behind {@link #unfinishedOrRetried} is right. It visits all tasks. */
+    boolean isIndexed() {
+        return IntStream.range(0, size())
+                .allMatch(i -> plain.get(i) == isPlain(i) && (tasks[i] == null || i < assignedUntil));
+    }
+
+    private boolean isPlain(int index) {
+        Task task = tasks[index];
+        return STATES[states[index]] == TaskState.COMMITTED && (task == null || task.started() <= 1);
     }
 
     /** Returns how often this master has looked at a task. It is not part of the state. Tests bound costs with it. */
@@ -208,6 +247,7 @@ public final class Stage {
             task = new Task(this, index);
             tasks[index] = task;
             assignedTasks++;
+            assignedUntil = Math.max(assignedUntil, index + 1);
         }
         return task;
     }
@@ -257,6 +297,7 @@ public final class Stage {
         counts[to.ordinal()]++;
         states[index] = (byte) to.ordinal();
         ready.set(index, to == TaskState.READY);
+        plain.set(index, isPlain(index));
         if (to == TaskState.READY) {
             readyFrom = Math.min(readyFrom, index);
         } else if (index == readyFrom) {

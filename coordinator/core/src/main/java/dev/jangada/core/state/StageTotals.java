@@ -6,15 +6,20 @@ import dev.jangada.core.cause.Cause;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.progress.FinishedWork;
 import dev.jangada.core.report.Failure;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Sums over the retained attempts of a stage, so that scheduling never scans its tasks. An attempt removes itself
+ * Sums over the retained attempts of a stage, so that no policy or status scans its tasks. An attempt removes itself
  * before it changes, and adds itself afterwards. The sums are therefore the same on a master that has loaded a
  * snapshot. Mutable and owned by its {@link Stage}.
  */
@@ -22,6 +27,12 @@ public final class StageTotals {
     /** Workers report the sizes of outputs. With this bound, the sum over the largest stage cannot overflow. */
     public static final long MAX_COUNTED_BYTES = 1L << 42;
 
+    private static final int MAX_SLOWEST = 8;
+
+    private final NavigableSet<Attempt> slowest = new TreeSet<>(
+            Comparator.comparingLong((Attempt attempt) -> attempt.statistics().runMillis())
+                    .thenComparingInt(attempt -> attempt.task().index())
+                    .thenComparingInt(Attempt::number));
     private final NavigableMap<Long, Integer> interruptedByTime = new TreeMap<>();
     private final Map<WorkerRef, FinishedWork> committedByWorker = new LinkedHashMap<>();
     private final Map<WorkerId, Integer> overtakenByWorker = new LinkedHashMap<>();
@@ -29,6 +40,7 @@ public final class StageTotals {
     private long outputBytes;
     private long runMillis;
     private long attemptBytes;
+    private long lastEndedMillis;
 
     StageTotals() {}
 
@@ -79,12 +91,32 @@ public final class StageTotals {
         return attemptBytes + StateBytes.WORKER_OF_STAGE * committedByWorker.size();
     }
 
+    /** Returns when an attempt last ended, or 0. It may count an attempt that is no longer retained. For views only. */
+    public long lastEndedMillis() {
+        return lastEndedMillis;
+    }
+
+    /**
+     * Returns a few committed attempts that ran longest. One that loses its output is not replaced by an earlier one,
+     * so the result may differ between masters. For views only.
+     */
+    Set<Attempt> slowest() {
+        return Collections.unmodifiableSet(slowest);
+    }
+
     void add(Attempt attempt) {
         count(attempt, 1);
+        lastEndedMillis = Math.max(lastEndedMillis, attempt.endedMillis());
+        if (attempt.state() == AttemptState.COMMITTED && slowest.add(attempt) && slowest.size() > MAX_SLOWEST) {
+            slowest.pollFirst();
+        }
     }
 
     void remove(Attempt attempt) {
         count(attempt, -1);
+        if (attempt.state() == AttemptState.COMMITTED) {
+            slowest.remove(attempt);
+        }
     }
 
     private void count(Attempt attempt, int change) {
@@ -122,6 +154,8 @@ public final class StageTotals {
                 && outputBytes == fresh.outputBytes
                 && runMillis == fresh.runMillis
                 && attemptBytes == fresh.attemptBytes
+                && lastEndedMillis >= fresh.lastEndedMillis
+                && slowest.stream().allMatch(attempt -> attempt.state() == AttemptState.COMMITTED)
                 && interruptedByTime.equals(fresh.interruptedByTime)
                 && committedByWorker.equals(fresh.committedByWorker)
                 && overtakenByWorker.equals(fresh.overtakenByWorker);

@@ -31,8 +31,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Summarizes a step from its attempts. The core stores the summary when the step ends, and the leader computes one for
- * the running step when it is asked. The time is O(n log n) in the number of attempts.
+ * Summarizes a step from its attempts. The core stores the summary when the step ends. The time is O(n log n) in the
+ * number of attempts, so views use {@link StepSampler}.
  */
 public final class StepSummarizer {
     /** The number of slowest tasks that are kept for each stage. */
@@ -74,8 +74,7 @@ public final class StepSummarizer {
     }
 
     /** Returns the totals of a step that is still in the state, up to {@code untilMillis}. */
-    public static StepSummary summary(Step step, Outcome outcome, long untilMillis) {
-        Optional<StepLabel> label = step.label();
+    static StepSummary summary(Step step, Outcome outcome, long untilMillis) {
         PlanOutline outline = step.plan().map(PlanSummary::outline).orElse(PlanOutline.NONE);
         long records = 0;
         long bytes = 0;
@@ -85,6 +84,16 @@ public final class StepSummarizer {
                     .orElse(part.statistics().usage().resultRecords());
             bytes += part.part().map(PartMetadata::bytes).orElse(part.outputBytes());
         }
+        Sums sums = new Sums(activeMillis(step, untilMillis), branchRecords(step, outline), records, bytes);
+        return summary(step, outcome, untilMillis, sums);
+    }
+
+    /** The fields of a {@link StepSummary} that come from the attempts. */
+    record Sums(long activeMillis, List<Long> branchRecords, long resultRecords, long resultBytes) {}
+
+    static StepSummary summary(Step step, Outcome outcome, long untilMillis, Sums sums) {
+        Optional<StepLabel> label = step.label();
+        PlanOutline outline = step.plan().map(PlanSummary::outline).orElse(PlanOutline.NONE);
         int number = step.id().number();
         return new StepSummary(
                 number,
@@ -98,12 +107,12 @@ public final class StepSummarizer {
                 outcome,
                 step.beganMillis(),
                 outcome == Outcome.RUNNING ? 0 : untilMillis,
-                activeMillis(step, untilMillis),
+                sums.activeMillis(),
                 step.counts().started(),
                 counters(step),
-                branchRecords(step, outline),
-                records,
-                bytes);
+                sums.branchRecords(),
+                sums.resultRecords(),
+                sums.resultBytes());
     }
 
     /** Keeps the engine's counters first, and then the others by name. */
@@ -155,7 +164,7 @@ public final class StepSummarizer {
     }
 
     /** Returns the details of a step that is still in the state. Its live attempts end at {@code untilMillis}. */
-    public static StepDetails details(Step step, long activeMillis, long untilMillis) {
+    static StepDetails details(Step step, long activeMillis, long untilMillis) {
         List<StageSummary> stages = new ArrayList<>();
         stage(step, TaskKind.MAP).ifPresent(stages::add);
         stage(step, TaskKind.REDUCE).ifPresent(stages::add);
@@ -179,8 +188,12 @@ public final class StepSummarizer {
     }
 
     /** Summarizes the finished tasks of a stage. Returns empty if there are none. */
-    public static Optional<StageSummary> stage(Step step, TaskKind kind) {
-        List<Attempt> done = step.committed(kind);
+    static Optional<StageSummary> stage(Step step, TaskKind kind) {
+        return stage(step, kind, step.committed(kind));
+    }
+
+    /** Summarizes some finished tasks of a stage, and reorders the list. */
+    static Optional<StageSummary> stage(Step step, TaskKind kind, List<Attempt> done) {
         if (done.isEmpty()) {
             return Optional.empty();
         }
@@ -209,7 +222,7 @@ public final class StepSummarizer {
                 span(step, largest, AttemptState.COMMITTED, 0)));
     }
 
-    private static long measure(Step step, Attempt attempt, Measure measure) {
+    static long measure(Step step, Attempt attempt, Measure measure) {
         TaskUsage usage = attempt.statistics().usage();
         return switch (measure) {
             case RUN_MILLIS -> runMillis(attempt);
