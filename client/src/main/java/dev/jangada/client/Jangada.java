@@ -265,6 +265,15 @@ public interface Jangada extends AutoCloseable {
      */
     MastersStatus masters();
 
+    /**
+     * Lists the masters with the hashes of their states. Masters at the same log index must have the same hash. Hashing
+     * takes each master about a second for a million tasks, so do not poll this method on a busy cluster.
+     *
+     * @return the state of all masters, as reported by the first one that responds
+     * @throws NoLeaderException if no master responds
+     */
+    MastersStatus mastersWithHashes();
+
     /** Closes the connections and stops an embedded cluster. Jobs on a remote cluster keep running. */
     @Override
     void close();

@@ -38,7 +38,8 @@ public record MastersStatus(List<Master> masters, Optional<Failover> lastFailove
      * @param term its current Raft term
      * @param appliedIndex the last log index that it has applied
      * @param commitIndex the last log index that it knows to be committed
-     * @param stateHash the hash of its state at the applied index, in hexadecimal
+     * @param stateHash the hash of its state at the applied index, in hexadecimal; empty unless
+     *     {@link Jangada#mastersWithHashes} asked for it and the master answered in time
      * @param alive whether its Raft server is running
      * @param version its Jangada version
      */

@@ -68,12 +68,11 @@ public final class ConsoleExtension implements MasterExtension {
                 attempts,
                 history));
         if (!master.configuration().self().httpAddress().isEmpty()) {
-            DescribeRequest brief = DescribeRequest.newBuilder().setBrief(true).build();
             parts.push(serveHttp(new MasterMetrics(
                     guard.core(),
                     master.lastLogIndex(),
                     guard.currentLeadership(),
-                    () -> master.peers().describeSelf(brief),
+                    () -> master.peers().describeSelf(DescribeRequest.getDefaultInstance()),
                     monitor,
                     telemetry,
                     guard.refusals())));

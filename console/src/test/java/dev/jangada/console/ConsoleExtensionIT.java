@@ -196,6 +196,13 @@ class ConsoleExtensionIT {
                             && finding.contains("no finished task ran again because of it"));
             ListMastersResponse masters = next.listMasters(ListMastersRequest.getDefaultInstance());
             assertThat(masters.getMastersList())
+                    .allMatch(master -> master.getStateHash().isEmpty());
+            assertThat(next.listMasters(ListMastersRequest.newBuilder()
+                                    .setHashes(true)
+                                    .build())
+                            .getMastersList())
+                    .anyMatch(master -> !master.getStateHash().isEmpty());
+            assertThat(masters.getMastersList())
                     .extracting(master -> master.getRole())
                     .containsExactlyInAnyOrder("LEADER", "FOLLOWER", "UNREACHABLE");
             assertThat(masters.getLastFailover().getPreviousLeaderId())

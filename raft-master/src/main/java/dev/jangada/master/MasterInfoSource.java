@@ -15,10 +15,11 @@ import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.MasterInfo;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Builds this master's description of itself. The state hash is expensive, so it is cached for a fraction of a second.
- * Thread-safe.
+ * Builds this master's description of itself. The state hash is expensive, so it is computed only on request, and
+ * cached for a fraction of a second. Thread-safe.
  */
 final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     private static final long HASH_KEPT_NANOS = 300_000_000;
@@ -29,7 +30,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     private final RefusalCounter refusals;
     private final UploadSpace uploads;
     private final long startedMillis = System.currentTimeMillis();
-    private StateDigest digest;
+    private @Nullable StateDigest digest;
     private long hashedAt;
 
     MasterInfoSource(
@@ -40,8 +41,6 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
         this.configuration = configuration;
         String packaged = MasterInfoSource.class.getPackage().getImplementationVersion();
         this.version = packaged == null ? "development" : packaged;
-        this.digest = replica.stateDigest();
-        this.hashedAt = System.nanoTime();
     }
 
     @Override
@@ -80,7 +79,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
                 .setClockMillis(System.currentTimeMillis())
                 .setStartedAtMillis(startedMillis);
         configuration.security().credentials().map(Transport::describe).ifPresent(info::setCertificate);
-        if (!request.getBrief()) {
+        if (request.getHash()) {
             StateDigest state = digest();
             info.setAppliedIndex(state.index()).setStateHash(state.hex());
         }
@@ -89,7 +88,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     }
 
     private synchronized StateDigest digest() {
-        if (System.nanoTime() - hashedAt > HASH_KEPT_NANOS) {
+        if (digest == null || System.nanoTime() - hashedAt > HASH_KEPT_NANOS) {
             digest = replica.stateDigest();
             hashedAt = System.nanoTime();
         }

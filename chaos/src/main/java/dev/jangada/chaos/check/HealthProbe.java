@@ -79,7 +79,7 @@ public final class HealthProbe {
 
     private static Optional<MastersStatus> masters(MasterAddresses one) {
         try (Jangada client = Jangada.connect(one.toString(), CALL_TIMEOUT)) {
-            return Optional.of(client.masters());
+            return Optional.of(client.mastersWithHashes());
         } catch (JangadaException e) {
             return Optional.empty(); // The master is down or unreachable.
         }

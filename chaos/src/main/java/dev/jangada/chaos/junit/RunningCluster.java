@@ -145,7 +145,7 @@ final class RunningCluster implements AutoCloseable {
         while (!isQuiet && System.nanoTime() < deadline && findings.violations().isEmpty()) {
             ledger.compare(ledger.snapshot(), client.jobs(0));
             left = left();
-            isQuiet = hashes.sample(client.masters()) && ledger.open().isEmpty() && left.isEmpty();
+            isQuiet = hashes.sample(client.mastersWithHashes()) && ledger.open().isEmpty() && left.isEmpty();
             if (!isQuiet) {
                 sleep();
             }

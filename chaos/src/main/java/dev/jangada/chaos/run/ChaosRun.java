@@ -264,7 +264,7 @@ public final class ChaosRun {
         while ((!areEqual || !left.isEmpty() || !ledger.open().isEmpty()) && !deadline.isOver()) {
             try {
                 ledger.compare(ledger.snapshot(), client.jobs(0));
-                areEqual = hashes.sample(client.masters());
+                areEqual = hashes.sample(client.mastersWithHashes());
                 boolean isIdle = client.workers().stream().allMatch(worker -> worker.liveAttempts() == 0);
                 left = isIdle ? target.findLeaks() : List.of("a live attempt");
             } catch (JangadaException e) {

@@ -61,7 +61,7 @@ final class Monitor implements Runnable {
     /** Prefers the open connection, because a TLS handshake for each look takes a large share of a small machine. */
     private Optional<MastersStatus> masters() {
         try {
-            return Optional.of(client.masters())
+            return Optional.of(client.mastersWithHashes())
                     .filter(view -> view.leader().isPresent())
                     .or(health::masters);
         } catch (JangadaException e) {

@@ -44,11 +44,15 @@ public final class MastersCommand {
     @Command(
             name = "list",
             description = "List the masters, as reported by the first one that responds. Works without a leader.")
-    void list(@Mixin ClusterOptions options, @Mixin OutputOption form) {
+    void list(
+            @Option(names = "--hashes", description = "also show a hash of each master's state, to compare them")
+                    boolean withHashes,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption form) {
         try (MasterClient client = options.client(terminal)) {
-            ListMastersResponse response = client.masterList();
+            ListMastersResponse response = client.masterList(withHashes);
             form.print(terminal, response, () -> {
-                show(StatusDecoder.masters(response));
+                show(StatusDecoder.masters(response), withHashes);
                 formats(response.getMastersList()).ifPresent(terminal.out()::println);
             });
         }
@@ -75,8 +79,9 @@ public final class MastersCommand {
                 + "; the cluster keeps the behavior of the older version until all masters confirm the new one");
     }
 
-    private void show(MastersStatus status) {
-        Table table = new Table("MASTER", "ROLE", "TERM#", "APPLIED#", "COMMITTED#", "API", "HTTP", "STATE HASH");
+    private void show(MastersStatus status, boolean withHashes) {
+        Table table = new Table(
+                "MASTER", "ROLE", "TERM#", "APPLIED#", "COMMITTED#", "API", "HTTP", withHashes ? "STATE HASH" : "");
         status.masters()
                 .forEach(master -> table.row(
                         master.id(),

@@ -163,6 +163,11 @@ final class ClusterClient implements Jangada {
     }
 
     @Override
+    public MastersStatus mastersWithHashes() {
+        return StatusDecoder.masters(masters.masterList(true));
+    }
+
+    @Override
     public void close() {
         completions.close();
         masters.close();

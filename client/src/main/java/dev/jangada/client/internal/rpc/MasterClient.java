@@ -354,8 +354,15 @@ public final class MasterClient implements AutoCloseable {
 
     /** Lists the masters, as reported by the first one that responds. Works without a leader. */
     public ListMastersResponse masterList() {
-        ListMastersRequest request =
-                ListMastersRequest.newBuilder().setHeader(view.header()).build();
+        return masterList(false);
+    }
+
+    /** Lists the masters. With {@code withHashes}, each of them hashes its state, which is expensive. */
+    public ListMastersResponse masterList(boolean withHashes) {
+        ListMastersRequest request = ListMastersRequest.newBuilder()
+                .setHeader(view.header())
+                .setHashes(withHashes)
+                .build();
         return search(ClientGrpc.getListMastersMethod())
                 .run(
                         master -> MasterChannels.call(channels.to(master), ClientGrpc.getListMastersMethod(), request),

@@ -79,15 +79,16 @@ public final class PeerCalls implements AutoCloseable {
 
     /**
      * Returns each master's description of itself. A master that does not respond quickly is reported as UNREACHABLE.
-     * Hashing a large state is slow, so the digest is a second request. A master that is late with it is listed without
-     * one.
+     *
+     * @param withHashes whether to add the state hashes. Hashing a large state is slow, so it is a second request. A
+     *     master that is late with it is listed without a hash
      */
-    public CompletableFuture<List<MasterInfo>> describeAll() {
-        return describeAll(DescribeRequest.newBuilder().setHeader(header()).build(), master -> DESCRIBE_TIMEOUT);
+    public CompletableFuture<List<MasterInfo>> describeAll(boolean withHashes) {
+        return describeAll(request().setHash(withHashes).build(), master -> DESCRIBE_TIMEOUT);
     }
 
     /**
-     * Like {@link #describeAll()}, but without state digests, and cached for up to a second so that many viewers add no
+     * Like {@link #describeAll(boolean)}, but without hashes, and cached for up to a second so that many viewers add no
      * load. Masters that did not respond to the last survey get a short timeout.
      */
     public synchronized CompletableFuture<List<MasterInfo>> cachedSurvey() {
@@ -98,17 +99,17 @@ public final class PeerCalls implements AutoCloseable {
             cachedAt = System.nanoTime();
             cachedGroup = group;
             cachedSurvey = describeAll(
-                    brief().build(), master -> links.isSilent(master.id()) ? DESCRIBE_TIMEOUT : SURVEY_TIMEOUT);
+                    request().build(), master -> links.isSilent(master.id()) ? DESCRIBE_TIMEOUT : SURVEY_TIMEOUT);
         }
         return cachedSurvey;
     }
 
     /**
-     * Like {@link #describeAll()}, but without state digests, and with a timeout long enough to judge a master
+     * Like {@link #describeAll(boolean)}, but without hashes, and with a timeout long enough to judge a master
      * unreachable.
      */
     public CompletableFuture<List<MasterInfo>> survey(boolean takesRefusals) {
-        return describeAll(brief().setTakesRefusals(takesRefusals).build(), master -> SURVEY_TIMEOUT);
+        return describeAll(request().setTakesRefusals(takesRefusals).build(), master -> SURVEY_TIMEOUT);
     }
 
     /** Checks the Raft port of each other master. Concurrent callers share one check. The future never fails. */
@@ -128,8 +129,8 @@ public final class PeerCalls implements AutoCloseable {
         return raftPorts;
     }
 
-    private DescribeRequest.Builder brief() {
-        return DescribeRequest.newBuilder().setHeader(header()).setBrief(true);
+    private DescribeRequest.Builder request() {
+        return DescribeRequest.newBuilder().setHeader(header());
     }
 
     /** Describes this master, with the results of its latest calls to the others. */
@@ -156,9 +157,9 @@ public final class PeerCalls implements AutoCloseable {
             if (!master.id().equals(here.self())) {
                 answers.put(
                         master.id(),
-                        request.getBrief()
-                                ? probe(master, request, timeout.apply(master))
-                                : probeWithDigest(master, timeout.apply(master)));
+                        request.getHash()
+                                ? probeWithDigest(master, timeout.apply(master))
+                                : probe(master, request, timeout.apply(master)));
             }
         }
         // Continue off the network thread, because describing this master reads its disk and its state.
@@ -171,9 +172,9 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     private CompletableFuture<MasterInfo> probeWithDigest(MasterAddress master, Duration timeout) {
-        return probe(master, brief().build(), timeout)
+        return probe(master, request().build(), timeout)
                 .thenCompose(brief -> brief.getAlive()
-                        ? describe(master, PROBE_TIMEOUT)
+                        ? describe(master, request().setHash(true).build(), PROBE_TIMEOUT)
                                 .handle((full, failure) -> failure == null && isFrom(master, full) ? full : brief)
                         : CompletableFuture.completedFuture(brief));
     }
@@ -205,7 +206,7 @@ public final class PeerCalls implements AutoCloseable {
 
     /** Returns a master's description of itself. The master need not be a member. */
     public CompletableFuture<MasterInfo> describe(MasterAddress master, Duration within) {
-        return describe(master, DescribeRequest.newBuilder().setHeader(header()).build(), within);
+        return describe(master, request().build(), within);
     }
 
     private CompletableFuture<MasterInfo> describe(MasterAddress master, DescribeRequest request, Duration within) {

@@ -109,8 +109,7 @@ public final class StateQueries {
         if (request.getCheckPorts()) {
             return peers.survey(false).thenCombine(peers.checkRaftPorts(), this::masterList);
         }
-        return (request.getBrief() ? peers.cachedSurvey() : peers.describeAll())
-                .thenApply(masters -> masterList(masters, List.of()));
+        return peers.describeAll(request.getHashes()).thenApply(masters -> masterList(masters, List.of()));
     }
 
     private ListMastersResponse masterList(List<MasterInfo> masters, List<PeerLink> raftLinks) {

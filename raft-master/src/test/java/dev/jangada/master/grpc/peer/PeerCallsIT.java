@@ -53,7 +53,7 @@ class PeerCallsIT {
             core.join(
                     new MasterAddress("m2", "127.0.0.1:1", address, ""),
                     new MasterAddress("m3", "127.0.0.1:2", address, ""));
-            await().untilAsserted(() -> assertThat(peers.describeAll().get()) // The first call may time out.
+            await().untilAsserted(() -> assertThat(peers.describeAll(false).get()) // The first call may time out.
                     .extracting(MasterInfo::getId, MasterInfo::getRole)
                     .containsExactly(tuple("m1", "LEADER"), tuple("m2", "UNREACHABLE"), tuple("m3", "FOLLOWER")));
         }

@@ -168,7 +168,7 @@ class ReleaseUpgradeIT {
         for (String master : leaderLast(cluster)) {
             restart(master);
             await().atMost(Timeouts.MEDIUM)
-                    .until(() -> haveOneState(cluster.masterList().getMastersList()));
+                    .until(() -> haveOneState(cluster.masterList(true).getMastersList()));
             finishSomeTasks(gate, job);
         }
         for (String worker : WORKERS) {
@@ -204,7 +204,9 @@ class ReleaseUpgradeIT {
     }
 
     private static boolean haveOneState(List<MasterInfo> masters) {
-        return masters.stream().allMatch(MasterInfo::getAlive)
+        return masters.stream()
+                        .allMatch(master ->
+                                master.getAlive() && !master.getStateHash().isEmpty())
                 && masters.stream()
                                 .map(master -> master.getAppliedIndex() + " " + master.getStateHash())
                                 .distinct()

@@ -260,7 +260,7 @@ public final class ServerGroup implements AutoCloseable {
     /** Returns the masters as one of them sees them, or empty if it does not respond. */
     public List<MasterInfo> seenBy(String id) {
         try (MasterClient client = new MasterClient(MasterAddresses.parse(node(id).api()), ASK)) {
-            return client.masterList().getMastersList();
+            return client.masterList(true).getMastersList();
         } catch (JangadaException e) {
             return List.of();
         }
@@ -320,6 +320,7 @@ public final class ServerGroup implements AutoCloseable {
         await().atMost(Timeouts.MEDIUM).until(() -> {
             List<MasterInfo> seen = seenBy(ids[0]);
             return seen.stream().map(MasterInfo::getId).sorted().toList().equals(List.of(ids))
+                    && !seen.get(0).getStateHash().isEmpty()
                     && seen.stream()
                                     .map(master -> master.getAppliedIndex() + " " + master.getStateHash())
                                     .distinct()
