@@ -99,6 +99,32 @@ class ResultBoundsTest {
     }
 
     @Test
+    void listingOfAPlanIsBounded() {
+        planning("");
+        assertRefused(plan(withListing(PlanSummary.MAX_LISTING_BYTES + 1)), "listing");
+        assertAccepted(plan(withListing(PlanSummary.MAX_LISTING_BYTES)));
+    }
+
+    private static PlanSummary withListing(int bytes) {
+        Blob listing = Blob.copyOf(new byte[bytes]);
+        return new PlanSummary(
+                0,
+                0,
+                true,
+                true,
+                Blob.EMPTY,
+                0,
+                0,
+                0,
+                listing,
+                PLAN.label(),
+                PLAN.sizing(),
+                false,
+                PLAN.outline(),
+                PLAN.needs());
+    }
+
+    @Test
     void sharedBytesOfAPlanAreBounded() {
         planning("");
         Blob max = Blob.copyOf(new byte[Limits.SHARED_BYTES]);

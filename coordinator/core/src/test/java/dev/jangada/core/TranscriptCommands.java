@@ -3,6 +3,7 @@ package dev.jangada.core;
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
 import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
@@ -114,7 +115,8 @@ final class TranscriptCommands {
     }
 
     /**
-     * Parses a change as {@code changed=STEP [reduces] [incompatible]}. Only the inputs of a fresh start have bytes.
+     * Parses a change as {@code changed=STEP [reduces] [incompatible] [input] [newer=FILES]}. Only the inputs of a
+     * fresh start have bytes.
      */
     private static AttemptResult checked(List<String> words) {
         AttemptResult.Checked.Change change = new AttemptResult.Checked.Change(
@@ -126,7 +128,8 @@ final class TranscriptCommands {
                 Blob.EMPTY,
                 Blob.copyOf(new byte[] {1}),
                 change.step() == 0 ? List.of() : List.of(change),
-                needs(words));
+                needs(words),
+                new InputNotice(number(words, "newer", 0), words.contains("input") ? "a has changed" : ""));
     }
 
     private static Command lost(List<String> words, FetchErrorKind errorKind) {

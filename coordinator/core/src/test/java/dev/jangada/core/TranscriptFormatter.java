@@ -3,6 +3,7 @@ package dev.jangada.core;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.FailureCause;
+import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.RetainedWork;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Reply;
@@ -128,6 +129,9 @@ final class TranscriptFormatter {
     private static String valueOfFact(Record fact) {
         if (fact.equals(AssignmentReason.MAX_FREE_SLOTS)) {
             return "free";
+        }
+        if (fact.equals(InputNotice.NONE)) {
+            return "";
         }
         if (fact instanceof WorkerLoss loss) {
             return loss.kind().name();

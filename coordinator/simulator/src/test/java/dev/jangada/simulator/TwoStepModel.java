@@ -44,7 +44,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -197,8 +196,8 @@ record TwoStepModel(ClusterImage image, List<Host> hosts, int faults) implements
     }
 
     private void upload(Worker worker, List<TwoStepModel> next) {
-        worker.unstoredOutputs().values().stream()
-                .flatMap(Set::stream)
+        worker.stepsWithOutputs().stream()
+                .flatMap(step -> worker.outputs(step, TaskKind.MAP).stream())
                 .filter(this::isReadable)
                 .forEach(output ->
                         next.add(after(new Command.ReportUpload(output.id(), worker.ref(), UploadResult.STORED, ""))));

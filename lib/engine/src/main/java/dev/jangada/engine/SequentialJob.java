@@ -106,7 +106,7 @@ public final class SequentialJob {
     public SequentialJob run(Supplier<JobGraph> graphs) throws TaskException, IOException {
         Files.createDirectories(environment.workDirectory());
         PlanCursor position =
-                PlanCursor.START.started(request.reducers(), 0, graphs.get().fingerprint());
+                PlanCursor.START.started(request.reducers(), graphs.get().fingerprint());
         Counters counted = Counters.NONE;
         for (Optional<NextStep> next = Optional.of(new NextStep(position, List.of())); next.isPresent(); ) {
             String step = "step-" + ++steps;

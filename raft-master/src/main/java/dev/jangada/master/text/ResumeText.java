@@ -3,6 +3,7 @@ package dev.jangada.master.text;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.cause.ChangeReason;
+import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ResumeAnswer;
 import dev.jangada.core.cause.RetainedWork;
 import dev.jangada.core.cause.SuspensionChange;
@@ -105,7 +106,18 @@ public final class ResumeText {
                 + answer.ignoredChange()
                         .map(change -> ", although " + of(change) + ". The output may differ from that of a fresh run")
                         .orElse("")
-                + answer.repetition().map(ResumeText::repetition).orElse("");
+                + answer.repetition().map(ResumeText::repetition).orElse("")
+                + notice(answer.notice());
+    }
+
+    private static String notice(InputNotice notice) {
+        if (!notice.change().isEmpty()) {
+            return ". It lists its inputs again, because " + notice.change();
+        }
+        return notice.newerFiles() == 0
+                ? ""
+                : ". It leaves out " + notice.newerFiles() + (notice.newerFiles() == 1 ? " input file" : " input files")
+                        + " that appeared after its start: --from-step 1 lists the inputs again";
     }
 
     private static String repetition(ResumeAnswer.Repetition again) {

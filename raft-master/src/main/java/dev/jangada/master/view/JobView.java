@@ -193,8 +193,8 @@ public final class JobView {
         Blob inputs = job.resume().revision().map(ResumeState.Revision::inputs).orElse(Blob.EMPTY);
         try {
             CheckedInputs checked = CheckedInputs.parseFrom(inputs.toByteArray());
-            return checked.hasPaths()
-                    ? checked.getPaths().getInputVersion()
+            return checked.hasInputVersion()
+                    ? checked.getInputVersion()
                     : job.currentStep().plan().map(PlanSummary::inputVersion).orElse(0L);
         } catch (InvalidProtocolBufferException e) {
             return 0; // It matches no files, so the client does not take the job's result for current.

@@ -13,6 +13,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
@@ -102,7 +103,8 @@ public final class SampleCommands {
                         Blob.copyOf(new byte[] {4}),
                         Blob.copyOf(new byte[] {5}),
                         List.of(new AttemptResult.Checked.Change(2, true, true, "changed")),
-                        List.of()),
+                        List.of(),
+                        new InputNotice(3, "a has changed")),
                 new AttemptResult.Cleaned(true),
                 new AttemptResult.Cleaned(false),
                 new AttemptResult.Done());

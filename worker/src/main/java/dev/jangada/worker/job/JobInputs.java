@@ -24,8 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The inputs of a job. Ensures that all steps read the same data: one version of each named data set, and files that
- * have not changed. Within a step, each split records the version of its file.
+ * The inputs of a job. All steps read one version of each named data set, which the plan cursor holds, and the files of
+ * the {@link JobListing}.
  */
 public final class JobInputs {
 
@@ -80,9 +80,8 @@ public final class JobInputs {
      *
      * @param files the input files
      * @param dataSets the version of each input data set, by name
-     * @param byName the files of each named input; the unnamed inputs have an empty name
      */
-    public record Listing(List<InputFile> files, Map<String, Version> dataSets, Map<String, List<InputFile>> byName) {
+    public record Listing(List<InputFile> files, Map<String, Version> dataSets) {
         /** Returns the number of files, including the parts of data sets. */
         public int count() {
             return files.size()
@@ -98,11 +97,11 @@ public final class JobInputs {
         public Listing distinct() {
             Map<String, InputFile> once = new TreeMap<>();
             files.forEach(file -> once.putIfAbsent(file.identity(), file));
-            return new Listing(List.copyOf(once.values()), dataSets, byName);
+            return new Listing(List.copyOf(once.values()), dataSets);
         }
 
         /** Returns the version by which a client tells later whether the inputs have changed; see FindJobResponse. */
-        long version(OutputTarget output) {
+        public long version(OutputTarget output) {
             String written = output.getDataSet().getTarget().getName();
             return InputFile.versionSum(files.stream()
                             .filter(file -> !UploadedFiles.isUploaded(file.path()))
@@ -117,28 +116,23 @@ public final class JobInputs {
         public PlanCursor start(int reduces, JobGraph graph) {
             SortedMap<String, Long> versions = new TreeMap<>();
             dataSets.forEach((name, version) -> versions.put(name, version.id()));
-            return PlanCursor.START
-                    .started(reduces, InputFile.state(files), graph.fingerprint())
-                    .withVersions(versions);
+            return PlanCursor.START.started(reduces, graph.fingerprint()).withVersions(versions);
         }
     }
 
     public Listing list() throws StorageException {
-        Map<String, List<InputFile>> byName = new TreeMap<>();
-        return new Listing(files(byName), dataSets(), byName);
+        return new Listing(files(), dataSets());
     }
 
     /** Returns the inputs that name files rather than data sets. */
-    List<InputPattern> ofFiles() {
+    public List<InputPattern> ofFiles() {
         return patterns.stream().filter(input -> input.dataSet().isEmpty()).toList();
     }
 
-    private List<InputFile> files(Map<String, List<InputFile>> byName) throws StorageException {
+    private List<InputFile> files() throws StorageException {
         List<InputFile> files = new ArrayList<>();
         for (InputPattern input : ofFiles()) {
-            List<InputFile> listed = storage.list(input.pattern(), input.displayName());
-            files.addAll(listed);
-            byName.computeIfAbsent(input.name(), name -> new ArrayList<>()).addAll(listed);
+            files.addAll(storage.list(input.pattern(), input.displayName()));
         }
         return files;
     }
@@ -152,14 +146,5 @@ public final class JobInputs {
             }
         }
         return versions;
-    }
-
-    /** Throws if the input files have changed since the job started. */
-    public void checkUnchanged(PlanCursor at) throws StorageException {
-        if (!InputFile.isSameState(at.inputFingerprint(), InputFile.state(files(new TreeMap<>())))) {
-            throw StorageException.permanent(
-                    "The inputs have changed since the job began, and a step of it reads them again: run it again"
-                            + " when no other program is writing there.");
-        }
     }
 }

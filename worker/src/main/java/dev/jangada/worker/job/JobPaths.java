@@ -1,9 +1,7 @@
 package dev.jangada.worker.job;
 
-import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.JobRequests;
-import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.storage.Storage;
@@ -64,25 +62,21 @@ public final class JobPaths {
     /**
      * Throws if this worker does not share the job's inputs with the planner. Called for steps that read the inputs.
      */
-    public void checkInputs(JobRuntime job, JobGraph graph, TaskStage stage) throws IOException {
-        Optional<PathFingerprints> planner = areInputsChecked ? Optional.empty() : elsewhere(job);
+    public void checkInputs(JobRuntime job, JobListing listing, TaskStage stage) throws IOException {
         // A reduce task does not need the inputs. But if the planner found no files, there is no map task to check
         // them.
-        if (planner.isPresent()
-                && (stage != TaskStage.REDUCE
-                        || planner.get().hasNoFiles()
-                        || job.stepPlan().isWhole())) {
-            planner.get()
-                    .checkInputs(
-                            job.context(), JobInputs.of(job.request(), graph.inputNames(), PlanCursor.START, storage));
-            areInputsChecked = true;
+        if (areInputsChecked || (stage == TaskStage.REDUCE && !job.stepPlan().isWhole() && listing.hasLocalFiles())) {
+            return;
         }
+        listing.checkShared();
+        Optional<PathFingerprints> planner = elsewhere(job);
+        if (planner.isPresent()) {
+            planner.get().checkDataSets(job.context(), JobInputs.of(job.request(), PlanCursor.START, storage));
+        }
+        areInputsChecked = true;
     }
 
     private static Optional<PathFingerprints> elsewhere(JobRuntime job) {
-        CheckedInputs checked = job.checkedInputs();
-        return PathFingerprints.in(job.description())
-                .map(planned -> checked.hasPaths() ? new PathFingerprints(checked.getPaths()) : planned)
-                .filter(view -> !view.isOfMachine(job.context()));
+        return PathFingerprints.in(job.description()).filter(view -> !view.isOfMachine(job.context()));
     }
 }

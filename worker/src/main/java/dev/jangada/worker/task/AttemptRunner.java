@@ -32,7 +32,6 @@ import dev.jangada.storage.MountNamespace;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
-import dev.jangada.storage.support.CachedListings;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.FullStorageBackoff;
@@ -40,6 +39,7 @@ import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.job.AttemptCommands;
 import dev.jangada.worker.job.JobClasses;
 import dev.jangada.worker.job.JobInputs;
+import dev.jangada.worker.job.JobListing;
 import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.OperatorCode;
@@ -230,17 +230,18 @@ public final class AttemptRunner {
         try (RecordSkipping skips = RecordSkipping.of(job, assignment);
                 CommandScope unused = commands.enter()) {
             PackedEnvironments.prepare(job, commands);
+            JobListing listing = new JobListing(job, graph);
             TaskEnvironment environment = new TaskEnvironment(
                     work,
                     job.context().attemptMemoryBytes(),
-                    job.paths().storage(),
+                    listing.storage(),
                     job.output().area(),
                     new ProgressThrottle(attempt, listener),
                     control,
                     skips.mode(),
                     sources,
                     job.context().cache());
-            return runStep(graph, graphs, environment);
+            return runStep(graph, graphs, listing, environment);
         } finally {
             if (needsFiles) {
                 UntrustedFiles.deleteTree(work);
@@ -248,7 +249,8 @@ public final class AttemptRunner {
         }
     }
 
-    private AttemptOutcome runStep(JobGraph graph, Supplier<JobGraph> graphs, TaskEnvironment environment)
+    private AttemptOutcome runStep(
+            JobGraph graph, Supplier<JobGraph> graphs, JobListing listing, TaskEnvironment environment)
             throws TaskException, IOException {
         // A script names its entries after its code and their content, so they stay valid when its job starts again.
         BroadcastReader shared =
@@ -256,18 +258,17 @@ public final class AttemptRunner {
         try {
             if (attempt.getStage() == TaskStage.PLAN) {
                 OutputUpload.prune(job);
-                return new PlanAttempt(job, assignment, listener)
-                        .run(graph, environment.with(new CachedListings(environment.storage())), shared);
+                return new PlanAttempt(job, listing, assignment, listener).run(graph, environment, shared);
             }
             PlanCursor position = job.stepPlan().position();
             if (job.stepPlan().isWhole()) {
-                job.paths().checkInputs(job, graph, attempt.getStage());
+                job.paths().checkInputs(job, listing, attempt.getStage());
                 JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
                 int number = job.privateNumber(attempt.getNumber());
                 AttemptOutcome outcome = SingleTaskJob.run(
                         graphs,
                         inputs,
-                        position,
+                        listing,
                         environment,
                         number,
                         job.outputs().version(),
@@ -281,7 +282,7 @@ public final class AttemptRunner {
             graph.bind(position, shared);
             PhysicalStep plan = graph.step(position, job.job());
             if (plan.readsInputs()) {
-                job.paths().checkInputs(job, graph, attempt.getStage());
+                job.paths().checkInputs(job, listing, attempt.getStage());
             }
             return attempt.getStage() == TaskStage.MAP
                     ? new MapAttempt(job, assignment, commands).run(plan, environment, usage)

@@ -15,13 +15,23 @@ public sealed interface ResumeAnswer {
      *
      * @param ignoredChange a change that affects the kept work, if the request asked to keep it anyway
      * @param repetition the finished work that runs again, if any
+     * @param notice the newer files that the job leaves out, or why it lists its inputs again
      */
-    record Accepted(RetainedWork kept, Optional<ChangeReason> ignoredChange, Optional<Repetition> repetition)
+    record Accepted(
+            RetainedWork kept,
+            Optional<ChangeReason> ignoredChange,
+            Optional<Repetition> repetition,
+            InputNotice notice)
             implements ResumeAnswer {
 
         /** Returns the answer for a job whose finished work no change affects. */
         public static Accepted keeping(RetainedWork kept) {
-            return new Accepted(kept, Optional.empty(), Optional.empty());
+            return new Accepted(kept, Optional.empty(), Optional.empty(), InputNotice.NONE);
+        }
+
+        /** Returns a copy with another notice. */
+        public Accepted with(InputNotice other) {
+            return new Accepted(kept, ignoredChange, repetition, other);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.TypeSwitch;
+import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.report.PartMetadata;
@@ -103,6 +104,9 @@ final class AttemptResultValidator {
         if (plan.shared().size() > Limits.SHARED_BYTES) {
             return Optional.of("the plan shares " + plan.shared().size() + " bytes with every task, but the limit is "
                     + Limits.SHARED_BYTES + ": lower --reduce-tasks, because each one adds a key range");
+        }
+        if (plan.listing().size() > PlanSummary.MAX_LISTING_BYTES) {
+            return Optional.of("the plan's listing of the inputs is too large");
         }
         return plan.inputFiles() < 0 || plan.inputBytes() < 0
                 ? Optional.of("the plan has a negative input size")
@@ -205,6 +209,9 @@ final class AttemptResultValidator {
         if (result.changes().size() > AttemptResult.Checked.MAX_CHANGES
                 || result.changes().stream().anyMatch(change -> change.step() < 1)) {
             return Optional.of("the check reports too many changes, or one before the first step");
+        }
+        if (result.notice().newerFiles() < 0 || result.notice().change().length() > InputNotice.MAX_CHANGE_LENGTH) {
+            return Optional.of("the check reports a negative number of files, or too long a change");
         }
         return Math.max(result.inputs().size(), result.freshInputs().size()) > Limits.CHECKED_INPUTS_BYTES
                 ? Optional.of("the description of the inputs is too large: run the job again")

@@ -166,10 +166,7 @@ final class CommitDecisions {
                         context,
                         step.job().spec(),
                         "the plan of " + step,
-                        planned.plan().shared().size()
-                                + planned.plan().outline().bytes()
-                                + from
-                                + tasks * StateBytes.RESERVED_PER_TASK,
+                        planned.plan().bytes() + from + tasks * StateBytes.RESERVED_PER_TASK,
                         "use fewer tasks, with a larger --split-size or fewer --reduce-tasks");
     }
 

@@ -4,6 +4,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ResumeAnswer;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
@@ -79,7 +80,8 @@ final class ResumeDecisions {
             if (request.replacesArguments() && tooLarge.isPresent()) {
                 return tooLarge.get();
             }
-            context.emit(needsCheck ? new Event.CheckQueued(job.id(), request) : continued(job, request));
+            context.emit(
+                    needsCheck ? new Event.CheckQueued(job.id(), request) : continued(job, request, InputNotice.NONE));
             return CommandContext.accepted();
         });
     }
@@ -157,18 +159,19 @@ final class ResumeDecisions {
         if (choice.refusal().isPresent()) {
             refuse(context, job, choice.refusal().get());
         } else if (request.isDryRun()) {
-            context.emit(new Event.ResumePreviewed(job.id(), choice.plan()));
+            context.emit(new Event.ResumePreviewed(job.id(), choice.plan(result.notice())));
         } else if (onlyContinues(job, request)
                 && result.changes().isEmpty()
                 && !ResumePoint.current(job).startsOver(job)) {
-            context.emit(continued(job, request));
+            context.emit(continued(job, request, result.notice().afterResume(false)));
         } else {
-            ResumeAnswer.Accepted plan = choice.plan();
+            ResumeAnswer.Accepted plan = choice.plan(result.notice());
             revise(context, job, choice.point(), result);
             context.emit(new Event.JobResumed(
                     job.id(),
                     request.token(),
-                    new ResumeAnswer.Accepted(ResumePoint.finishedWork(job), plan.ignoredChange(), plan.repetition())));
+                    new ResumeAnswer.Accepted(
+                            ResumePoint.finishedWork(job), plan.ignoredChange(), plan.repetition(), plan.notice())));
         }
     }
 
@@ -196,9 +199,11 @@ final class ResumeDecisions {
         context.emit(new Event.ResumeRefused(job.id(), refusal));
     }
 
-    private static Event continued(Job job, ResumeRequest request) {
+    private static Event continued(Job job, ResumeRequest request, InputNotice notice) {
         return new Event.JobResumed(
-                job.id(), request.token(), ResumeAnswer.Accepted.keeping(ResumePoint.finishedWork(job)));
+                job.id(),
+                request.token(),
+                ResumeAnswer.Accepted.keeping(ResumePoint.finishedWork(job)).with(notice));
     }
 
     /** Replaces the current step with a new one that starts at {@code point}. */

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param inputFiles the number of input files
  * @param inputBytes the total length of the input files
  * @param inputVersion identifies the state of the job's inputs, so that a client can tell whether they have changed
+ * @param listing the files that the job reads; only the first step has it, and only workers interpret it
  * @param label the description of the step, if the job has several
  * @param sizing present if the core chooses the reduce tasks
  * @param isTentative whether one reduce task runs the whole job, and may ask for ordinary steps instead
@@ -32,11 +33,14 @@ public record PlanSummary(
         int inputFiles,
         long inputBytes,
         long inputVersion,
+        Blob listing,
         Optional<StepLabel> label,
         Optional<ReduceSizing> sizing,
         boolean isTentative,
         PlanOutline outline,
         List<Resources> needs) {
+    /** The maximum size of a listing. Workers keep a longer one in the job's storage. */
+    public static final int MAX_LISTING_BYTES = 80 << 10;
 
     /** Creates the plan of a single-step job. */
     public PlanSummary(
@@ -56,6 +60,7 @@ public record PlanSummary(
                 inputFiles,
                 inputBytes,
                 0,
+                Blob.EMPTY,
                 Optional.empty(),
                 Optional.empty(),
                 false,
@@ -104,11 +109,17 @@ public record PlanSummary(
                 inputFiles,
                 inputBytes,
                 inputVersion,
+                listing,
                 label,
                 sizing,
                 isTentative,
                 outline,
                 List.copyOf(needs));
+    }
+
+    /** Returns the size that counts against the quota of the state. */
+    public long bytes() {
+        return (long) shared.size() + listing.size() + outline.bytes();
     }
 
     /** Returns the largest number of reduce tasks that the step can get. */

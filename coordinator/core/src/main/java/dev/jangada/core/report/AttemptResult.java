@@ -3,6 +3,7 @@ package dev.jangada.core.report;
 import dev.jangada.api.Resources;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.plan.NextStep;
 import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.plan.ShuffleSize;
@@ -76,14 +77,20 @@ public sealed interface AttemptResult {
      * @param freshInputs takes the place of {@code inputs} if the job starts again
      * @param changes the differences from what the finished work has used
      * @param needs replaces the needs in the plan of the current step
+     * @param notice how the files at the job's input paths differ from its listing
      */
-    record Checked(Blob inputs, Blob freshInputs, List<Change> changes, List<Resources> needs)
+    record Checked(Blob inputs, Blob freshInputs, List<Change> changes, List<Resources> needs, InputNotice notice)
             implements AttemptResult {
         /** The maximum number of changes in a result. */
         public static final int MAX_CHANGES = 16;
 
         public Checked {
             changes = List.copyOf(changes);
+        }
+
+        /** Creates the result for a job whose input files are as it listed them. */
+        public Checked(Blob inputs, Blob freshInputs, List<Change> changes, List<Resources> needs) {
+            this(inputs, freshInputs, changes, needs, InputNotice.NONE);
         }
 
         /**

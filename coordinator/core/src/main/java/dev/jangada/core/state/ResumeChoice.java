@@ -2,6 +2,7 @@ package dev.jangada.core.state;
 
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.cause.ChangeReason;
+import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ResumeAnswer;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.report.AttemptResult.Checked.Change;
@@ -105,13 +106,17 @@ public final class ResumeChoice {
     }
 
     /** Returns what the job keeps, what runs again and why, and what could be saved. */
-    public ResumeAnswer.Accepted plan() {
+    public ResumeAnswer.Accepted plan(InputNotice found) {
         ResumePoint point = point();
         Optional<Change> cause = firstLoss(false);
+        InputNotice notice = found.afterResume(point.startsOver(job));
         return keepsResults
-                ? new ResumeAnswer.Accepted(point.retainedWork(job), cause.map(this::reason), Optional.empty())
+                ? new ResumeAnswer.Accepted(point.retainedWork(job), cause.map(this::reason), Optional.empty(), notice)
                 : new ResumeAnswer.Accepted(
-                        point.retainedWork(job), Optional.empty(), cause.map(change -> repetition(point, change)));
+                        point.retainedWork(job),
+                        Optional.empty(),
+                        cause.map(change -> repetition(point, change)),
+                        notice);
     }
 
     private ResumeAnswer.Repetition repetition(ResumePoint point, Change cause) {

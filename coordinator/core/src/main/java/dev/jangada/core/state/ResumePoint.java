@@ -106,7 +106,7 @@ public record ResumePoint(int keptSteps, Blob from, boolean keepsCurrentStep, bo
                 || keptTasks(job).size() < other.keptTasks(job).size();
     }
 
-    /** Returns whether the job begins with a new listing of its inputs. */
+    /** Returns whether the job is planned again from its beginning. */
     public boolean startsOver(Job job) {
         return from.size() == 0
                 && (!keepsCurrentStep || job.currentStep().plan().isEmpty());

@@ -22,7 +22,7 @@ public final class StateBytes {
     static final long JOB = 2_048;
 
     /** A stage without its tasks. */
-    static final long STAGE = 720;
+    static final long STAGE = 880;
 
     /** A task that has not been assigned. */
     static final long WAITING_TASK = 6;
@@ -30,8 +30,8 @@ public final class StateBytes {
     /** What a task adds when it is first assigned. */
     static final long ASSIGNED_TASK = 104;
 
-    /** What a stage keeps for each worker that has committed one of its tasks. */
-    static final long WORKER_OF_STAGE = 200;
+    /** The sums and indexes of a stage for each worker that has committed one of its tasks. */
+    static final long WORKER_OF_STAGE = 600;
 
     /** A counter of a step, without the characters of its name. */
     static final long COUNTER = 200;

@@ -214,8 +214,7 @@ public final class Step {
 
     /** Returns the size that counts against the memory quota. */
     long stateBytes() {
-        long planBytes =
-                plan == null ? 0 : plan.shared().size() + plan.outline().bytes();
+        long planBytes = plan == null ? 0 : plan.bytes();
         long nextBytes = next == null ? 0 : next.from().size();
         long bytes = spec.from().size() + splitBytes + planBytes + nextBytes + shuffle.bytes();
         for (Stage stage : stages.values()) {

@@ -25,8 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -124,19 +122,33 @@ public final class StagePlanner extends StageSources implements StagePlanning {
     }
 
     /**
+     * Returns the pattern of the files that an input would match if their names did not start with an underscore. The
+     * planner of a staged operator lists it beside the input.
+     */
+    public static Optional<InputPattern> skippedMatches(InputPattern input) {
+        return WILDCARD_WITH_EXTENSION.matcher(input.pattern()).find()
+                ? Optional.of(new InputPattern(withPrefix(input.pattern(), "_"), withPrefix(input.displayName(), "_")))
+                : Optional.empty();
+    }
+
+    private static String withPrefix(String pattern, String prefix) {
+        return WILDCARD_WITH_EXTENSION.matcher(pattern).replaceFirst(prefix + "$0");
+    }
+
+    /**
      * Like Spark, a listing skips {@code _a.csv} for {@code *.csv}. Query engines and shells include it, so the user
      * must choose.
      */
     private void refuseSkippedMatches(InputPattern input, List<InputFile> files) throws IOException {
-        Matcher wildcard = WILDCARD_WITH_EXTENSION.matcher(input.pattern());
-        if (!wildcard.find()) {
+        Optional<InputPattern> hidden = skippedMatches(input);
+        if (hidden.isEmpty()) {
             return;
         }
-        UnaryOperator<String> withPrefix =
-                prefix -> WILDCARD_WITH_EXTENSION.matcher(input.displayName()).replaceFirst(prefix + "$0");
         List<InputFile> skipped;
         try {
-            skipped = environment.storage().list(wildcard.replaceFirst("_$0"), withPrefix.apply("_"));
+            skipped = environment
+                    .storage()
+                    .list(hidden.get().pattern(), hidden.get().displayName());
         } catch (StorageException e) {
             if (e.retryable()) {
                 throw e;
@@ -152,9 +164,9 @@ public final class StagePlanner extends StageSources implements StagePlanning {
                                 .formatted(
                                         input.displayName(),
                                         file.displayName(),
-                                        withPrefix.apply("[!_]"),
+                                        withPrefix(input.displayName(), "[!_]"),
                                         input.name(),
-                                        withPrefix.apply("_")));
+                                        hidden.get().displayName()));
             }
         }
     }

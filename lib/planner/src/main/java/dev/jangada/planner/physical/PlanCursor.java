@@ -20,7 +20,6 @@ import java.util.TreeMap;
  * @param partitions the number of reduce tasks that the user or the size of the input asks for, or 0 before the job
  *     starts
  * @param slots the number of slots for which an adaptive job is planned, or 0 if the number of reduce tasks is fixed
- * @param inputFingerprint a hash of the state of the input files when the job started, or 0 before that
  * @param versions the pinned version of each named data set that the job reads
  * @param fingerprint the fingerprint of the graph when the job started, or 0 before that
  * @param entry the index of the next entry of the {@link PhysicalPlan}
@@ -34,7 +33,6 @@ import java.util.TreeMap;
 public record PlanCursor(
         int partitions,
         int slots,
-        long inputFingerprint,
         SortedMap<String, Long> versions,
         int fingerprint,
         int entry,
@@ -46,7 +44,6 @@ public record PlanCursor(
         StageCursor stages) {
     /** The cursor of a job that has not started. */
     public static final PlanCursor START = new PlanCursor(
-            0,
             0,
             0,
             Collections.emptySortedMap(),
@@ -86,23 +83,11 @@ public record PlanCursor(
      * Returns a copy with the values that are fixed when the job starts.
      *
      * @param reduces the number of reduce partitions
-     * @param state the fingerprint of the input files
      * @param graph the fingerprint of the graph
      */
-    public PlanCursor started(int reduces, long state, int graph) {
+    public PlanCursor started(int reduces, int graph) {
         return new PlanCursor(
-                reduces,
-                slots,
-                state,
-                versions,
-                graph,
-                entry,
-                iteration,
-                results,
-                loopOutputs,
-                counters,
-                joins,
-                stages);
+                reduces, slots, versions, graph, entry, iteration, results, loopOutputs, counters, joins, stages);
     }
 
     /** Returns a copy for an adaptive job that is planned for the given number of slots. */
@@ -157,7 +142,6 @@ public record PlanCursor(
         return new PlanCursor(
                 partitions,
                 slots,
-                inputFingerprint,
                 versions,
                 fingerprint,
                 entry,
@@ -172,18 +156,7 @@ public record PlanCursor(
     /** Returns a copy at another stage. */
     public PlanCursor withStages(StageCursor at) {
         return new PlanCursor(
-                partitions,
-                slots,
-                inputFingerprint,
-                versions,
-                fingerprint,
-                entry,
-                iteration,
-                results,
-                loopOutputs,
-                counters,
-                joins,
-                at);
+                partitions, slots, versions, fingerprint, entry, iteration, results, loopOutputs, counters, joins, at);
     }
 
     /** Returns a copy with the strategy of one more join. */
@@ -199,7 +172,6 @@ public record PlanCursor(
         return new PlanCursor(
                 partitions,
                 slots,
-                inputFingerprint,
                 versions,
                 fingerprint,
                 entry,
@@ -218,7 +190,6 @@ public record PlanCursor(
             out.writeByte(VERSION);
             out.writeInt(slots);
             out.writeInt(partitions);
-            out.writeLong(inputFingerprint);
             out.writeInt(fingerprint);
             out.writeInt(entry);
             out.writeInt(iteration);
@@ -265,7 +236,6 @@ public record PlanCursor(
             }
             int slots = in.readInt();
             int partitions = in.readInt();
-            long inputs = in.readLong();
             int fingerprint = in.readInt();
             int entry = in.readInt();
             int iteration = in.readInt();
@@ -294,7 +264,6 @@ public record PlanCursor(
             return new PlanCursor(
                     partitions,
                     slots,
-                    inputs,
                     versions,
                     fingerprint,
                     entry,

@@ -106,6 +106,10 @@ public final class JobMessages {
                 .setStepNumber(job.position())
                 .setLatest(BlobCodec.encode(latest))
                 .setHasPlan(step.plan().isPresent())
+                .setListsAgain(job.resume()
+                        .pending()
+                        .filter(pending -> pending.request().fromStep() == 1)
+                        .isPresent())
                 .setRequest(Codecs.SPEC.encode(job.spec()));
         for (int i = 0; kept.getHasPlan() && i < step.splits().size(); i++) {
             if (step.stage(TaskKind.MAP).orElseThrow().state(i) == TaskState.COMMITTED) {

@@ -36,6 +36,7 @@ final class StepMessages {
                 .setFirstJob(job.id().value())
                 .setNumber(step.id().number())
                 .setFrom(BlobCodec.encode(step.spec().from()));
+        job.firstStep().plan().ifPresent(first -> description.setListing(BlobCodec.encode(first.listing())));
         List<Step> results = job.results(step);
         results.forEach(result -> description.addResults(describeResult(result, state)));
         if (!results.isEmpty()) {

@@ -22,7 +22,6 @@ import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
-import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Plan;
@@ -34,8 +33,10 @@ import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepLabel;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.job.JobInputs;
+import dev.jangada.worker.job.JobListing;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PathFingerprints;
 import dev.jangada.worker.job.PlannerStates;
@@ -57,6 +58,7 @@ public final class PlanAttempt {
     private static final String START_NOTE = "start";
 
     private final JobRuntime job;
+    private final JobListing files;
     private final AttemptRef attempt;
     /** The number of slots in the whole cluster. The input is split so that all of them get work. */
     private final int slots;
@@ -67,8 +69,9 @@ public final class PlanAttempt {
     /** The fingerprints that the planner of the job's first step recorded; empty for a job without paths. */
     private Optional<PathFingerprints> view;
 
-    public PlanAttempt(JobRuntime job, Assignment assignment, AttemptListener listener) {
+    public PlanAttempt(JobRuntime job, JobListing files, Assignment assignment, AttemptListener listener) {
         this.job = job;
+        this.files = files;
         this.attempt = assignment.getAttempt();
         this.slots = Math.max(job.context().slots(), assignment.getClusterSlots());
         this.isAdaptive = JobRequests.workerOptions(job.request()).getReducers() == 0;
@@ -108,16 +111,15 @@ public final class PlanAttempt {
                 position.partitions(),
                 JobRequests.workerOptions(job.request()).getSplitBytes(),
                 slots);
-        position = SplitPlanner.resolve(graph, position, step.getCountersMap(), shared, listed, environment);
+        position = resolve(graph, position, listed, environment, shared);
         graph.bind(position, shared);
         PhysicalStep plan = graph.step(position, job.job());
-        if (plan.readsInputs() && job.description().hasStep()) {
-            job.paths().checkInputs(job, graph, TaskStage.PLAN);
-            inputs.checkUnchanged(withCheckedInputs(position));
+        if (plan.readsInputs()) {
+            checkInputs();
         }
         StepOperators operators = graph.operators(position);
         int number = Math.max(1, step.getPosition());
-        view = view.map(seen -> seen.withGraph(graph, job).withStep(number, graph, operators, plan.branches()));
+        view = view.map(seen -> seen.withGraph(graph, job).withStep(number, graph, operators, plan.branches(), inputs));
         Plan.Builder planned = divide(plan, position, inputs, environment, shared);
         planned.addAllNeeds(ResultMessages.needs(graph.needs(position)));
         if (number == 1) { // A job is refused before any work if no worker can run one of its operators.
@@ -131,6 +133,29 @@ public final class PlanAttempt {
         }
         Counters counters = Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops());
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());
+    }
+
+    private PlanCursor resolve(
+            JobGraph graph, PlanCursor from, SplitRequest listed, TaskEnvironment environment, BroadcastReader shared)
+            throws TaskException, IOException {
+        try {
+            return SplitPlanner.resolve(
+                    graph, from, job.description().getStep().getCountersMap(), shared, listed, environment);
+        } catch (TaskException e) {
+            environment.cancellation().check();
+            if (files.isInUse()) {
+                checkInputs(); // A planner that misses a listed file would blame the worker's storage.
+            }
+            throw e;
+        }
+    }
+
+    /** Throws unless a later step can read the files that the first one has listed. */
+    private void checkInputs() throws IOException {
+        if (job.description().hasStep()) {
+            job.paths().checkInputs(job, files, TaskStage.PLAN);
+            files.checkUnchanged();
+        }
     }
 
     /** Divides a step into splits and partitions, and sends the splits. */
@@ -173,8 +198,9 @@ public final class PlanAttempt {
         return planned;
     }
 
-    private Plan.Builder planned(JobGraph graph, int maps, int reduces, StepPlan sent) {
+    private Plan.Builder planned(JobGraph graph, int maps, int reduces, StepPlan sent) throws StorageException {
         return Plan.newBuilder()
+                .setListing(job.description().hasStep() ? ByteString.EMPTY : files.forFirstPlan())
                 .setMaps(maps)
                 .setReduces(reduces)
                 .setDeterministic(graph.deterministic())
@@ -182,14 +208,6 @@ public final class PlanAttempt {
                 .setInputVersion(
                         view.map(seen -> seen.paths().getInputVersion()).orElse(0L))
                 .setShared(PlannerStates.encode(view, sent.encode()));
-    }
-
-    /** Returns the cursor with the state of the inputs that the last resume accepted, if they had changed. */
-    private PlanCursor withCheckedInputs(PlanCursor position) {
-        CheckedInputs checked = job.checkedInputs();
-        return checked.hasPaths()
-                ? position.started(position.partitions(), checked.getState(), position.fingerprint())
-                : position;
     }
 
     private static StepLabel label(JobGraph graph, PhysicalStep plan, PlanCursor at) {
@@ -226,10 +244,10 @@ public final class PlanAttempt {
         job.output().prepare(graph, inputs, listing);
         // List the data sets again. If the job also writes one, it must not read a version older than its transaction's
         // base.
-        return seen(inputs, new JobInputs.Listing(listing.files(), inputs.dataSets(), listing.byName()));
+        return seen(inputs, new JobInputs.Listing(listing.files(), inputs.dataSets()));
     }
 
-    private JobInputs.Listing seen(JobInputs inputs, JobInputs.Listing listing) throws IOException {
+    private JobInputs.Listing seen(JobInputs inputs, JobInputs.Listing listing) {
         if (job.request().hasOutput() || !inputs.patterns().isEmpty()) {
             view = Optional.of(PathFingerprints.of(job, inputs, listing));
         }
@@ -238,7 +256,7 @@ public final class PlanAttempt {
 
     /**
      * Stores the initial state once and returns the stored one. A job that restarts after data loss must read the same
-     * inputs as before.
+     * versions of data sets as before, and have the same partitions.
      */
     public static PlanCursor agreed(JobRuntime job, PlanCursor start, JobGraph graph, TaskEnvironment environment)
             throws IOException {

@@ -25,8 +25,8 @@ import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.StepNode;
 import dev.jangada.protocol.v1.StepSource;
 import dev.jangada.storage.routing.Storages;
-import dev.jangada.storage.support.CachedListings;
 import dev.jangada.worker.job.JobInputs;
+import dev.jangada.worker.job.ListedFiles;
 import dev.jangada.worker.job.NoOutput;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,8 +82,9 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
      * @throws IOException if an input is missing or unreadable
      */
     public static PlanPreview of(JobGraph graph, JobRequest request, int slots) throws IOException, TaskException {
-        JobInputs inputs =
-                JobInputs.of(request, graph.inputNames(), PlanCursor.START, new CachedListings(Storages.byPath()));
+        JobInputs live = JobInputs.of(request, graph.inputNames(), PlanCursor.START, Storages.byPath());
+        ListedFiles files = ListedFiles.list(live, graph);
+        JobInputs inputs = new JobInputs(live.patterns(), ListedFiles.storage(() -> files, live.storage()));
         List<Step> steps = new ArrayList<>();
         PlaceholderResults results = new PlaceholderResults(steps);
         TaskEnvironment environment = new TaskEnvironment(
@@ -98,7 +99,7 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
         long bytes = listing.bytes();
         int defaultReduces = PlanAttempt.reduces(graph, request, bytes, slots);
         Optional<PlanCursor> next = Optional.of(PlanCursor.START
-                .started(defaultReduces, 0, graph.fingerprint())
+                .started(defaultReduces, graph.fingerprint())
                 .adaptive(JobRequests.workerOptions(request).getReducers() == 0 ? Math.max(1, slots) : 0));
         while (next.isPresent()) {
             PlanCursor from = next.get();

@@ -8,7 +8,6 @@ import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
-import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.IntermediateOutcome;
@@ -16,6 +15,7 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.ReduceOutcome;
 import dev.jangada.worker.job.JobInputs;
+import dev.jangada.worker.job.JobListing;
 import dev.jangada.worker.task.report.ResultMessages;
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -60,7 +60,7 @@ public final class SingleTaskJob {
      * Runs the job.
      *
      * @param graphs builds a new job graph on each call
-     * @param start the initial cursor, with the state of the inputs, which must not change during the run
+     * @param listing the input files, which must not change during the run
      * @param number the attempt's number in the staging area
      * @param version the version of the map output table, which is empty
      * @param isTentative whether to give up and ask for ordinary steps if the data grows
@@ -68,7 +68,7 @@ public final class SingleTaskJob {
     public static AttemptOutcome run(
             Supplier<JobGraph> graphs,
             JobInputs inputs,
-            PlanCursor start,
+            JobListing listing,
             TaskEnvironment environment,
             int number,
             long version,
@@ -80,7 +80,7 @@ public final class SingleTaskJob {
             SequentialJob job = new SequentialJob(
                     environment.with(parts), new SplitRequest(inputs.patterns(), 1, 0, 1), UnaryOperator.identity());
             job.with(limit).run(graphs);
-            inputs.checkUnchanged(start);
+            listing.checkUnchanged();
             Part part = parts.commit()
                     .map(ResultMessages::part)
                     .orElseGet(() -> Part.newBuilder().setName(name).build());

@@ -27,7 +27,7 @@ class AdaptivePlanTest {
                     between.apply(lines).orderBy(by -> by.asc(line -> line)).writeText("sorted");
                 },
                 Arguments.of(Map.of()));
-        PlanCursor start = PlanCursor.START.started(8, 0, graph.fingerprint()).adaptive(slots);
+        PlanCursor start = PlanCursor.START.started(8, graph.fingerprint()).adaptive(slots);
         PlanCursor next = graph.step(start, "1").next().orElseThrow().cursor();
         PlanCursor at = graph.resolveForPreview(next, StepResults.NONE, branch -> 0);
         return AdaptivePlan.partitions(graph.step(at, "2"), at, StepResultParts.NONE, step -> resultBytes);
