@@ -96,7 +96,12 @@ public final class ListedFiles {
         return new ForwardingStorage() {
             @Override
             public List<InputFile> list(String pattern, String displayAs) throws StorageException {
-                return files.get().of(new InputPattern(pattern, displayAs));
+                List<InputFile> listed = files.get().byInput.get(new Key(pattern, displayAs));
+                if (listed == null) { // The job was resumed with code that asks for another pattern.
+                    throw StorageException.permanent(
+                            "The job did not list " + displayAs + " at its start: resume it with --from-step 1.");
+                }
+                return listed;
             }
 
             @Override

@@ -268,6 +268,19 @@ class JobListingTest {
     }
 
     @Test
+    void jobThatKeptItsResultsAfterARepairListsAgainWhenItLaterStartsOver() throws IOException {
+        start(true);
+        write("b", "repaired\n");
+        write("c", "three\n");
+        first = first.toBuilder().setCheckedInputs(check(false).getInputs()).build();
+
+        CheckOutcome later = check(false);
+
+        assertThat(filesRead(later.getFreshInputs())).containsExactly("in/a", "in/b", "in/c");
+        assertThat(filesRead(later.getInputs())).containsExactly("in/a", "in/b");
+    }
+
+    @Test
     void resultsCannotBeKeptWithoutAFileOfTheCurrentStep() throws IOException {
         start(true);
         Files.delete(root.resolve("in/b"));

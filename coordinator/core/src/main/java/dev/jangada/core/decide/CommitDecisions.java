@@ -162,10 +162,9 @@ final class CommitDecisions {
         long tasks = (long) planned.plan().maps() + planned.plan().reduces();
         return unfit.isPresent()
                 ? unfit
-                : StateQuota.checkBytes(
+                : StateQuota.checkPlan(
                         context,
-                        step.job().spec(),
-                        "the plan of " + step,
+                        step,
                         planned.plan().bytes() + from + tasks * StateBytes.RESERVED_PER_TASK,
                         "use fewer tasks, with a larger --split-size or fewer --reduce-tasks");
     }
@@ -195,6 +194,7 @@ final class CommitDecisions {
             case PLAN -> {
                 AttemptResult.Planned planned = (AttemptResult.Planned) result;
                 context.emit(new Event.StepPlanned(step.id(), planned.plan(), planned.next()));
+                StateQuota.makeRoom(context, step.job());
                 if (step.job().state() == JobState.PLANNING) {
                     context.emit(new Event.JobStateChanged(step.job().id(), JobState.RUNNING, Optional.empty()));
                 }
@@ -305,13 +305,13 @@ final class CommitDecisions {
             return CommandContext.refused(
                     Refusal.LIMIT, "a step may have at most " + Limits.TASKS_PER_JOB + " splits: raise --split-size");
         }
-        Optional<Reply> tooLarge = StateQuota.checkBytes(
-                context, step.job().spec(), "the plan of " + step, bytes, "raise --split-size or read fewer files");
+        Optional<Reply> tooLarge = StateQuota.checkPlan(context, step, bytes, "raise --split-size or read fewer files");
         if (tooLarge.isPresent()) {
             return tooLarge.get();
         }
         if (!added.isEmpty()) {
             context.emit(new Event.SplitsAdded(command.attempt(), known.size(), added));
+            StateQuota.makeRoom(context, step.job());
         }
         return CommandContext.accepted();
     }

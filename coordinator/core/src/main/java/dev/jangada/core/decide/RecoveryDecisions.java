@@ -59,6 +59,7 @@ final class RecoveryDecisions {
         Cause cause = new Cause.WorkerLost(
                 command.worker(), Cause.Handling.GIVEN_UP, holder.get().loss().orElseThrow());
         LossDecisions.loseOutputs(context, job, holder.get(), output -> true, cause);
+        StateQuota.makeRoom(context, job);
         return CommandContext.accepted();
     }
 

@@ -11,6 +11,7 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -53,10 +54,36 @@ public final class StateQuota {
      * {@code remedy}.
      */
     static Optional<Reply> checkBytes(CommandContext context, JobSpec spec, String who, long bytes, String remedy) {
-        ClusterState state = context.state();
+        return check(context.state(), spec, who, bytes, 0, remedy);
+    }
+
+    /**
+     * Like {@link #checkBytes}, for a part of the plan of a step. It may take the memory of the job's undone steps, so
+     * the caller must then call {@link #makeRoom}. Otherwise:
+     *
+     * <ol>
+     *   <li>A step uses most of the quota, and a crash rolls its job back. The job keeps a copy of the step.
+     *   <li>The job plans that step again, and fails because the two do not fit.
+     * </ol>
+     */
+    static Optional<Reply> checkPlan(CommandContext context, Step step, long bytes, String remedy) {
+        Job job = step.job();
+        return check(context.state(), job.spec(), "the plan of " + step, bytes, job.undoneBytes(), remedy);
+    }
+
+    /** Releases the undone steps of a job if a limit is exceeded. They only save work if a worker returns. */
+    static void makeRoom(CommandContext context, Job job) {
+        if (job.undone().isPresent()
+                && check(context.state(), job.spec(), "", 0, 0, "").isPresent()) {
+            RecoveryDecisions.releaseUndone(context, job);
+        }
+    }
+
+    private static Optional<Reply> check(
+            ClusterState state, JobSpec spec, String who, long bytes, long freedBytes, String remedy) {
         String need = who + " needs " + size(bytes) + " of master memory, but ";
         String choices = "give the masters a larger heap, or " + remedy;
-        long own = bytesOfSubmitter(state, spec);
+        long own = bytesOfSubmitter(state, spec) - freedBytes;
         if (hasSubmitterQuota(spec) && own + bytes > shareOfSubmitter(state)) {
             return Optional.of(CommandContext.refused(
                     Refusal.LIMIT,
@@ -64,7 +91,7 @@ public final class StateQuota {
                             + size(shareOfSubmitter(state)) + " allowed per user: wait for or cancel a job, "
                             + choices));
         }
-        long held = state.heldBytes();
+        long held = state.heldBytes() - freedBytes;
         if (held + bytes <= state.quotaBytes()) {
             return Optional.empty();
         }

@@ -211,7 +211,7 @@ public final class Placement {
                             && !inFlight.contains(task.id())
                             && notBefore(task) <= nowMillis
                             && state.isAssignable(job, stage.kind());
-                    if (isDue && (assigned.size() >= limit || ledger.isAtLimit(stage) || !isolate(job, task.id()))) {
+                    if (isDue && (assigned.size() >= limit || ledger.isAtLimit(stage) || !isolate(job, task))) {
                         break; // A job empties one worker at a time.
                     }
                 }
@@ -219,13 +219,24 @@ public final class Placement {
         }
     }
 
-    /** Assigns a task to an empty worker. If there is none, keeps other tasks from one worker and returns false. */
-    private boolean isolate(Job job, TaskId task) {
+    /**
+     * Assigns a task to an empty worker. If there is none, keeps other tasks from one worker and returns false.
+     *
+     * <p>It prefers a worker on which the task has not been lost. Otherwise:
+     *
+     * <ol>
+     *   <li>The host of w1 crashes every minute, so w1 is always the least busy worker.
+     *   <li>A long task is isolated there, and its job fails for the deaths.
+     * </ol>
+     */
+    private boolean isolate(Job job, Task suspect) {
+        TaskId task = suspect.id();
         Optional<WorkerRef> leastBusy = state.workers().stream()
                 .filter(worker -> worker.state() == WorkerState.ACTIVE && !ledger.isTaken(worker, List.of()))
                 .filter(worker -> ResourceLedger.fits(state.needs(task), worker, List.of()))
                 .filter(worker -> canRun(job, task, worker.ref()))
-                .min(Comparator.comparingInt(worker -> worker.live().size()))
+                .min(Comparator.comparingLong((Worker worker) -> lossesOn(suspect, worker.id()))
+                        .thenComparingInt(worker -> worker.live().size()))
                 .map(Worker::ref);
         Candidate candidate = leastBusy.map(candidateByWorker::get).orElse(null);
         if (candidate == null) {
@@ -241,6 +252,13 @@ public final class Placement {
         candidates.remove(candidate);
         candidate.free = 0;
         return isEmpty;
+    }
+
+    private static long lossesOn(Task task, WorkerId worker) {
+        return task.attempts().stream()
+                .filter(attempt -> attempt.state() == AttemptState.LOST)
+                .filter(attempt -> attempt.worker().worker().equals(worker))
+                .count();
     }
 
     private void queueJobs(boolean usesAffinity) {

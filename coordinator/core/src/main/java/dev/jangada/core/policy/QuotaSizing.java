@@ -21,7 +21,7 @@ public final class QuotaSizing {
      * Returns the command that changes the quota, or empty if it should stay.
      *
      * <p>The quota does not grow while a heap is unknown. It does not fall below what the jobs already hold, so a
-     * master with a small heap stops new jobs but evicts none.
+     * master with a small heap stops new jobs and steps, and lets running steps end.
      *
      * @param heaps the maximum heap size of each master, in bytes, or {@link #UNKNOWN}; at least one must be known
      */

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * @param details which jobs keep their details
  * @param jobsKeptMillis how long a finished job is kept
  * @param maxJobs the maximum number of finished jobs
- * @param maxSummaryBytes the maximum size of the summarized jobs
+ * @param maxSummaryBytes the maximum size of the summarized jobs, unless a quarter of the memory quota is less
  * @param suspectedKeptMillis how long a worker stays suspected before it is fenced, if no job can use its outputs
  */
 public record Retention(
@@ -36,7 +36,7 @@ public record Retention(
      * @param minJobs the number of jobs that keep them regardless of age
      * @param keptMillis how long further jobs keep them, unless there are more than {@code maxJobs}
      * @param maxJobs the maximum number of jobs that keep them
-     * @param maxBytes the memory that all finished jobs may use, including summarized ones
+     * @param maxBytes the memory that all finished jobs may use, unless half of the memory quota is less
      */
     public record Details(int minJobs, long keptMillis, int maxJobs, long maxBytes) {}
 
@@ -125,18 +125,23 @@ public record Retention(
                 (job.isSummarized() ? summarized : detailed).add(job);
             }
         }
-        long summaryBytes = forgetExcess(summarized, maxJobs - Math.min(detailed.size(), details.maxJobs()), commands);
+        long summaryBytes = forgetExcess(
+                summarized,
+                maxJobs - Math.min(detailed.size(), details.maxJobs()),
+                Math.min(maxSummaryBytes, state.quotaBytes() / 4),
+                commands);
 
         detailed.sort(Comparator.comparingLong(Job::endedMillis));
         long bytes =
                 summaryBytes + detailed.stream().mapToLong(Retention::bytesOf).sum();
+        long maxBytes = Math.min(details.maxBytes(), state.quotaBytes() / 2);
         long excess = detailed.isEmpty() ? 0 : state.stateBytes() - state.quotaBytes();
         int left = detailed.size();
         for (Job job : detailed) {
             long age = nowMillis - job.endedMillis();
             boolean isOld = left > details.minJobs() && (age > details.keptMillis() || left > details.maxJobs());
             // A plan may have reserved the space of these tasks, and cannot wait for the least retention time.
-            if (isOld || excess > 0 || (bytes > details.maxBytes() && age > MIN_RETENTION_MILLIS)) {
+            if (isOld || excess > 0 || (bytes > maxBytes && age > MIN_RETENTION_MILLIS)) {
                 excess -= job.reclaimableBytes();
                 commands.add(new Command.SummarizeJob(job.id()));
                 bytes -= bytesOf(job);
@@ -156,7 +161,7 @@ public record Retention(
      * job of the largest {@link Group}. Thousands of small jobs thus displace neither last week's failure nor the jobs
      * and tokens of other users.
      */
-    private long forgetExcess(List<Job> summarized, int maxCount, List<Command> commands) {
+    private static long forgetExcess(List<Job> summarized, int maxCount, long maxBytes, List<Command> commands) {
         Map<String, Group> groups = new TreeMap<>();
         long bytes = 0;
         for (Job job : summarized) {
@@ -166,7 +171,7 @@ public record Retention(
             group.bytes += bytesOf(job);
             bytes += bytesOf(job);
         }
-        for (int count = summarized.size(); count > Math.max(0, maxCount) || bytes > maxSummaryBytes; count--) {
+        for (int count = summarized.size(); count > Math.max(0, maxCount) || bytes > maxBytes; count--) {
             Group largest = Collections.max(groups.values(), Comparator.comparingLong(group -> group.bytes));
             Job oldest = largest.byEnd.remove();
             commands.add(new Command.ForgetJob(oldest.id()));

@@ -225,7 +225,7 @@ public final class Job {
                 + resume.pending()
                         .map(next -> StateBytes.of(next.request().applyTo(spec)))
                         .orElse(0L)
-                + (undone == null ? 0 : undone.stateBytes())
+                + undoneBytes()
                 + checkpoints.latest().map(Checkpoint::bytes).orElse(0L);
         for (Step step : steps.values()) {
             bytes += step.stateBytes();
@@ -246,10 +246,12 @@ public final class Job {
     /** Returns the part of {@link #stateBytes} that has grown without a reservation, mostly through retries. */
     public long unreservedBytes() {
         Step step = currentStep();
-        return history.stateBytes()
-                + failureBytes
-                + (undone == null ? 0 : undone.stateBytes())
-                + Math.max(0, step.usedBytes() - step.reservedBytes());
+        return history.stateBytes() + failureBytes + Math.max(0, step.usedBytes() - step.reservedBytes());
+    }
+
+    /** Returns the part of {@link #stateBytes} that is in the steps to which the job may roll forward. */
+    public long undoneBytes() {
+        return undone == null ? 0 : undone.stateBytes();
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.jangada.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
@@ -61,6 +62,22 @@ class IsolationTest {
         assertThat(round()).extracting(Command.AssignAttempt::task).containsExactly(map(0));
         assertThat(round()).isEmpty();
         assertThatThrownBy(() -> world.assign(map(9), w1)).hasMessageContaining("must wait");
+    }
+
+    @Test
+    void suspectLeavesTheHostOnWhichItWasLost() {
+        for (int i = 0; i < Limits.DEATHS_BEFORE_ISOLATION; i++) {
+            world.run(map(0), w1);
+            world.apply(new Command.SuspectWorker(w1, WorkerLoss.silentFor(5_000)));
+            world.worker("w1", 4, Resources.NONE);
+        }
+        AttemptId last = world.run(map(1), w2);
+
+        assertThat(round()).extracting(Command.AssignAttempt::task).doesNotContain(map(0));
+        world.commitMap(last, w2);
+        assertThat(round())
+                .extracting(Command.AssignAttempt::task, Command.AssignAttempt::worker)
+                .containsExactly(tuple(map(0), w2));
     }
 
     @Test

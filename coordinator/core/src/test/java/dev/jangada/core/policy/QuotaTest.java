@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.StopReason;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.decide.StateQuota;
 import dev.jangada.core.report.Failure;
+import dev.jangada.core.spec.HoldPolicy;
+import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.state.Job;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -93,6 +98,24 @@ class QuotaTest {
         world.planned(worker, 50_000, 1);
 
         assertThat(Retention.DEFAULT.expired(world.state(), 1_000)).containsExactly(new Command.SummarizeJob(first));
+    }
+
+    @Test
+    void stepThatWasRolledBackGivesWayToItsRepetition() {
+        WorkerRef other = world.worker("w2");
+        JobSpec.Options withoutCheckpoints = new JobSpec.Options(4, 100, true, 0, 0, 0, 0, HoldPolicy.DEFAULT);
+        Job job = world.state().job(world.submit(withoutCheckpoints)).orElseThrow();
+        for (WorkerRef holder : List.of(worker, other)) {
+            StepId small = job.currentStep().id();
+            world.planWithNextStep(small, holder, 1);
+            world.commitMap(world.run(new TaskId(small, TaskKind.MAP, 0), holder), holder);
+            world.planWithNextStep(job.currentStep().id(), holder, 90_000);
+            assertThat(job.undone()).isEmpty();
+
+            world.apply(new Command.SuspectWorker(holder, WorkerLoss.silentFor(5_000)));
+            world.apply(new Command.GiveUpOutputs(job.id(), holder));
+            assertThat(job.undone()).isPresent();
+        }
     }
 
     @Test

@@ -124,6 +124,10 @@ final class ChangedInputs {
         ListedFiles.Comparison comparison = old.compare(inputs.ofFiles(), inputs.storage());
         if (comparison.changes().isEmpty()) {
             notice.setNewerFiles(comparison.current().countMissingFrom(old, inputs.ofFiles()));
+            if (before.hasInputVersion()) { // An earlier resume kept results, and with them the old names.
+                notice.setChange("they had changed before an earlier resume");
+                listAgain();
+            }
             return;
         }
         notice.setChange(comparison.changes().values().iterator().next());
