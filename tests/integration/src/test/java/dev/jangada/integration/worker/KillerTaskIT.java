@@ -12,6 +12,7 @@ import dev.jangada.client.JobHandle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,7 +34,7 @@ class KillerTaskIT {
                     .map(line -> {
                         if (line.equals("kill")) {
                             ProcessHandle.current().parent().orElseThrow().destroyForcibly();
-                            Thread.sleep(Long.MAX_VALUE);
+                            new CountDownLatch(1).await(); // The executor ends with its worker.
                         }
                         return line;
                     })
