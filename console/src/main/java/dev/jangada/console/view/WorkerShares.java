@@ -5,7 +5,7 @@ import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.report.TaskUsage;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StepDetails;
-import dev.jangada.master.codec.Codecs;
+import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.WorkerShare;
 import java.util.Comparator;
@@ -126,7 +126,7 @@ final class WorkerShares {
                             .setRunMillis(share.runMillis)
                             .setSlow(share.isSlow());
                     if (!share.usage.equals(TaskUsage.NONE)) {
-                        row.setUsage(Codecs.USAGE.encode(share.usage));
+                        row.setUsage(AttemptCodec.encode(share.usage));
                     }
                     return (share.expectedMillis > 0 ? row.setSlowdown(share.slowdown()) : row).build();
                 })

@@ -39,7 +39,7 @@ public final class Limits {
     public static final int OFFERED_OUTPUTS = 50_000;
 
     /** The maximum number of live attempts per slot of a worker. */
-    public static final int ATTEMPTS_PER_SLOT = 64;
+    public static final int ATTEMPTS_PER_SLOT = 128;
     /** The maximum number of slots of a worker. */
     public static final int SLOTS = 10_000;
     /** The maximum number of different needs that a plan may name. */

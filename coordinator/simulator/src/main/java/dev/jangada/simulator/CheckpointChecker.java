@@ -62,7 +62,14 @@ final class CheckpointChecker {
     private final Set<WorkerRef> suspected = new HashSet<>();
 
     /** The outputs and the checkpoint that a job needs to roll forward. */
-    private record Undone(List<AttemptId> outputs, @Nullable StepSpec writer, Set<String> files) {}
+    private record Undone(
+            List<AttemptId> outputs,
+            @Nullable StepSpec writer,
+            Set<String> files,
+            @Nullable Running running) {}
+
+    /** A step that has not ended, with the log time of its start. */
+    private record Running(StepSpec step, long beganMillis) {}
 
     CheckpointChecker(Simulation sim) {
         this.sim = sim;
@@ -74,6 +81,8 @@ final class CheckpointChecker {
 
         /** The step that began at the latest checkpoint. */
         private @Nullable StepSpec writer;
+
+        private @Nullable Running running;
 
         private long atRiskSince;
         private long wentBackAt;
@@ -112,8 +121,10 @@ final class CheckpointChecker {
         } else if (event instanceof Event.StepBegan began) {
             began(began.step(), millis);
         } else if (event instanceof Event.CheckpointWritten written) {
-            checkpointsOf(written.job()).isJustWritten = true;
-            checkpointsOf(written.job()).atRiskSince = millis;
+            written(checkpointsOf(written.job()), millis);
+        } else if (event instanceof Event.StepEnded ended
+                && jobs.containsKey(ended.step().job())) {
+            checkpointsOf(ended.step().job()).running = null;
         } else if (event instanceof Event.ResultAwaited awaited) {
             awaited(awaited.step().job(), millis);
         } else if (event instanceof Event.CheckpointAbandoned abandoned) {
@@ -161,11 +172,13 @@ final class CheckpointChecker {
             List<AttemptId> ofJob = outputs.values().stream()
                     .filter(output -> output.task().job().equals(job))
                     .toList();
-            undone.put(job, new Undone(ofJob, checkpointsOf(job).writer, Set.copyOf(checkpointsOf(job).files)));
+            JobCheckpoints now = checkpointsOf(job);
+            undone.put(job, new Undone(ofJob, now.writer, Set.copyOf(now.files), now.running));
         } else if (event instanceof Event.RolledForward) {
             Undone to = Objects.requireNonNull(undone.remove(job));
             to.outputs().forEach(output -> outputs.put(output.task(), output));
             checkpointsOf(job).writer = to.writer();
+            checkpointsOf(job).running = to.running();
             checkpointsOf(job).files.clear();
             checkpointsOf(job).files.addAll(to.files());
         } else {
@@ -298,6 +311,7 @@ final class CheckpointChecker {
     private void began(StepSpec step, long millis) {
         JobCheckpoints checkpoints = checkpointsOf(step.id().job());
         long now = sim.events().now();
+        checkpoints.running = new Running(step, millis);
         checkpoints.storesInputsAt = now - checkpoints.plannedAt > LONG_STEP ? now : now + LONG_STEP;
         boolean isSettled = checkpoints.goesBack || checkpoints.isJustWritten || checkpoints.isJustAbandoned;
         SimCheck.CHECKPOINTS_ARE_ON_TIME.require(
@@ -331,11 +345,27 @@ final class CheckpointChecker {
         return Stream.concat(step.stored().stream(), step.reads().stream()).toList();
     }
 
+    /** A checkpoint is at the start of the running step. Between two steps, it is at the start of the next one. */
+    private void written(JobCheckpoints checkpoints, long millis) {
+        Running running = checkpoints.running;
+        if (running == null) {
+            checkpoints.isJustWritten = true;
+            checkpoints.atRiskSince = millis;
+        } else {
+            sim.cover(Coverage.CHECKPOINT_WITHOUT_WAIT);
+            written(checkpoints, running.step());
+            checkpoints.atRiskSince = Math.max(checkpoints.atRiskSince, running.beganMillis());
+        }
+    }
+
     private void written(JobCheckpoints checkpoints, StepSpec next) {
         sim.cover(Coverage.CHECKPOINT_WRITTEN);
         checkpoints.writer = next;
         checkpoints.files.removeIf(file -> next.stored().stream().noneMatch(step -> file.startsWith(step + ".")));
-        partsOf(next.id().job()).map(this::file).forEach(checkpoints.files::add);
+        partsOf(next.id().job())
+                .filter(part -> next.reads().contains(part.task().step()))
+                .map(this::file)
+                .forEach(checkpoints.files::add);
     }
 
     /** Checks that the needed stored outputs, and all files of each job's latest checkpoint, exist. */

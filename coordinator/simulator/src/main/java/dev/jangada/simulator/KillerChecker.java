@@ -1,7 +1,10 @@
 package dev.jangada.simulator;
 
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.cause.StopReason;
@@ -24,20 +27,27 @@ final class KillerChecker {
 
     private final Simulation sim;
     private final Map<AttemptId, WorkerRef> live = new HashMap<>();
-    private final Map<String, Integer> killsByJob = new HashMap<>();
-    private final Map<TaskId, Integer> losses = new HashMap<>();
-    private final Map<TaskId, Integer> lossesAlone = new HashMap<>();
+    private final Map<JobId, Integer> killsByJob = new HashMap<>();
+    private final Map<Place, Integer> losses = new HashMap<>();
+    private final Map<Place, Integer> lossesAlone = new HashMap<>();
 
     /** The number of attempts on the worker that was lost last. */
     private long company;
+
+    /** A task without its step, which a rollback replaces. */
+    private record Place(JobId job, TaskKind kind, int index) {
+        Place(TaskId task) {
+            this(task.job(), task.kind(), task.index());
+        }
+    }
 
     KillerChecker(Simulation sim) {
         this.sim = sim;
     }
 
-    /** Records that an attempt kills its worker. Other faults can hide a death, or start the task's step again. */
+    /** Records that an attempt kills its worker. Other faults can hide a death. */
     void kills(AttemptRef attempt) {
-        int kills = killsByJob.merge(attempt.getJob(), 1, Integer::sum);
+        int kills = killsByJob.merge(StepId.parse(attempt.getJob()).job(), 1, Integer::sum);
         Schedule schedule = sim.schedule();
         boolean isOnlyFault = schedule.rates().isEmpty()
                 && schedule.choices().isEmpty()
@@ -57,8 +67,8 @@ final class KillerChecker {
             lost(fenced.worker());
         } else if (event instanceof Event.AttemptLost lost) {
             live.remove(lost.attempt());
-            losses.merge(lost.attempt().task(), 1, Integer::sum);
-            lossesAlone.merge(lost.attempt().task(), company == 1 ? 1 : 0, Integer::sum);
+            losses.merge(new Place(lost.attempt().task()), 1, Integer::sum);
+            lossesAlone.merge(new Place(lost.attempt().task()), company == 1 ? 1 : 0, Integer::sum);
         } else if (event instanceof Event.AttemptCommitted committed) {
             live.remove(committed.attempt());
         } else if (event instanceof Event.AttemptFailed failed) {
@@ -81,8 +91,8 @@ final class KillerChecker {
     private void checkBlame(StopReason.TaskFailed failed) {
         if (failed.limit() == StopReason.Limit.KILLED_WORKERS) {
             TaskId task = failed.attempt().task();
-            int all = losses.getOrDefault(task, 0);
-            int alone = lossesAlone.getOrDefault(task, 0);
+            int all = losses.getOrDefault(new Place(task), 0);
+            int alone = lossesAlone.getOrDefault(new Place(task), 0);
             sim.cover(Coverage.TASK_KILLED_WORKERS);
             SimCheck.BYSTANDERS_ARE_SPARED.require(
                     all >= MAX_DEATHS && alone >= DEATHS_ALONE,

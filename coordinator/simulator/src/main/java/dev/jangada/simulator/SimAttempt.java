@@ -188,9 +188,12 @@ final class SimAttempt {
     }
 
     private Optional<SimFault> killerFault() {
-        boolean isFirstMap = attempt.getStage() == TaskStage.MAP && isOfInput() && attempt.getIndex() == 0;
+        int position = job.step().position();
+        TaskStage first = job.plan().hasMaps(position) ? TaskStage.MAP : TaskStage.REDUCE;
+        boolean isFirstTask = attempt.getStage() == first && attempt.getIndex() == 0;
         return sim.schedule().faults().stream()
-                .filter(fault -> isFirstMap && fault.kind() == SimFault.Kind.KILLER_TASK)
+                .filter(fault -> isFirstTask && fault.kind() == SimFault.Kind.KILLER_TASK)
+                .filter(fault -> fault.other() + 1 == position)
                 .filter(fault -> fault.target() == job.plan().number())
                 .findFirst();
     }

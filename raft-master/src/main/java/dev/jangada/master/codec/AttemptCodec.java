@@ -76,8 +76,8 @@ public final class AttemptCodec {
                         counters,
                         notNegative("output_bytes", outcome.getIntermediate().getOutputBytes()),
                         outcome.getIntermediate().getConsumedVersion(),
-                        Codecs.SHUFFLE_SIZE.decode(outcome.getShuffled()));
-            case MAPPED -> decode(counters, outcome.getMapped(), Codecs.SHUFFLE_SIZE.decode(outcome.getShuffled()));
+                        decodeShuffled(outcome));
+            case MAPPED -> decode(counters, outcome.getMapped(), decodeShuffled(outcome));
             case REDUCED ->
                 new AttemptResult.Reduced(
                         counters,
@@ -98,10 +98,23 @@ public final class AttemptCodec {
                 counters, notNegative("output_bytes", mapped.getOutputBytes()), part, size, mapped.getChecksum());
     }
 
+    private static ShuffleSize decodeShuffled(AttemptOutcome outcome) throws MalformedMessageException {
+        return outcome.hasShuffled() ? Codecs.SHUFFLE_SIZE.decode(outcome.getShuffled()) : ShuffleSize.NONE;
+    }
+
     private static CounterSet decodeCounters(AttemptOutcome outcome) {
         return outcome.getCountersCount() == 0
                 ? CounterSet.EMPTY
                 : new CounterSet(new TreeMap<>(outcome.getCountersMap()));
+    }
+
+    public static dev.jangada.protocol.v1.TaskUsage encode(TaskUsage usage) {
+        return dev.jangada.protocol.v1.TaskUsage.newBuilder()
+                .setCpuMillis(usage.cpuMillis())
+                .setGcMillis(usage.gcMillis())
+                .setDiskMillis(usage.diskMillis())
+                .setResultRecords(usage.resultRecords())
+                .build();
     }
 
     /** The fields in which a message stores {@link AttemptStatistics}. The hot key is empty if there was none. */
@@ -113,12 +126,17 @@ public final class AttemptCodec {
                             .setKey(statistics.hotKey())
                             .setValues(statistics.hotKeyValues())
                             .build();
-            return new Statistics(statistics.runMillis(), key, Codecs.USAGE.encode(statistics.usage()));
+            return new Statistics(statistics.runMillis(), key, encode(statistics.usage()));
         }
 
-        public AttemptStatistics decode() throws MalformedMessageException {
-            TaskUsage decoded = usage.getSerializedSize() == 0 ? TaskUsage.NONE : Codecs.USAGE.decode(usage);
-            return new AttemptStatistics(runMillis, hotKey.getKey(), hotKey.getValues(), decoded);
+        public AttemptStatistics decode() {
+            TaskUsage decoded = new TaskUsage(
+                    usage.getCpuMillis(), usage.getGcMillis(), usage.getDiskMillis(), usage.getResultRecords());
+            return new AttemptStatistics(
+                    runMillis,
+                    hotKey.getKey(),
+                    hotKey.getValues(),
+                    decoded.equals(TaskUsage.NONE) ? TaskUsage.NONE : decoded);
         }
     }
 

@@ -28,7 +28,6 @@ import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.report.Failure;
 import dev.jangada.core.report.PartMetadata;
-import dev.jangada.core.report.TaskUsage;
 import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.spec.JobOrigin;
 import dev.jangada.core.spec.JobSpec;
@@ -38,12 +37,14 @@ import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.master.codec.AttemptCodec.Statistics;
+import dev.jangada.protocol.v1.AssignAttemptCommand;
 import dev.jangada.protocol.v1.AssignmentFact;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.CauseFact;
 import dev.jangada.protocol.v1.CheckOutcome;
+import dev.jangada.protocol.v1.CommitAttemptCommand;
 import dev.jangada.protocol.v1.FailureFact;
 import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.HistoryFact;
@@ -109,8 +110,6 @@ public final class Codecs {
             of(ReduceLayout.Slice.class, ReduceSlice.getDefaultInstance());
     public static final Codec<Checkpoint.Result, StoredResult> STORED_RESULT =
             of(Checkpoint.Result.class, StoredResult.getDefaultInstance());
-    public static final Codec<TaskUsage, dev.jangada.protocol.v1.TaskUsage> USAGE =
-            of(TaskUsage.class, dev.jangada.protocol.v1.TaskUsage.getDefaultInstance());
     public static final Codec<StepDetails, dev.jangada.protocol.v1.StepDetails> STEP_DETAILS =
             of(StepDetails.class, dev.jangada.protocol.v1.StepDetails.getDefaultInstance());
     static final Codec<NextStep, FollowingStep> NEXT_STEP = of(NextStep.class, FollowingStep.getDefaultInstance());
@@ -134,6 +133,16 @@ public final class Codecs {
                 .replace(JobSpec.Options.class, JobOptions.class, SpecCodec::encode, SpecCodec::decode)
                 .replace(AttemptResult.class, AttemptOutcome.class, AttemptCodec::encode, AttemptCodec::decode)
                 .replace(AttemptStatistics.class, Statistics.class, Statistics::of, Statistics::decode)
+                .replace(
+                        Command.AssignAttempt.class,
+                        AssignAttemptCommand.class,
+                        TaskCommandCodec::encode,
+                        TaskCommandCodec::decode)
+                .replace(
+                        Command.CommitAttempt.class,
+                        CommitAttemptCommand.class,
+                        TaskCommandCodec::encode,
+                        TaskCommandCodec::decode)
                 .unspecifiedIs(Priority.NORMAL);
     }
 

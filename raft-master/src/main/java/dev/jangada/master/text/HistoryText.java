@@ -65,7 +65,10 @@ public final class HistoryText {
                             (entry, event) -> entry.setKind("CHECKPOINT")
                                     .setText("A checkpoint was written "
                                             + place(event.steps(), event.iteration())
-                                            + "; that took " + Phrases.seconds(event.tookMillis()) + "."))
+                                            + (event.tookMillis() == 0
+                                                    ? ""
+                                                    : "; that took " + Phrases.seconds(event.tookMillis()))
+                                            + "."))
                     .on(
                             JobHistoryEvent.UploadFailed.class,
                             (entry, event) -> entry.setKind("UPLOAD_FAILED")

@@ -30,6 +30,10 @@ public final class ResumeText {
                     (causes, answer) -> "the results that step " + answer.step()
                             + " reads are no longer kept: use --from-step " + answer.fromStep())
             .on(
+                    ResumeAnswer.InputChanged.class,
+                    (causes, answer) -> answer.change() + ", but a job reads the files that existed at its start:"
+                            + " add --from-step 1 to start again with the current files")
+            .on(
                     ResumeAnswer.TooManyChecks.class,
                     (causes, answer) ->
                             "a job may be resumed at most " + Limits.CHECKS_PER_JOB + " times: run it again")

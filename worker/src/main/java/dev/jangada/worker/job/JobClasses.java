@@ -6,6 +6,7 @@ import dev.jangada.api.format.Codec;
 import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.check.code.CodeChecks;
+import dev.jangada.planner.graph.CallSiteCache;
 import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.planner.loader.UserClassLoader;
@@ -53,6 +54,11 @@ public final class JobClasses implements Closeable {
     private volatile boolean isReloaded;
     /** The fingerprint of the last graph that the definition built, or 0 before the first. */
     private volatile int fingerprint;
+
+    private volatile @Nullable Definition repeated;
+
+    /** A definition class with its arguments, and what the calls of its {@code define} method have in common. */
+    private record Definition(Class<?> type, JobRequest request, OutputOptions output, CallSiteCache sites) {}
 
     JobClasses(ArtifactPaths artifacts) {
         this.artifacts = artifacts;
@@ -141,12 +147,27 @@ public final class JobClasses implements Closeable {
 
     /** Builds a new job graph. Each attempt gets its own, so user functions need not be thread-safe. */
     public JobGraph graph(Class<?> definition, JobRequest request) {
+        return graph(definition, request, outputOptions(request));
+    }
+
+    /** Like {@link #graph}, but faster from the second call on. It is meant for map and reduce tasks. */
+    public JobGraph graphOfTask(Class<?> type, JobRequest request) {
+        Definition known = repeated;
+        if (known == null || known.type() != type || !known.request().equals(request)) {
+            known = new Definition(type, request, outputOptions(request), new CallSiteCache());
+            repeated = known;
+        }
+        OutputOptions output = known.output();
+        return known.sites().define(() -> graph(type, request, output));
+    }
+
+    private JobGraph graph(Class<?> definition, JobRequest request, OutputOptions output) {
         Map<String, String> arguments = new HashMap<>();
         for (Argument argument : request.getArgumentsList()) {
             arguments.put(argument.getKey(), argument.getValue());
         }
         try {
-            JobGraph graph = JobGraph.of(definition, Arguments.of(arguments), outputOptions(request));
+            JobGraph graph = JobGraph.of(definition, Arguments.of(arguments), output);
             if (request.getOutput().hasDataSet()) {
                 graph = graph.intoDataSet();
             }

@@ -289,6 +289,9 @@ public final class SandboxDirectory {
     /** Moves the log of a finished attempt to the worker's logs, where it outlives the job. */
     public void keepLog(AttemptRef attempt) {
         Path from = new LogDirectory(logs()).attempt(attempt);
+        if (!from.toFile().exists() && !LogDirectory.olderHalf(from).toFile().exists()) {
+            return; // Most attempts print nothing. Files.exists would find that out through an exception.
+        }
         Path to = new LogDirectory(worker.resolve(LOGS)).attempt(attempt);
         keep(LogDirectory.olderHalf(from), LogDirectory.olderHalf(to));
         keep(from, to);

@@ -38,7 +38,13 @@ import java.util.stream.Stream;
 public final class WorkerCore {
 
     private static final long SPACING_MILLIS = 1;
-    private static final long BATCHING_MILLIS = 5;
+
+    /**
+     * The leader queues about 60 ms of short tasks on a worker. Each report costs a log entry, and at 5 ms those took
+     * half of the leader's CPU time.
+     */
+    private static final long BATCHING_MILLIS = 30;
+
     /** A leader relies on at most the last 20,000 locations that it sent. */
     private static final int MAX_LOCATIONS = 30_000;
 

@@ -303,7 +303,9 @@ public final class AttemptRunner {
         JobClasses classes = job.classes();
         Class<?> definition = classes.definition(job.description(), attempt);
         Thread.currentThread().setContextClassLoader(definition.getClassLoader());
-        return () -> classes.graph(definition, job.request());
+        return attempt.getStage() == TaskStage.MAP || attempt.getStage() == TaskStage.REDUCE
+                ? () -> classes.graphOfTask(definition, job.request())
+                : () -> classes.graph(definition, job.request());
     }
 
     private AttemptOutcome publish(Predicate<Part> hasFiles) throws IOException {

@@ -157,14 +157,14 @@ class WorkerCoreTest {
         WorkerCore core = story.core();
         assertThat(core.spacingMillis()).isEqualTo(1);
         story.directive(3, "assign", assign(maps));
-        assertThat(core.spacingMillis()).isEqualTo(5);
+        assertThat(core.spacingMillis()).isEqualTo(30);
 
         story.finished(committed(maps[0])).finished(committed(maps[1]));
-        assertThat(core.spacingMillis()).as("4 wait, 2 are to be told").isEqualTo(5);
+        assertThat(core.spacingMillis()).as("4 wait, 2 are to be told").isEqualTo(30);
         story.finished(committed(maps[2]));
         assertThat(core.spacingMillis()).as("3 wait, 3 are to be told").isEqualTo(1);
         story.reports();
-        assertThat(core.spacingMillis()).as("3 wait, none is to be told").isEqualTo(5);
+        assertThat(core.spacingMillis()).as("3 wait, none is to be told").isEqualTo(30);
         story.directive(
                 3,
                 "stop",

@@ -70,15 +70,14 @@ final class ContainmentProblems {
         if (!job.state().isWorking() || job.isSuspended()) {
             return Optional.empty();
         }
-        return job.stages().stream()
-                .flatMap(stage -> stage.suspects().stream())
-                .max(Comparator.comparingInt(task -> task.restrictions().workerDeaths()))
+        return job.suspects().stream()
+                .max(Comparator.comparingInt(task -> job.deaths(task).deaths()))
                 .map(task -> Problem.newBuilder()
                         .setSeverity(Severity.NOTICE)
                         .setKind("TASK_SUSPECTED")
                         .setSubject("job/" + job)
                         .setMessage("Task " + task + " was running at "
-                                + task.restrictions().workerDeaths()
+                                + job.deaths(task).deaths()
                                 + " deaths of workers, so it now gets a worker of its own.")
                         .setRemedy("Its job fails at " + Limits.DEATHS_PER_TASK + " deaths. For details:")
                         .setCommand("jangada jobs explain " + job)
@@ -88,9 +87,9 @@ final class ContainmentProblems {
     /** Returns the log times at which workers were lost to a task that is known to kill them. */
     static Set<Long> timesOfKills(ClusterState state) {
         return state.jobs().stream()
-                .flatMap(job -> job.stages().stream())
-                .flatMap(stage -> stage.suspects().stream())
-                .filter(task -> task.restrictions().killsWorkers())
+                .flatMap(job -> job.suspects().stream()
+                        .filter(task -> job.deaths(task).killsWorkers())
+                        .flatMap(task -> job.task(task).stream()))
                 .flatMap(task -> task.attempts().stream())
                 .filter(attempt -> attempt.state() == AttemptState.LOST)
                 .map(Attempt::endedMillis)

@@ -126,4 +126,20 @@ class RoutineCostTest {
         assertThat(stage.of(StageSummary.Measure.RUN_MILLIS).median()).isEqualTo(10);
         assertThat(stage.of(StageSummary.Measure.RUN_MILLIS).sum()).isCloseTo(129_000, withinPercentage(1));
     }
+
+    @Test
+    void storedSummaryOfAVeryLargeStageHasItsSlowestTask() {
+        int tasks = 50_001;
+        SampleCluster cluster = new SampleCluster();
+        Job job = cluster.job("ana", Map.of(), tasks);
+        for (int i = 0; i < tasks; i++) {
+            cluster.reduce(job, i, i == 7 ? 9_000 : 10, 10, "");
+        }
+
+        StageSummary stage = job.summaries().details().get(0).stages().get(0);
+
+        assertThat(stage.finished()).isEqualTo(tasks);
+        assertThat(stage.slowest().get(0).task()).isEqualTo(7);
+        assertThat(stage.of(StageSummary.Measure.RUN_MILLIS).median()).isEqualTo(10);
+    }
 }

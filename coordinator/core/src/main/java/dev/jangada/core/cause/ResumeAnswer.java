@@ -49,6 +49,13 @@ public sealed interface ResumeAnswer {
      */
     record StepNotKept(int step, int fromStep) implements ResumeAnswer {}
 
+    /**
+     * A listed file of a paused job has changed, and the request did not ask to list the inputs again.
+     *
+     * @param change a clause that names the file
+     */
+    record InputChanged(String change) implements ResumeAnswer {}
+
     /** The check would have to be repeated, but the job has had {@link Limits#CHECKS_PER_JOB} checks. */
     record TooManyChecks() implements ResumeAnswer {}
 

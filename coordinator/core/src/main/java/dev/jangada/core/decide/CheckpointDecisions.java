@@ -15,6 +15,7 @@ import dev.jangada.core.report.FetchErrorKind;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Step;
+import dev.jangada.core.state.StoredOutputs;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,11 +72,35 @@ final class CheckpointDecisions {
         Job job = done.job();
         boolean hasFiles = results.stream().anyMatch(result -> result.parts() > 0);
         if (isDue(context, job) || (hasFiles && job.spec().options().checkpointMillis() > 0)) {
-            context.emit(new Event.CheckpointWritten(job.id(), after(done, from, results)));
+            context.emit(new Event.CheckpointWritten(job.id(), after(done, job.position(), from, results)));
         }
     }
 
-    private static Checkpoint after(Step before, Blob from, List<Checkpoint.Result> results) {
+    /**
+     * Records a checkpoint at the start of a running step, once all that it may read is stored. No step has waited for
+     * those uploads. Without the checkpoint they would protect only this step:
+     *
+     * <ol>
+     *   <li>The inputs of iteration 20 of a loop are stored. The iteration ends, and releases them.
+     *   <li>A worker dies in iteration 21, and the job rolls back to its beginning.
+     * </ol>
+     *
+     * <p>A suspended job keeps its checkpoint, from which its user may want to resume.
+     */
+    static void recordAtStart(CommandContext context, Step current) {
+        Job job = current.job();
+        List<Step> reads = job.results(current);
+        if (job.spec().options().checkpointMillis() > 0
+                && !job.isSuspended()
+                && StoredOutputs.hasStoredInputs(current)) {
+            Step previous = reads.get(reads.size() - 1);
+            Checkpoint start =
+                    after(previous, job.position() - 1, current.spec().from(), StepDecisions.results(current));
+            context.emit(new Event.CheckpointWritten(job.id(), start));
+        }
+    }
+
+    private static Checkpoint after(Step before, int steps, Blob from, List<Checkpoint.Result> results) {
         StepsTaken taken = before.job().taken();
         return new Checkpoint(
                 from,
@@ -83,7 +108,7 @@ final class CheckpointDecisions {
                 before.counters(),
                 taken.counters(),
                 taken.skips(),
-                taken.counted(),
+                steps,
                 before.label().map(StepLabel::iteration).orElse(0),
                 taken.work());
     }

@@ -15,8 +15,8 @@ import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.report.Failure;
+import dev.jangada.core.retry.DeathCount;
 import dev.jangada.core.retry.RecordedFailure;
-import dev.jangada.core.retry.RetryRestrictions;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.PublicationStatus;
@@ -58,10 +58,10 @@ final class JobTermination {
     static void retryOrFail(CommandContext context, Attempt failed, RecordedFailure failure) {
         TaskId task = failed.id().task();
         Job job = context.job(task);
-        RetryRestrictions restrictions = failed.task().restrictions();
-        if (restrictions.killsWorkers() && failure.kind() == Failure.Kind.PERMANENT) {
-            FailureCause cause = RetryBudgets.failureCause(
-                    StopReason.Limit.KILLED_WORKERS, failed, restrictions.workerDeaths(), failure.cause());
+        DeathCount count = job.deaths(task);
+        if (count.killsWorkers() && failure.kind() == Failure.Kind.PERMANENT) {
+            FailureCause cause =
+                    RetryBudgets.failureCause(StopReason.Limit.KILLED_WORKERS, failed, count.deaths(), failure.cause());
             failTask(context, job, task, cause);
             return;
         }

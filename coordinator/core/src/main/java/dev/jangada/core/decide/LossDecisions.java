@@ -2,6 +2,7 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.Cause;
@@ -77,7 +78,8 @@ final class LossDecisions {
             // The loss of an earlier attempt in this loop may have failed the job and stopped this attempt.
             if (attempt.isLive()) {
                 String tail = tails.getOrDefault(attempt.id(), "");
-                boolean countsDeath = isDeath && WorkerDeaths.countsAgainst(attempt.task(), wasAlone);
+                TaskId task = attempt.task().id();
+                boolean countsDeath = isDeath && WorkerDeaths.countsAgainst(context.job(task), task, wasAlone);
                 context.emit(new Event.AttemptLost(attempt.id(), cause, tail, countsDeath));
                 JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_LOST, cause);
             }

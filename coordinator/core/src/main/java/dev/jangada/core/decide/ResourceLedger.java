@@ -88,9 +88,7 @@ public final class ResourceLedger {
     }
 
     private boolean isIsolated(TaskId task) {
-        return state.task(task)
-                .filter(known -> known.restrictions().isIsolated())
-                .isPresent();
+        return state.deaths(task).isIsolated();
     }
 
     /** Returns whether an isolated task has a worker to itself. */
@@ -99,7 +97,7 @@ public final class ResourceLedger {
             return true;
         }
         return worker.live().size() == 1
-                && worker.live().iterator().next().task().restrictions().isIsolated()
+                && isIsolated(worker.live().iterator().next().task().id())
                 && !haveAllEnded(worker, preempted);
     }
 

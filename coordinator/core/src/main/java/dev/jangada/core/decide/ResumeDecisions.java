@@ -158,6 +158,8 @@ final class ResumeDecisions {
         ResumeChoice choice = new ResumeChoice(job, request, point.get(), result.changes());
         if (choice.refusal().isPresent()) {
             refuse(context, job, choice.refusal().get());
+        } else if (listsAgainUnasked(job, request, choice.point(), result.notice())) {
+            refuse(context, job, new ResumeAnswer.InputChanged(result.notice().change()));
         } else if (request.isDryRun()) {
             context.emit(new Event.ResumePreviewed(job.id(), choice.plan(result.notice())));
         } else if (onlyContinues(job, request)
@@ -173,6 +175,16 @@ final class ResumeDecisions {
                     new ResumeAnswer.Accepted(
                             ResumePoint.finishedWork(job), plan.ignoredChange(), plan.repetition(), plan.notice())));
         }
+    }
+
+    /**
+     * Returns whether a paused job would read other files than those of its start, although its user expects it to
+     * continue. A held job has failed, and repairing its input is a usual reason to resume it.
+     */
+    private static boolean listsAgainUnasked(Job job, ResumeRequest request, ResumePoint point, InputNotice notice) {
+        return job.resume().heldFailure().isEmpty()
+                && request.fromStep() != 1
+                && !notice.afterResume(point.startsOver(job)).change().isEmpty();
     }
 
     /** Changes the job, and discards the work after {@code point}. */

@@ -60,8 +60,11 @@ final class UploadDecisions {
     private static void stored(CommandContext context, Step step, Attempt output) {
         context.emit(new Event.OutputStored(output.id()));
         Step current = step.job().currentStep();
-        if (StoredOutputs.isWaiting(current) && StoredOutputs.awaited(current).isEmpty()) {
+        boolean isWaiting = StoredOutputs.isWaiting(current);
+        if (isWaiting && StoredOutputs.awaited(current).isEmpty()) {
             StepDecisions.advance(context, current);
+        } else if (!isWaiting && step.isResultNeeded()) {
+            CheckpointDecisions.recordAtStart(context, current);
         }
     }
 

@@ -1,11 +1,12 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
+import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.lifecycle.WorkerState;
-import dev.jangada.core.retry.RetryRestrictions;
-import dev.jangada.core.state.Task;
+import dev.jangada.core.retry.DeathCount;
+import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
 
 /**
@@ -38,10 +39,10 @@ final class WorkerDeaths {
      * Returns whether an unannounced death counts against a task of the worker. A suspect must have been alone, so that
      * no job fails for the task of another. Publishing and cleanup read no input, and are never blamed.
      */
-    static boolean countsAgainst(Task task, boolean wasAlone) {
-        RetryRestrictions restrictions = task.restrictions();
+    static boolean countsAgainst(Job job, TaskId task, boolean wasAlone) {
+        DeathCount count = job.deaths(task);
         return task.kind() != TaskKind.PUBLISH
                 && task.kind() != TaskKind.ABORT
-                && (!restrictions.isSuspect() || (restrictions.isIsolated() && wasAlone));
+                && (!count.isSuspect() || (count.isIsolated() && wasAlone));
     }
 }

@@ -204,16 +204,15 @@ public final class Placement {
 
     private void placeIsolated(int limit) {
         for (Job job : state.liveJobs()) {
-            for (Stage stage : job.stages()) {
-                for (Task task : stage.suspects()) {
-                    boolean isDue = task.restrictions().isIsolated()
-                            && task.state() == TaskState.READY
-                            && !inFlight.contains(task.id())
-                            && notBefore(task) <= nowMillis
-                            && state.isAssignable(job, stage.kind());
-                    if (isDue && (assigned.size() >= limit || ledger.isAtLimit(stage) || !isolate(job, task))) {
-                        break; // A job empties one worker at a time.
-                    }
+            for (TaskId task : job.suspects()) {
+                Stage stage = job.stage(task.kind()).orElseThrow();
+                boolean isDue = job.deaths(task).isIsolated()
+                        && stage.state(task.index()) == TaskState.READY
+                        && !inFlight.contains(task)
+                        && mayRetry(stage, task)
+                        && state.isAssignable(job, stage.kind());
+                if (isDue && (assigned.size() >= limit || ledger.isAtLimit(stage) || !isolate(job, task))) {
+                    break; // A job empties one worker at a time.
                 }
             }
         }
@@ -229,13 +228,13 @@ public final class Placement {
      *   <li>A long task is isolated there, and its job fails for the deaths.
      * </ol>
      */
-    private boolean isolate(Job job, Task suspect) {
-        TaskId task = suspect.id();
+    private boolean isolate(Job job, TaskId task) {
+        List<Attempt> attempts = job.task(task).map(Task::attempts).orElse(List.of());
         Optional<WorkerRef> leastBusy = state.workers().stream()
                 .filter(worker -> worker.state() == WorkerState.ACTIVE && !ledger.isTaken(worker, List.of()))
                 .filter(worker -> ResourceLedger.fits(state.needs(task), worker, List.of()))
                 .filter(worker -> canRun(job, task, worker.ref()))
-                .min(Comparator.comparingLong((Worker worker) -> lossesOn(suspect, worker.id()))
+                .min(Comparator.comparingLong((Worker worker) -> lossesOn(attempts, worker.id()))
                         .thenComparingInt(worker -> worker.live().size()))
                 .map(Worker::ref);
         Candidate candidate = leastBusy.map(candidateByWorker::get).orElse(null);
@@ -254,8 +253,8 @@ public final class Placement {
         return isEmpty;
     }
 
-    private static long lossesOn(Task task, WorkerId worker) {
-        return task.attempts().stream()
+    private static long lossesOn(List<Attempt> attempts, WorkerId worker) {
+        return attempts.stream()
                 .filter(attempt -> attempt.state() == AttemptState.LOST)
                 .filter(attempt -> attempt.worker().worker().equals(worker))
                 .count();
@@ -377,7 +376,9 @@ public final class Placement {
         TaskId last = null;
         for (var preferred : queue.preferred.entrySet()) {
             TaskId task = preferred.getKey();
-            if (inFlight.contains(task) || queue.job.task(task).isPresent()) {
+            if (inFlight.contains(task)
+                    || queue.job.task(task).isPresent()
+                    || queue.job.deaths(task).isSuspect()) {
                 continue;
             }
             Candidate candidate = candidateByWorker.get(preferred.getValue());
@@ -404,10 +405,10 @@ public final class Placement {
             tracker.countVisit();
             queue.index = index + 1;
             TaskId task = stage.id(index);
-            Optional<Task> tried = stage.task(index);
             if (!inFlight.contains(task)
                     && !queue.placedEarly.contains(task)
-                    && (tried.isEmpty() || mayRetry(tried.get()))) {
+                    && !queue.job.deaths(task).isIsolated()
+                    && mayRetry(stage, task)) {
                 queue.preferred.remove(task);
                 return task;
             }
@@ -415,8 +416,8 @@ public final class Placement {
         return null;
     }
 
-    private boolean mayRetry(Task task) {
-        return !task.restrictions().isIsolated() && notBefore(task) <= nowMillis;
+    private boolean mayRetry(Stage stage, TaskId task) {
+        return stage.task(task.index()).map(Placement::notBefore).orElse(0L) <= nowMillis;
     }
 
     /** Assigns a task. Returns false if no worker with free capacity may run it. */

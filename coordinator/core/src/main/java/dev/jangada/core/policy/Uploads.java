@@ -22,8 +22,11 @@ public final class Uploads {
     private static final long FIRST_RETRY_MILLIS = 1_000;
     private static final long MAX_RETRY_MILLIS = 30_000;
 
-    /** The work of a step that a crash may undo. Shorter steps, as in most loops, are left to the checkpoints. */
+    /** The work that a crash may undo. */
     static final long LONG_STEP_MILLIS = 5_000;
+
+    /** A series of short steps is stored at most this often in a checkpoint interval, which gives 5 s by default. */
+    private static final int SERIES_PER_INTERVAL = 6;
 
     private Uploads() {}
 
@@ -58,12 +61,12 @@ public final class Uploads {
         boolean isAwaited = storesAll || StoredOutputs.isAwaited(step);
         // If nobody waits for an upload, nothing else would end its retries on a full or read-only storage.
         int count = isAwaited ? outputs.size() : outputs.sizeWithRetries();
-        return (isAwaited || protectsLongStep(step, nowMillis)) ? count : 0;
+        return (isAwaited || protectsWork(step, nowMillis)) ? count : 0;
     }
 
     /**
-     * Returns whether the current step may read a result, and either that step or the one before it is long. The step
-     * does not wait for these uploads. Without them:
+     * Returns whether the current step may read a result, and enough work is at risk. The step does not
+     * wait for these uploads. Without them:
      *
      * <ol>
      *   <li>The first step of a join reads the small side in a second on w1, so no checkpoint is due.
@@ -71,7 +74,7 @@ public final class Uploads {
      *   <li>The job rolls back, and discards the finished tasks of all workers.
      * </ol>
      */
-    private static boolean protectsLongStep(Step result, long nowMillis) {
+    private static boolean protectsWork(Step result, long nowMillis) {
         Job job = result.job();
         if (!result.isResultNeeded() || job.spec().options().checkpointMillis() == 0) {
             return false;
@@ -80,7 +83,19 @@ public final class Uploads {
         List<StepId> reads = current.spec().reads();
         Step previous = job.step(reads.get(reads.size() - 1)).orElseThrow();
         return nowMillis - current.beganMillis() >= LONG_STEP_MILLIS
-                || current.beganMillis() - previous.startedMillis() >= LONG_STEP_MILLIS;
+                || current.beganMillis() - previous.startedMillis() >= LONG_STEP_MILLIS
+                || endsLongSeries(current, nowMillis);
+    }
+
+    /**
+     * Returns whether short steps, as in a loop, have added up to a long one. If the storage is slower than the steps,
+     * each input is released before it is stored. The uploads then stop, until a step waits for a checkpoint.
+     */
+    private static boolean endsLongSeries(Step current, long nowMillis) {
+        Job job = current.job();
+        long allowed = Math.max(LONG_STEP_MILLIS, job.spec().options().checkpointMillis() / SERIES_PER_INTERVAL);
+        long since = Math.max(job.startedMillis(), job.checkpoints().sinceMillis());
+        return nowMillis - since >= allowed && current.beganMillis() - since < 2 * allowed;
     }
 
     /** Returns whether the worker stores every needed output of the step, and not only the parts of a checkpoint. */

@@ -13,7 +13,8 @@ import java.util.Set;
  *     last step
  * @param written the number of checkpoints completed
  * @param lastStep the number of the last step during which files were stored; 0 if there is none
- * @param sinceMillis the time of the last completed or abandoned checkpoint or rollback; 0 if there was none
+ * @param sinceMillis the time of the last rollback, or of the last step boundary with a completed or abandoned
+ *     checkpoint; 0 if there was none
  * @param rollbackMillis the time of the last rollback; 0 if there was none
  * @param rollbacks the number of rollbacks since the last completed checkpoint
  */

@@ -1,6 +1,5 @@
 package dev.jangada.core.retry;
 
-import dev.jangada.core.Limits;
 import dev.jangada.core.report.PoisonRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,63 +12,35 @@ import java.util.Optional;
  * @param skips the records to skip, in the order in which they were added
  * @param failedAt the record of the last failure that named one, unless that record is now skipped
  * @param consecutiveFailures the number of consecutive failures on that record
- * @param workerDeaths the number of workers that have died while they ran the task, since it last committed
  */
 public record RetryRestrictions(
-        boolean runsAlone,
-        List<PoisonRecord> skips,
-        Optional<PoisonRecord> failedAt,
-        int consecutiveFailures,
-        int workerDeaths) {
+        boolean runsAlone, List<PoisonRecord> skips, Optional<PoisonRecord> failedAt, int consecutiveFailures) {
     /** No restrictions. */
-    public static final RetryRestrictions NONE = new RetryRestrictions(false, List.of(), Optional.empty(), 0, 0);
+    public static final RetryRestrictions NONE = new RetryRestrictions(false, List.of(), Optional.empty(), 0);
 
     public RetryRestrictions {
         skips = List.copyOf(skips);
     }
 
     public RetryRestrictions withRunsAlone(boolean alone) {
-        return new RetryRestrictions(alone, skips, failedAt, consecutiveFailures, workerDeaths);
+        return new RetryRestrictions(alone, skips, failedAt, consecutiveFailures);
     }
 
     /** Returns a copy that counts one more failure on {@code record}. */
     public RetryRestrictions afterFailureAt(PoisonRecord record) {
         boolean again = failedAt.isPresent() && failedAt.get().position() == record.position();
-        return new RetryRestrictions(
-                runsAlone, skips, Optional.of(record), again ? consecutiveFailures + 1 : 1, workerDeaths);
+        return new RetryRestrictions(runsAlone, skips, Optional.of(record), again ? consecutiveFailures + 1 : 1);
     }
 
     /** Returns a copy that skips {@code record}. */
     public RetryRestrictions withSkipped(PoisonRecord record) {
         List<PoisonRecord> more = new ArrayList<>(skips);
         more.add(record);
-        return new RetryRestrictions(runsAlone, more, Optional.empty(), 0, workerDeaths);
+        return new RetryRestrictions(runsAlone, more, Optional.empty(), 0);
     }
 
-    /** Returns a copy that counts one more death of a worker. */
-    public RetryRestrictions afterWorkerDeath() {
-        return new RetryRestrictions(runsAlone, skips, failedAt, consecutiveFailures, workerDeaths + 1);
-    }
-
-    /** Returns a copy for a task that has committed, and is thus cleared of killing executors and workers. */
+    /** Returns a copy for a task that has committed, and is thus cleared of killing executors. */
     public RetryRestrictions afterCommit() {
-        return !runsAlone && workerDeaths == 0
-                ? this
-                : new RetryRestrictions(false, skips, failedAt, consecutiveFailures, 0);
-    }
-
-    /** Returns whether the task was running at so many deaths of workers that it may be their cause. */
-    public boolean isSuspect() {
-        return workerDeaths >= Limits.DEATHS_BEFORE_ISOLATION;
-    }
-
-    /** Returns whether the task runs only on a worker that has no other attempt. */
-    public boolean isIsolated() {
-        return isSuspect() && !killsWorkers();
-    }
-
-    /** Returns whether the task must not run again. Its last attempt only describes its input. */
-    public boolean killsWorkers() {
-        return workerDeaths >= Limits.DEATHS_PER_TASK;
+        return runsAlone ? withRunsAlone(false) : this;
     }
 }

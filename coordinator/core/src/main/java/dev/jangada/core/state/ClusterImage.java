@@ -33,6 +33,7 @@ import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.report.Failure;
 import dev.jangada.core.report.PartMetadata;
 import dev.jangada.core.report.WorkerProfile;
+import dev.jangada.core.retry.DeathCount;
 import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.core.retry.FetchFailure;
 import dev.jangada.core.retry.RetryRestrictions;
@@ -124,14 +125,24 @@ public record ClusterImage(
             StepSummaries summaries,
             ResumeState resume,
             Optional<OutputTotals> summarized,
-            Optional<UndoneImage> undone) {
+            Optional<UndoneImage> undone,
+            List<DeathsImage> deaths) {
         public JobImage {
+            deaths = List.copyOf(deaths);
             steps = List.copyOf(steps);
             stages = List.copyOf(stages);
             recentFailures = List.copyOf(recentFailures);
             history = List.copyOf(history);
         }
     }
+
+    /**
+     * The deaths of workers that count against one task.
+     *
+     * @param position the position of the task's step in its job, from 1; 0 for a task of the job itself
+     * @param tasks the size of its stage; 0 for a task of the job itself
+     */
+    public record DeathsImage(int position, TaskKind kind, int tasks, int index, DeathCount count) {}
 
     /** An immutable copy of {@link UndoneSteps}. */
     public record UndoneImage(List<StepImage> steps, StepsTaken taken, Checkpoints checkpoints) {

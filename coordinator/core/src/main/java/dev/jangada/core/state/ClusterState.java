@@ -20,6 +20,7 @@ import dev.jangada.core.cluster.TermRecord;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.plan.PlanSummary;
+import dev.jangada.core.retry.DeathCount;
 import dev.jangada.core.spec.JobSpec;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -244,6 +245,11 @@ public final class ClusterState {
         List<Resources> needs =
                 step(task.step()).flatMap(Step::plan).map(PlanSummary::needs).orElse(List.of());
         return index >= 0 && index < needs.size() ? needs.get(index) : Resources.NONE;
+    }
+
+    /** Returns the deaths of workers that count against a task that may run now. */
+    public DeathCount deaths(TaskId task) {
+        return job(task.job()).map(job -> job.deaths(task)).orElse(DeathCount.NONE);
     }
 
     /** Returns a suspected worker that has the only copy of something that the job's tasks of this kind may read. */

@@ -311,6 +311,7 @@ final class EventApplier {
         attempt.commit(event, step.counterTable(), now.timeMillis());
         cluster.usage().charge(step.job(), attempt, now, cluster.dates());
         task.restrict(task.restrictions().afterCommit());
+        step.job().clearDeaths(event.attempt().task());
         step.counterTable().add(attempt.counters());
         stage(step.id(), event.attempt().task().kind()).move(task.index(), TaskState.COMMITTED, listener);
         if (task.isMap()) {
@@ -384,7 +385,7 @@ final class EventApplier {
         Attempt attempt = attempt(event.attempt());
         attempt.task().countLoss();
         if (event.countsDeath()) {
-            attempt.task().restrict(attempt.task().restrictions().afterWorkerDeath());
+            job(event.attempt().task().job()).countDeath(event.attempt().task());
         }
         end(attempt, AttemptState.LOST, null, event.cause());
         if (!event.logTail().isEmpty()) {
@@ -564,13 +565,21 @@ final class EventApplier {
     private void checkpointWritten(Event.CheckpointWritten event) {
         Job job = job(event.job());
         Checkpoint written = event.checkpoint();
-
-        long began = StepResult.parts(job.currentStep()).stream()
-                .mapToLong(Attempt::endedMillis)
-                .max()
-                .orElse(now.timeMillis());
-        long took = now.timeMillis() - began;
-        job.setCheckpoints(job.checkpoints().with(written).since(now.timeMillis()));
+        Step step = job.currentStep();
+        long since;
+        long took;
+        if (step.state().isWorking()) { // The checkpoint is at the start of this step, which has not waited for it.
+            since = Math.max(job.checkpoints().sinceMillis(), step.beganMillis());
+            took = 0;
+        } else {
+            since = now.timeMillis();
+            took = since
+                    - StepResult.parts(step).stream()
+                            .mapToLong(Attempt::endedMillis)
+                            .max()
+                            .orElse(since);
+        }
+        job.setCheckpoints(job.checkpoints().with(written).since(since));
         addHistory(job, new JobHistoryEvent.CheckpointWritten(written.steps(), written.iteration(), took));
     }
 

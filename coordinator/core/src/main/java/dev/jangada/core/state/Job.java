@@ -26,6 +26,7 @@ import dev.jangada.core.progress.OutputTotals;
 import dev.jangada.core.progress.ResumeState;
 import dev.jangada.core.progress.StepsTaken;
 import dev.jangada.core.report.PartMetadata;
+import dev.jangada.core.retry.DeathCount;
 import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.summary.StepSummaries;
@@ -53,6 +54,7 @@ public final class Job {
     private final NavigableMap<Integer, Step> steps = new TreeMap<>();
     private final Map<TaskKind, Stage> stages = new EnumMap<>(TaskKind.class);
     private final ArrayDeque<FailedAttempt> failures = new ArrayDeque<>();
+    private final TaskDeaths deaths = new TaskDeaths();
     private JobSpec spec;
     private JobState state = JobState.SUBMITTED;
     private @Nullable FailureCause failureCause;
@@ -104,6 +106,7 @@ public final class Job {
         job.summarized = image.summarized().orElse(null);
         job.undone = image.undone().map(steps -> UndoneSteps.of(job, steps)).orElse(null);
         image.recentFailures().forEach(job::remember);
+        job.deaths.restore(image.deaths());
         image.stages().forEach(stage -> job.stages.put(stage.kind(), Stage.of(StepId.first(job.id), stage)));
         image.steps().forEach(step -> job.steps.put(step.spec().id().number(), Step.of(job, step)));
         if (job.currentStep().state().isWorking()) {
@@ -136,7 +139,8 @@ public final class Job {
                 summaries,
                 resume,
                 summarized(),
-                undone().map(UndoneSteps::image));
+                undone().map(UndoneSteps::image),
+                deaths.image());
     }
 
     public JobId id() {
@@ -221,6 +225,7 @@ public final class Job {
                 + specBytes
                 + history.stateBytes()
                 + failureBytes
+                + deaths.stateBytes()
                 + resume.bytes()
                 + resume.pending()
                         .map(next -> StateBytes.of(next.request().applyTo(spec)))
@@ -246,7 +251,10 @@ public final class Job {
     /** Returns the part of {@link #stateBytes} that has grown without a reservation, mostly through retries. */
     public long unreservedBytes() {
         Step step = currentStep();
-        return history.stateBytes() + failureBytes + Math.max(0, step.usedBytes() - step.reservedBytes());
+        return history.stateBytes()
+                + failureBytes
+                + deaths.stateBytes()
+                + Math.max(0, step.usedBytes() - step.reservedBytes());
     }
 
     /** Returns the part of {@link #stateBytes} that is in the steps to which the job may roll forward. */
@@ -375,6 +383,36 @@ public final class Job {
         return task(attempt.task()).flatMap(task -> task.attempt(attempt.number()));
     }
 
+    /** Returns the deaths of workers that count against a task of the current step, or of the job itself. */
+    public DeathCount deaths(TaskId task) {
+        return deaths.isEmpty() ? DeathCount.NONE : deaths.of(place(task));
+    }
+
+    /** Returns those tasks of {@link #stages} that are suspected of killing workers. Some may not have run yet. */
+    public List<TaskId> suspects() {
+        List<TaskId> suspects = new ArrayList<>();
+        for (Stage stage : deaths.isEmpty() ? List.<Stage>of() : stages()) {
+            deaths.suspects(place(stage.id(0))).forEach(place -> suspects.add(stage.id(place.index())));
+        }
+        return suspects;
+    }
+
+    void countDeath(TaskId task) {
+        deaths.count(place(task));
+    }
+
+    void clearDeaths(TaskId task) {
+        deaths.clear(place(task));
+    }
+
+    private TaskDeaths.Place place(TaskId task) {
+        TaskKind kind = task.kind();
+        return kind.belongsToJob()
+                ? new TaskDeaths.Place(0, kind, 0, task.index())
+                : new TaskDeaths.Place(
+                        position(), kind, stage(kind).map(Stage::size).orElse(0), task.index());
+    }
+
     /** Returns whether the job has ended and its details were dropped. See {@link #summarize}. */
     public boolean isSummarized() {
         return summarized != null;
@@ -423,6 +461,7 @@ public final class Job {
         specBytes = StateBytes.of(revised);
         failures.clear();
         failureBytes = 0;
+        deaths.clear();
         steps.values().forEach(Step::forgetFailures);
         stages.values().forEach(Stage::forgetFailures);
     }
@@ -514,6 +553,7 @@ public final class Job {
         while (failures.size() > Limits.FAILURES_OF_SUMMARIZED_JOB) {
             failureBytes -= StateBytes.of(failures.removeFirst().failure());
         }
+        deaths.clear();
         finalBytes = measure();
     }
 

@@ -12,9 +12,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +35,6 @@ public final class Stage {
     private final BitSet plain = new BitSet();
 
     private final StageTotals totals = new StageTotals();
-
-    /** The indexes of the tasks that are suspected of killing workers. They are derived from the tasks. */
-    private final NavigableSet<Integer> suspects = new TreeSet<>();
 
     /** One copy of each value that many attempts have in common. */
     private final Map<Object, Object> shared = new LinkedHashMap<>();
@@ -135,21 +130,6 @@ public final class Stage {
     /** Returns a value that equals {@code value}, and that the attempts of this stage share. */
     <T> T shared(Class<T> type, T value) {
         return type.cast(shared.computeIfAbsent(value, first -> first));
-    }
-
-    /** Returns the tasks that are {@linkplain RetryRestrictions#isSuspect suspected} of killing workers, in order. */
-    public List<Task> suspects() {
-        return suspects.isEmpty()
-                ? List.of()
-                : suspects.stream().map(index -> task(index).orElseThrow()).toList();
-    }
-
-    void setSuspect(int index, boolean isSuspect) {
-        if (isSuspect) {
-            suspects.add(index);
-        } else {
-            suspects.remove(index);
-        }
     }
 
     /** Returns the number of committed tasks whose output is stored. */

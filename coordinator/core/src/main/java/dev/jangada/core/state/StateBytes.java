@@ -33,6 +33,9 @@ public final class StateBytes {
     /** The sums and indexes of a stage for each worker that has committed one of its tasks. */
     static final long WORKER_OF_STAGE = 600;
 
+    /** The count of the deaths of workers at which a task was running. */
+    static final long DEATH_COUNT = 120;
+
     /** A counter of a step, without the characters of its name. */
     static final long COUNTER = 200;
 

@@ -8,6 +8,8 @@ import dev.jangada.core.summary.StageSummary.Measure;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummary;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * Summarizes a step that is still in the state, for views. A page of the console asks every second and holds the state
  * lock meanwhile, so a large step is summarized from a sample and from its slowest tasks. Such a summary may differ
- * between masters, and no decision may read it. The summary that is stored at the end of the step is exact.
+ * between masters, and no decision may read it. Only {@link #storedDetails} is the same on all masters.
  */
 public final class StepSampler {
     /** A step is summarized exactly until it has started this many tasks. */
@@ -29,7 +31,37 @@ public final class StepSampler {
 
     /** Returns whether the summary of a step is an estimate. */
     public static boolean isSampled(Step step) {
-        return step.stages().stream().mapToLong(Stage::assignedUntil).sum() > MAX_EXACT_TASKS;
+        return assignedTasks(step) > MAX_EXACT_TASKS;
+    }
+
+    static long assignedTasks(Step step) {
+        return step.stages().stream().mapToLong(Stage::assignedUntil).sum();
+    }
+
+    /** Returns the details of a very large step that has ended. It visits each task once, and sorts only a sample. */
+    static StepDetails storedDetails(Step step, long activeMillis) {
+        List<StageSummary> stages = Stream.of(TaskKind.MAP, TaskKind.REDUCE)
+                .flatMap(kind -> step.stage(kind).stream())
+                .flatMap(stage -> stage(step, stage, slowest(stage)).stream())
+                .toList();
+        return new StepDetails(step.id().number(), activeMillis, StepSummarizer.splitsHotKeys(step), stages, List.of());
+    }
+
+    /** {@link StageTotals#slowest} is faster, but depends on whether the master has restored a snapshot. */
+    private static Set<Attempt> slowest(Stage stage) {
+        List<Attempt> slowest = new ArrayList<>();
+        long toBeat = -1;
+        for (int i = 0; i < stage.assignedUntil(); i++) {
+            Attempt done = stage.task(i).flatMap(Task::committed).orElse(null);
+            if (done != null && StepSummarizer.runMillis(done) > toBeat) {
+                slowest.add(done);
+                slowest.sort(Comparator.comparingLong(StepSummarizer::runMillis).reversed());
+                if (slowest.size() > StepSummarizer.SLOWEST_TASKS) {
+                    toBeat = StepSummarizer.runMillis(slowest.remove(StepSummarizer.SLOWEST_TASKS));
+                }
+            }
+        }
+        return new LinkedHashSet<>(slowest);
     }
 
     /**
@@ -64,18 +96,20 @@ public final class StepSampler {
         if (stage == null || !isSampled(step)) {
             return StepSummarizer.stage(step, kind);
         }
-        Set<Attempt> slowest = stage.totals().slowest();
+        return stage(step, stage, stage.totals().slowest());
+    }
+
+    private static Optional<StageSummary> stage(Step step, Stage stage, Set<Attempt> slowest) {
         List<Attempt> done = new ArrayList<>(slowest);
         stage.sample(SAMPLE_TASKS).stream()
                 .flatMap(task -> task.committed().stream())
                 .filter(attempt -> !slowest.contains(attempt))
                 .forEach(done::add);
-        return StepSummarizer.stage(step, kind, done).map(sample -> scaled(step, stage, sample));
+        return StepSummarizer.stage(step, stage.kind(), done).map(sample -> scaled(step, stage, slowest, sample));
     }
 
     /** The slowest tasks stand only for themselves, and the rest of the sample stands for all other tasks. */
-    private static StageSummary scaled(Step step, Stage stage, StageSummary sample) {
-        Set<Attempt> slowest = stage.totals().slowest();
+    private static StageSummary scaled(Step step, Stage stage, Set<Attempt> slowest, StageSummary sample) {
         int finished = stage.count(TaskState.COMMITTED);
         double factor = (double) (finished - slowest.size()) / Math.max(1, sample.finished() - slowest.size());
         TreeMap<Measure, Quantiles> measures = new TreeMap<>();

@@ -32,7 +32,7 @@ import java.util.function.Function;
 
 /**
  * Summarizes a step from its attempts. The core stores the summary when the step ends. The time is O(n log n) in the
- * number of attempts, so views use {@link StepSampler}.
+ * number of attempts, so views and very large steps use {@link StepSampler}.
  */
 public final class StepSummarizer {
     /** The number of slowest tasks that are kept for each stage. */
@@ -40,6 +40,9 @@ public final class StepSummarizer {
 
     /** The maximum number of spans in the timeline of a step. */
     static final int MAX_SPANS = 128;
+
+    /** An exact summary takes about 5 microseconds for each task, during which no master applies another entry. */
+    private static final int MAX_EXACT_TASKS = 50_000;
 
     private static final List<String> BUILT_IN_PREFIXES =
             List.of("map.", "combine.", "spilled.", "shuffle.", "reduce.", "output.");
@@ -56,16 +59,21 @@ public final class StepSummarizer {
         };
         Job job = step.job();
         StepSummary summary = summary(step, outcome, nowMillis);
+        StepDetails details = isVeryLarge(step)
+                ? StepSampler.storedDetails(step, summary.activeMillis())
+                : details(step, summary.activeMillis(), nowMillis);
         Blob upcoming = step.plan()
                 .map(plan -> plan.outline().upcoming())
                 .orElse(job.summaries().upcoming());
-        job.setSummaries(job.summaries()
-                .plus(summary, details(step, summary.activeMillis(), nowMillis), upcoming)
-                .within(Limits.SUMMARY_BYTES_PER_JOB));
+        job.setSummaries(job.summaries().plus(summary, details, upcoming).within(Limits.SUMMARY_BYTES_PER_JOB));
         while (totalBytes(cluster) > Limits.SUMMARY_BYTES) {
             Job largest = Collections.max(cluster.jobs(), Comparator.comparingLong(Job::summaryBytes));
             largest.setSummaries(largest.summaries().within(largest.summaryBytes() / 2));
         }
+    }
+
+    private static boolean isVeryLarge(Step step) {
+        return StepSampler.assignedTasks(step) > MAX_EXACT_TASKS;
     }
 
     /** Returns the size of the summaries of all jobs. */
@@ -78,13 +86,17 @@ public final class StepSummarizer {
         PlanOutline outline = step.plan().map(PlanSummary::outline).orElse(PlanOutline.NONE);
         long records = 0;
         long bytes = 0;
-        for (Attempt part : step.committed(StepResult.producerKind(step))) {
+        List<Attempt> maps = step.committed(TaskKind.MAP);
+        TaskKind producer = StepResult.producerKind(step);
+        for (Attempt part : producer == TaskKind.MAP ? maps : step.committed(producer)) {
             records += part.part()
                     .map(PartMetadata::records)
                     .orElse(part.statistics().usage().resultRecords());
             bytes += part.part().map(PartMetadata::bytes).orElse(part.outputBytes());
         }
-        Sums sums = new Sums(activeMillis(step, untilMillis), branchRecords(step, outline), records, bytes);
+        long active =
+                isVeryLarge(step) ? Math.max(0, untilMillis - step.startedMillis()) : activeMillis(step, untilMillis);
+        Sums sums = new Sums(active, branchRecords(step, maps, outline), records, bytes);
         return summary(step, outcome, untilMillis, sums);
     }
 
@@ -130,9 +142,11 @@ public final class StepSummarizer {
         return new CounterSet(kept);
     }
 
-    private static List<Long> branchRecords(Step step, PlanOutline outline) {
+    private static List<Long> branchRecords(Step step, List<Attempt> maps, PlanOutline outline) {
+        if (outline.branchMaps().size() == 1 && isVeryLarge(step)) {
+            return List.of(step.counters().values().getOrDefault("map.input.records", 0L));
+        }
         List<Long> records = new ArrayList<>();
-        List<Attempt> maps = step.committed(TaskKind.MAP);
         long end = 0;
         int next = 0;
         for (int tasks : outline.branchMaps()) {
@@ -243,7 +257,7 @@ public final class StepSummarizer {
                 attempt, attempt.task().kind() == TaskKind.REDUCE ? "reduce.input.records" : "map.input.records");
     }
 
-    private static long runMillis(Attempt ended) {
+    static long runMillis(Attempt ended) {
         return ended.slotSinceMillis() == 0 ? 0 : ended.endedMillis() - ended.slotSinceMillis();
     }
 

@@ -40,6 +40,11 @@ public final class StoredOutputs {
         return unstored(step, StepResult.producerKind(step));
     }
 
+    /** Returns whether all results that a step may read from workers are also stored. */
+    public static boolean hasStoredInputs(Step step) {
+        return step.job().results(step).stream().allMatch(result -> unstoredParts(result) == 0);
+    }
+
     /** Returns whether all tasks of a step are committed, but the next step has not begun. */
     public static boolean isWaiting(Step step) {
         return step.state() == StepState.RUNNING

@@ -233,7 +233,6 @@ public final class Task {
     void restrict(RetryRestrictions now) {
         // Nearly all tasks share one object.
         restrictions = now.equals(RetryRestrictions.NONE) ? RetryRestrictions.NONE : now;
-        stage.setSuspect(index, now.isSuspect());
     }
 
     void countLoss() {

@@ -87,7 +87,7 @@ class IsolationTest {
 
         world.commitMap(map(0).attempt(Limits.DEATHS_BEFORE_ISOLATION), w1);
 
-        assertThat(world.state().task(map(0)).orElseThrow().stage().suspects()).isEmpty();
+        assertThat(world.state().job(job).orElseThrow().suspects()).isEmpty();
         assertThat(round()).extracting(Command.AssignAttempt::worker).containsExactly(w1, w1, w1, w1);
     }
 

@@ -74,6 +74,48 @@ class UploadsTest {
         assertThat(due(LATE)).containsExactly(part);
     }
 
+    /** Finishes steps of one second and one task on w1, and returns the result of the last one. */
+    private AttemptId runShortSteps(int steps) {
+        AttemptId result = part;
+        for (int i = 0; i < steps; i++) {
+            StepId step = world.state().job(job).orElseThrow().currentStep().id();
+            world.planWithNextStep(step, w1, 1);
+            result = world.run(new TaskId(step, TaskKind.MAP, 0), w1);
+            world.at(START + 1_000L * step.number());
+            world.commitMap(result, w1);
+        }
+        return result;
+    }
+
+    @Test
+    void crashInASeriesOfShortStepsUndoesOnlyTheLastSeconds() {
+        world.submit(JobSpec.Options.DEFAULT);
+        runShortSteps(4);
+        assertThat(due(LATE - 1)).isEmpty();
+        AttemptId fifth = runShortSteps(1);
+        assertThat(due(LATE)).containsExactly(fifth);
+        world.apply(new Command.ReportUpload(fifth, w1, UploadResult.STORED, ""));
+
+        runShortSteps(2);
+
+        assertThat(due(LATE + 2_000)).isEmpty();
+        assertThat(rollbacksAfterACrash())
+                .extracting(undone -> undone.discarded().tasks())
+                .containsExactly(2L);
+        assertThat(world.state().job(job).orElseThrow().position()).isEqualTo(6);
+    }
+
+    @Test
+    void shortStepsStopUploadingToAStorageThatCannotKeepUp() {
+        world.submit(JobSpec.Options.DEFAULT);
+        AttemptId ninth = runShortSteps(9);
+        assertThat(due(START + 9_000)).containsExactly(ninth);
+
+        runShortSteps(1);
+
+        assertThat(due(START + 10_000)).isEmpty();
+    }
+
     @Test
     void jobWithoutCheckpointsStoresNothingAndReportsWhatItDiscards() {
         runUntilSecondStep(0, LATE);

@@ -109,6 +109,8 @@ public enum Coverage {
     STORED_OUTPUT_LOST,
     /** A checkpoint was completed. */
     CHECKPOINT_WRITTEN,
+    /** A running step got a checkpoint, because its inputs were stored in the background. */
+    CHECKPOINT_WITHOUT_WAIT,
     /** A checkpoint could not be written, and its job continued. */
     CHECKPOINT_ABANDONED,
     /** A job was rolled back to its checkpoint. */

@@ -245,8 +245,9 @@ public final class ScheduleGenerator {
             return faults;
         }
         long restart = any(50, 300, 3_000) * EventQueue.MILLI;
-        return merge(
-                faults, List.of(new SimFault(0, SimFault.Kind.KILLER_TASK, random.nextInt(jobs.size()), 0, restart)));
+        int job = random.nextInt(jobs.size());
+        int step = jobs.get(job).steps() - 1;
+        return merge(faults, List.of(new SimFault(0, SimFault.Kind.KILLER_TASK, job, step, restart)));
     }
 
     private SimFault fault(SimFault.Kind kind, int masters, int workers) {

@@ -59,7 +59,10 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
          * Each map and reduce attempt of a job takes {@code length}. If {@code other} is 1, so do its other attempts.
          */
         LONG_JOB,
-        /** The first map task of a job kills each worker that runs it. The worker restarts after {@code length}. */
+        /**
+         * The first task of a job's step {@code other}, counted from 0, kills each worker that runs it. The worker
+         * restarts after {@code length}.
+         */
         KILLER_TASK,
         /** A job gets the priority with the ordinal {@code other}. */
         SET_PRIORITY,

@@ -32,6 +32,7 @@ public record CallSite(
     private static final String OURS = "dev.jangada.planner.";
 
     private static final String EXEC = "dev.jangada.exec.Exec";
+    private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     private static final ThreadLocal<@Nullable CallSite> FOREIGN = new ThreadLocal<>();
     private static final ThreadLocal<String> CODE = ThreadLocal.withInitial(() -> "");
 
@@ -76,15 +77,18 @@ public record CallSite(
         if (foreign != null) {
             return new CallSite(foreign.method, foreign.line, Optional.empty(), CODE.get(), Set.of());
         }
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> of(frames.iterator()));
+        CallSite site = CallSiteCache.walk(CallSite.class, () -> WALKER.walk(frames -> of(frames.iterator())));
+        return new CallSite(site.method, site.line, site.instruction, CODE.get(), site.suppressed);
     }
 
     /** Returns the position in the job's {@code define} method, or in the lambda that stands for it. */
     static Optional<Instruction> inDefinition() {
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.takeWhile(frame -> !isRunner(frame)).reduce((inner, outer) -> outer))
-                .map(Instruction::of);
+        Optional<?> found = CallSiteCache.walk(
+                Optional.class,
+                () -> WALKER.walk(frames ->
+                                frames.takeWhile(frame -> !isRunner(frame)).reduce((inner, outer) -> outer))
+                        .map(Instruction::of));
+        return found.map(Instruction.class::cast);
     }
 
     /** Returns the source location from which the calling method was called, for a library that adds operators. */
@@ -135,11 +139,10 @@ public record CallSite(
             if (next.getDeclaringClass().getClassLoader() != null) {
                 String file = frame.getFileName();
                 String line = file == null ? "" : file + ":" + frame.getLineNumber();
-                return new CallSite(
-                        method, line, Optional.of(Instruction.of(frame)), CODE.get(), suppressed(next, frames));
+                return new CallSite(method, line, Optional.of(Instruction.of(frame)), "", suppressed(next, frames));
             }
         }
-        return new CallSite(method, "", Optional.empty(), CODE.get(), Set.of());
+        return new CallSite(method, "", Optional.empty(), "", Set.of());
     }
 
     /** Collects the annotations of the frames up to {@code define}. A lambda has those of its enclosing method. */

@@ -71,7 +71,7 @@ public final class JobMessages {
                         .ifPresent(assignment::setSlice);
             }
             case PUBLISH -> addWinners(step.job().currentStep(), assignment);
-            case PLAN -> assignment.setClusterSlots(slots(state));
+            case PLAN -> assignment.setClusterSlots(slots(state, step.job()));
             case CHECK -> assignment.setFinishedWork(finishedWork(step.job()));
             case ABORT -> {
                 // An abort task needs only the step description.
@@ -80,15 +80,20 @@ public final class JobMessages {
         assignment.putAllResources(state.needs(attempt.id().task()).amounts());
         RetryRestrictions restrictions = attempt.task().restrictions();
         assignment.setAlone(restrictions.runsAlone());
-        assignment.setDescribeOnly(restrictions.killsWorkers());
+        assignment.setDescribeOnly(step.job().deaths(attempt.id().task()).killsWorkers());
         restrictions.skips().forEach(record -> assignment.addSkip(record.position()));
         return assignment.build();
     }
 
-    private static int slots(ClusterState state) {
+    /** After a rollback, lost workers count too. The steps are then divided as before, which keeps a killer's index. */
+    private static int slots(ClusterState state, Job job) {
+        boolean countsLost = job.taken().undone() > 0;
         int slots = 0;
         for (Worker worker : state.workers()) {
-            slots += worker.state() == WorkerState.ACTIVE ? worker.profile().slots() : 0;
+            boolean isLost = worker.isSuspected() || worker.state() == WorkerState.FENCED;
+            slots += worker.state() == WorkerState.ACTIVE || (countsLost && isLost)
+                    ? worker.profile().slots()
+                    : 0;
         }
         boolean hasPool =
                 state.workers().stream().anyMatch(worker -> worker.profile().isPreemptible());

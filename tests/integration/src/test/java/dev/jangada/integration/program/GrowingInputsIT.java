@@ -359,6 +359,22 @@ class GrowingInputsIT {
         assertThat(parts("out")).isEqualTo(parts("calm"));
     }
 
+    @Test
+    void pausedJobWhoseFileHasChangedStartsAgainOnlyOnRequest() throws IOException {
+        writeInputs(Place.FILES);
+        Job job = counts("join").reducers(2);
+        JobHandle paused = paused(job);
+        write("left/a.csv", "k\n3\n");
+
+        assertThatThrownBy(() -> paused.resume(ResumeOptions.NONE))
+                .hasMessageContainingAll("left/a.csv has changed", "--from-step 1");
+        paused.resume(ResumeOptions.NONE.fromStep(1));
+
+        paused.await(Timeouts.LONG);
+        cluster.client().run(job.output(path("calm")));
+        assertThat(parts("out")).isEqualTo(parts("calm"));
+    }
+
     @ParameterizedTest
     @EnumSource
     void changedFileFailsTheJobAndIsNamed(Place where) {

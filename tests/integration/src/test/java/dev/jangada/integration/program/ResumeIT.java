@@ -147,7 +147,8 @@ class ResumeIT {
         gate.open();
         write("first", ResumableJob.numbers(0, 50));
 
-        assertThat(jobs(0, "resume", id)).contains("keeps no results", "first has changed");
+        assertThat(jobs(1, "resume", id)).contains("first has changed", "--from-step 1");
+        assertThat(jobs(0, "resume", id, "--from-step=1")).contains("keeps no results");
 
         assertEqualsFreshRun();
     }

@@ -125,7 +125,7 @@ final class ChangedInputs {
         if (comparison.changes().isEmpty()) {
             notice.setNewerFiles(comparison.current().countMissingFrom(old, inputs.ofFiles()));
             if (before.hasInputVersion()) { // An earlier resume kept results, and with them the old names.
-                notice.setChange("they had changed before an earlier resume");
+                notice.setChange("an input file had changed before an earlier resume");
                 listAgain();
             }
             return;
