@@ -70,12 +70,15 @@ public final class AttemptsView {
                 continue;
             }
             long first = position(stage);
-            for (long index = Math.max(0, from - first); index < stage.size(); index++) {
+            int start = (int) Math.min(stage.size(), Math.max(0, from - first));
+            for (int index = stage.nextChanged(start, sinceMillis);
+                    index >= 0;
+                    index = stage.nextChanged(index + 1, sinceMillis)) {
                 if (page.getAttemptsCount() >= PAGE) {
                     page.setNext(String.valueOf(first + index));
                     return;
                 }
-                stage.task((int) index)
+                stage.task(index)
                         .ifPresent(task -> task.attempts().forEach(attempt -> {
                             boolean isUndone = attempt.state() == AttemptState.OUTPUT_LOST
                                     || attempt.state() == AttemptState.VOIDED;

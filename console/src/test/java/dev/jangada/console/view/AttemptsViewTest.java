@@ -24,6 +24,11 @@ class AttemptsViewTest {
         assertThat(first.getAttemptsCount()).isEqualTo(5_000);
         assertThat(second.getAttemptsList()).extracting(AttemptRow::getRecords).containsExactly(4_999L, 5_000L);
         assertThat(second.getNext()).isEmpty();
+        assertThat(AttemptsView.page(job, cluster.state(), 0, cluster.now() - 299)
+                        .getAttemptsList())
+                .extracting(AttemptRow::getRecords)
+                .hasSize(300)
+                .startsWith(4_701L);
     }
 
     @Test

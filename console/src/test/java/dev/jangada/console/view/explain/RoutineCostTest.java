@@ -5,6 +5,7 @@ import static dev.jangada.master.leader.SampleCluster.W2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.jangada.console.view.AttemptsView;
 import dev.jangada.console.view.GraphView;
 import dev.jangada.console.view.StepsView;
 import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
@@ -73,6 +74,7 @@ class RoutineCostTest {
             count("workers, " + moment, () -> WorkerView.all(state, soft, 0, now));
             count("explanation, " + moment, () -> JobExplanation.of(job, state, soft, ZoneOffset.UTC, now));
             count("graph, " + moment, () -> GraphView.of(job, state, soft, now));
+            count("new attempts, " + moment, () -> AttemptsView.page(job, state, 0, now + 1));
             count("steps, " + moment, () -> new StepsView(job, now).list());
             count(
                     "uploads, " + moment,

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("EnumOrdinal") // One byte per task. Ordinals are neither stored nor sent.
 public final class Stage {
     private static final TaskState[] STATES = TaskState.values();
+    private static final int BLOCK_TASKS = 256;
 
     private final StepId step;
     private final TaskKind kind;
@@ -33,6 +34,9 @@ public final class Stage {
 
     /** The tasks that their first attempt has committed. */
     private final BitSet plain = new BitSet();
+
+    /** For each block of tasks, a time after which none of its plain tasks has ended. It is derived from the tasks. */
+    private final long[] plainUntilMillis;
 
     private final StageTotals totals = new StageTotals();
 
@@ -57,6 +61,7 @@ public final class Stage {
         this.states = new byte[size];
         this.tasks = new Task[size];
         this.ready = new BitSet(size);
+        this.plainUntilMillis = new long[size / BLOCK_TASKS + 1];
         Arrays.fill(states, (byte) initial.ordinal());
         counts[initial.ordinal()] = size;
         ready.set(0, size, initial == TaskState.READY);
@@ -71,7 +76,7 @@ public final class Stage {
             stage.tasks[task.index()] = Task.of(stage, task);
             stage.assignedTasks++;
             stage.assignedUntil = Math.max(stage.assignedUntil, task.index() + 1);
-            stage.plain.set(task.index(), stage.isPlain(task.index()));
+            stage.updatePlain(task.index());
             stage.stored += task.attempts().stream().anyMatch(ClusterImage.AttemptImage::isStored) ? 1 : 0;
         }
         return stage;
@@ -196,6 +201,29 @@ public final class Stage {
                 plain.nextClearBit(0), index -> index < size(), index -> plain.nextClearBit(index + 1));
     }
 
+    /**
+     * Returns the first task at or after {@code from} that may have an attempt which is live, has lost its output, or
+     * has ended since {@code sinceMillis}. Returns -1 if there is none.
+     */
+    public int nextChanged(int from, long sinceMillis) {
+        int index = from;
+        int other = -1;
+        while (index < assignedUntil && index != other && plainUntilMillis[index / BLOCK_TASKS] < sinceMillis) {
+            other = other < 0 ? plain.nextClearBit(index) : other;
+            index = Math.min(other, (index / BLOCK_TASKS + 1) * BLOCK_TASKS);
+        }
+        return index < assignedUntil ? index : -1;
+    }
+
+    private void updatePlain(int index) {
+        plain.set(index, isPlain(index));
+        Task task = tasks[index];
+        if (task != null && plain.get(index)) {
+            long ended = task.committed().map(Attempt::endedMillis).orElse(0L);
+            plainUntilMillis[index / BLOCK_TASKS] = Math.max(plainUntilMillis[index / BLOCK_TASKS], ended);
+        }
+    }
+
     /** Returns whether the index behind {@link #unfinishedOrRetried} is right. It visits all tasks. */
     boolean isIndexed() {
         return IntStream.range(0, size())
@@ -277,7 +305,7 @@ public final class Stage {
         counts[to.ordinal()]++;
         states[index] = (byte) to.ordinal();
         ready.set(index, to == TaskState.READY);
-        plain.set(index, isPlain(index));
+        updatePlain(index);
         if (to == TaskState.READY) {
             readyFrom = Math.min(readyFrom, index);
         } else if (index == readyFrom) {
