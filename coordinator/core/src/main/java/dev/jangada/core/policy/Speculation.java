@@ -18,9 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeSet;
 
 /**
  * Selects stragglers for speculative execution on another worker. An attempt is selected in three cases:
@@ -49,7 +50,13 @@ public final class Speculation {
     private final Set<TaskId> inFlight;
     private final Exclusion exclusion;
     private final Map<Stage, List<Attempt>> byStage = new LinkedHashMap<>();
-    private final List<Candidate> candidates = new ArrayList<>();
+    private final ResourceLedger ledger;
+    private final NavigableSet<Candidate> candidates = new TreeSet<>(
+            Comparator.comparingInt((Candidate candidate) -> -candidate.free()).thenComparingInt(Candidate::order));
+
+    /** For each stage, the candidate up to which none can serve it. A candidate only loses capacity and moves back. */
+    private final Map<Stage, Candidate> unsuitableUpTo = new LinkedHashMap<>();
+
     private final Set<WorkerId> suspects = new LinkedHashSet<>();
     private int speculativeAttempts;
     private int slots;
@@ -60,6 +67,8 @@ public final class Speculation {
         this.state = state;
         this.activity = activity;
         this.inFlight = inFlight;
+        // The core also counts the attempts of earlier proposals and those that are stopping, and may refuse one.
+        this.ledger = new ResourceLedger(state, Long.MAX_VALUE);
     }
 
     /**
@@ -94,7 +103,7 @@ public final class Speculation {
     private void scan(List<Placement.FreeCapacity> spare) {
         for (Placement.FreeCapacity open : spare) {
             if (open.free() > 0) {
-                candidates.add(new Candidate(open.worker(), open.free()));
+                candidates.add(new Candidate(open.worker(), open.free(), candidates.size()));
             }
         }
         for (Worker worker : state.workers()) {
@@ -131,16 +140,24 @@ public final class Speculation {
         List<Command.AssignAttempt> chosen = new ArrayList<>();
         for (StragglerDetector.Straggler each : slow) {
             boolean isOverCap = each.isCapped() && speculativeAttempts >= Math.max(MIN_CAP, (int) (CAP_SHARE * slots));
-            Candidate candidate =
-                    isOverCap || !maySpeculate(each.attempt().task()) ? null : candidateFor(each.attempt());
-            if (candidate != null && chosen.size() < free) {
-                candidate.free--;
-                speculativeAttempts++;
-                chosen.add(
-                        new Command.AssignAttempt(each.attempt().task().id(), candidate.worker, each.reason(), true));
+            Task task = each.attempt().task();
+            if (!isOverCap && chosen.size() < free && maySpeculate(task)) {
+                candidateFor(each.attempt()).ifPresent(candidate -> {
+                    useSlot(candidate, task.id());
+                    chosen.add(new Command.AssignAttempt(task.id(), candidate.worker(), each.reason(), true));
+                });
             }
         }
         return chosen;
+    }
+
+    private void useSlot(Candidate chosen, TaskId task) {
+        candidates.remove(chosen);
+        if (chosen.free() > 1) {
+            candidates.add(new Candidate(chosen.worker(), chosen.free() - 1, chosen.order()));
+        }
+        ledger.addProposed(task, chosen.worker());
+        speculativeAttempts++;
     }
 
     private void findStragglers(Stage stage, List<Attempt> live, List<StragglerDetector.Straggler> slow) {
@@ -158,6 +175,9 @@ public final class Speculation {
     }
 
     private boolean maySpeculate(Task task) {
+        if (ledger.isAtLimit(task.stage()) || state.deaths(task.id()).isSuspect()) {
+            return false;
+        }
         if (task.attempts().stream().anyMatch(Attempt::holdsCommitRight)) {
             return false;
         }
@@ -170,35 +190,34 @@ public final class Speculation {
 
     /**
      * Returns the worker with the most free capacity that is not slow and on which the task neither runs nor has
-     * failed.
+     * failed. A worker that cannot serve the stage is tried only for its first straggler.
      */
-    private @Nullable Candidate candidateFor(Attempt attempt) {
-        // The core also counts the attempts that are proposed or still stopping, and may refuse this one.
-        ResourceLedger ledger = new ResourceLedger(state, Long.MAX_VALUE);
-        Candidate best = null;
-        for (Candidate candidate : candidates) {
-            WorkerId worker = candidate.worker.worker();
-            boolean isElsewhere = !worker.equals(attempt.worker().worker());
-            boolean isGood = isElsewhere
-                    && !suspects.contains(worker)
-                    && exclusion.diskSpace().fits(state, attempt.task().id(), worker, candidate.free)
-                    && ledger.fits(attempt.task().id(), candidate.worker, List.of())
-                    && !attempt.task().hasFailedOn(worker)
-                    && exclusion.from(attempt.task().id().job(), worker).isEmpty();
-            if (isGood && candidate.free > 0 && (best == null || candidate.free > best.free)) {
-                best = candidate;
+    private Optional<Candidate> candidateFor(Attempt attempt) {
+        Task task = attempt.task();
+        Candidate skipped = unsuitableUpTo.get(task.stage());
+        boolean areAllUnsuitable = true;
+        for (Candidate candidate : skipped == null ? candidates : candidates.tailSet(skipped, false)) {
+            WorkerId worker = candidate.worker().worker();
+            boolean isSuitable = isSuitable(candidate, task.id());
+            if (isSuitable && !worker.equals(attempt.worker().worker()) && !task.hasFailedOn(worker)) {
+                return Optional.of(candidate);
+            }
+            areAllUnsuitable &= !isSuitable;
+            if (areAllUnsuitable) {
+                unsuitableUpTo.put(task.stage(), candidate);
             }
         }
-        return stageOf(attempt.task().id()).filter(ledger::isAtLimit).isPresent() ? null : best;
+        return Optional.empty();
     }
 
-    private static final class Candidate {
-        private final WorkerRef worker;
-        private int free;
-
-        Candidate(WorkerRef worker, int free) {
-            this.worker = worker;
-            this.free = free;
-        }
+    private boolean isSuitable(Candidate candidate, TaskId task) {
+        WorkerId worker = candidate.worker().worker();
+        return !suspects.contains(worker)
+                && exclusion.diskSpace().fits(state, task, worker, candidate.free())
+                && ledger.fits(task, candidate.worker(), List.of())
+                && exclusion.from(task.job(), worker).isEmpty();
     }
+
+    /** A worker with its free capacity. The order breaks ties. */
+    private record Candidate(WorkerRef worker, int free, int order) {}
 }

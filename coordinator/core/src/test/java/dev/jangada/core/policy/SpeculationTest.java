@@ -2,6 +2,7 @@ package dev.jangada.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
@@ -344,5 +345,21 @@ class SpeculationTest {
         signs.put(world.run(map(job, 0), w1), new AttemptActivity(0, 0, 30_000, 12_000));
         signs.put(world.run(map(job, 1), w2), new AttemptActivity(0, 0, 30_000, 500));
         assertThat(speculative(places(w3, 1))).containsExactly("job-1/map/0 w3@1");
+    }
+
+    @Test
+    void speculativeAttemptsOfOneRoundShareTheResourcesOfAWorker() {
+        Resources gpu = Resources.NONE.with("gpu", 1);
+        WorkerRef busy = world.worker("busy", 4, Resources.NONE.with("gpu", 4));
+        WorkerRef idle = world.worker("idle", 4, gpu);
+        world.planWith(gpu);
+        JobId job = world.planned(w1, 20, 1);
+        for (int i = 0; i < 5; i++) {
+            done(map(job, i), idle, 4_000);
+        }
+        running(map(job, 5), busy, 0.1, 6_000);
+        running(map(job, 6), busy, 0.1, 6_000);
+
+        assertThat(speculative(places(w3, 8), places(idle, 4))).containsExactly("job-1/map/5 " + idle);
     }
 }
