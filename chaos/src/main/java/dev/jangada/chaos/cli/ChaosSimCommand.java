@@ -88,19 +88,17 @@ final class ChaosSimCommand implements Callable<Integer> {
         if (failure.isPresent()) {
             printFailure(failure.get());
         } else if (isTracing && campaign.runs() == 1) {
-            Schedule only = ScheduleGenerator.generate(seed, mode == null ? Schedule.Mode.of(seed) : mode);
-            Simulation.run(only, Simulation.Inspection.VERBOSE).lines().forEach(terminal.out()::println);
+            Simulation.run(firstSchedule(), Simulation.Inspection.VERBOSE).lines().forEach(terminal.out()::println);
         }
         campaign.report(terminal.out()::println);
         return failure.isPresent() ? 1 : 0;
     }
 
     private Optional<Campaign.Failure> run(Campaign campaign) throws IOException {
-        Path saved = file;
-        if (saved != null) {
-            return campaign.run(ScheduleFormat.read(Files.readString(saved)));
+        if (file != null) {
+            return campaign.run(firstSchedule());
         }
-        long first = seed == 0 ? 1 : seed;
+        long first = firstSeed();
         long count = schedules > 0 ? schedules : seed == 0 ? 1_000 : 1;
         long end = System.nanoTime() + (long) (minutes * MINUTE_NANOS);
         Optional<Campaign.Failure> failure = Optional.empty();
@@ -109,10 +107,22 @@ final class ChaosSimCommand implements Callable<Integer> {
             if (isOver) {
                 break;
             }
-            Schedule.Mode chosen = mode == null ? Schedule.Mode.of(next) : mode;
-            failure = campaign.run(ScheduleGenerator.generate(next, chosen));
+            failure = campaign.run(generated(next));
         }
         return failure;
+    }
+
+    private long firstSeed() {
+        return seed == 0 ? 1 : seed;
+    }
+
+    private Schedule firstSchedule() throws IOException {
+        Path saved = file;
+        return saved == null ? generated(firstSeed()) : ScheduleFormat.read(Files.readString(saved));
+    }
+
+    private Schedule generated(long from) {
+        return ScheduleGenerator.generate(from, mode == null ? Schedule.Mode.of(from) : mode);
     }
 
     private void printFailure(Campaign.Failure failure) throws IOException {

@@ -152,6 +152,9 @@ final class SimAttempt {
         if (kill.isPresent()) {
             sim.checker().shadow().killers().kills(attempt);
             sim.costs().damage(executor.worker());
+            if (kill.get().other() > 0) {
+                executor.worker().loseFiles(1);
+            }
             executor.worker().crash(kill.get().length(), false);
             return;
         }

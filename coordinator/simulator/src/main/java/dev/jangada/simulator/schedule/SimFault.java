@@ -61,7 +61,7 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         LONG_JOB,
         /**
          * The first task of a job's step {@code other}, counted from 0, kills each worker that runs it. The worker
-         * restarts after {@code length}.
+         * restarts after {@code length}. In a step after the first, it has lost its disk, so the job may roll back.
          */
         KILLER_TASK,
         /** A job gets the priority with the ordinal {@code other}. */
