@@ -153,6 +153,8 @@ final class SimExecutor {
     }
 
     private void startUpload(AttemptRef output) {
+        SimCheck.UPLOAD_IS_DESCRIBED.require(
+                jobs.containsKey(output.getJob()), self.id() + " does not know the step of " + output);
         long key = StoredNames.of(output, token.getEpoch()).hashCode()
                 + sim.events().now();
         long length = sim.random().between(EventQueue.MILLI, LONGEST_UPLOAD, key, self.node());

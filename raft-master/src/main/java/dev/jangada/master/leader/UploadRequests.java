@@ -1,4 +1,5 @@
 package dev.jangada.master.leader;
+import java.util.ArrayList;
 
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
@@ -78,10 +79,12 @@ final class UploadRequests {
     }
 
     /**
-     * Requests the uploads that are due, except those of attempts that the worker still {@code holds}. Stops the
-     * uploads of jobs that are ending.
+     * Stops the uploads of jobs that are ending. Returns those that the caller must request: the ones that are due,
+     * except for attempts that the worker still {@code holds}.
      */
-    void update(ClusterState state, Worker worker, Predicate<AttemptId> holds, long nowMillis, DirectiveBuilder out) {
+    List<AttemptId> update(
+            ClusterState state, Worker worker, Predicate<AttemptId> holds, long nowMillis, DirectiveBuilder out) {
+        List<AttemptId> requested = new ArrayList<>();
         stopObsolete(state, nowMillis, out);
         justEnded.forEach(output -> endedAt.put(output, nowMillis));
         justEnded.clear();
@@ -93,9 +96,10 @@ final class UploadRequests {
             Long failedAt = endedAt.get(id);
             boolean isPaused = failedAt != null && nowMillis < failedAt + Uploads.retryMillis(output);
             if (!isPaused && !holds.test(id) && inFlight.size() < MAX_IN_FLIGHT && inFlight.add(id)) {
-                out.upload(IdCodec.encode(id));
+                requested.add(id);
             }
         }
+        return requested;
     }
 
     private void stopObsolete(ClusterState state, long nowMillis, DirectiveBuilder out) {

@@ -375,7 +375,9 @@ final class WorkerSession {
         settled.clear();
         settledLosses.forEach(out::settledLoss);
         settledLosses.clear();
-        uploads.update(state, me.get(), given::contains, nowMillis, out);
+        for (AttemptId output : uploads.update(state, me.get(), given::contains, nowMillis, out)) {
+            upload(output, state, out, terms);
+        }
         addDepartures(state, out);
         if (!moved.isEmpty()) {
             steps.keySet().forEach(step -> outputs.addLocations(step, moved, out));
@@ -395,6 +397,33 @@ final class WorkerSession {
     private void assign(
             Attempt attempt, ClusterState state, MapOutputLists outputs, DirectiveBuilder out, LeaderIdentity terms) {
         Step step = state.step(attempt.id().task().step()).orElseThrow();
+        describe(step, state, out, terms);
+        addSuspicions(step.id(), outputs, out);
+        if (attempt.id().task().kind() == TaskKind.REDUCE) {
+            addMapOutputs(step, reduced(step.id()), outputs, out);
+        }
+        given.add(attempt.id());
+        out.assign(JobMessages.assign(attempt, step, state));
+    }
+
+    /**
+     * Requests an upload, and first describes its step if the worker does not know it. Otherwise:
+     *
+     * <ol>
+     *   <li>A worker restarts with its disk, and keeps the result of an earlier step.
+     *   <li>It gets no attempt of that step, so it does not know where to store the result. Every upload fails.
+     *   <li>The worker dies for good, and the job rolls back.
+     * </ol>
+     */
+    private void upload(AttemptId output, ClusterState state, DirectiveBuilder out, LeaderIdentity terms) {
+        KnownStep known = steps.get(output.task().step());
+        if (known == null || !known.isDescribed) {
+            describe(state.step(output.task().step()).orElseThrow(), state, out, terms);
+        }
+        out.upload(IdCodec.encode(output));
+    }
+
+    private void describe(Step step, ClusterState state, DirectiveBuilder out, LeaderIdentity terms) {
         KnownStep known = steps.computeIfAbsent(step.id(), id -> new KnownStep());
         boolean isPlanned = step.plan().isPresent();
         int version = step.job().resume().version();
@@ -409,12 +438,6 @@ final class WorkerSession {
             known.hasPlan = isPlanned;
             out.describe(JobMessages.describe(step, state, terms.clusterId()));
         }
-        addSuspicions(step.id(), outputs, out);
-        if (attempt.id().task().kind() == TaskKind.REDUCE) {
-            addMapOutputs(step, reduced(step.id()), outputs, out);
-        }
-        given.add(attempt.id());
-        out.assign(JobMessages.assign(attempt, step, state));
     }
 
     /** Stops the attempts that are no longer live. A committed attempt is acknowledged instead. */

@@ -68,6 +68,14 @@ public final class StateQuota {
      */
     static Optional<Reply> checkPlan(CommandContext context, Step step, long bytes, String remedy) {
         Job job = step.job();
+        long alone = job.stateBytes() - job.undoneBytes() + bytes;
+        if (hasSubmitterQuota(job.spec()) && alone > shareOfSubmitter(context.state())) {
+            return Optional.of(CommandContext.refused(
+                    Refusal.LIMIT,
+                    "the plan of " + step + " needs at least " + size(alone) + " of master memory, but "
+                            + size(shareOfSubmitter(context.state()))
+                            + " are allowed per user: give the masters a larger heap, or " + remedy));
+        }
         return check(context.state(), job.spec(), "the plan of " + step, bytes, job.undoneBytes(), remedy);
     }
 

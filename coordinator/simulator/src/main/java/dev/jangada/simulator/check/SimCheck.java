@@ -85,6 +85,8 @@ public enum SimCheck {
     WORKER_KEEPS_ITS_EPOCH,
     /** A worker starts an attempt once per epoch, even if the assignment is repeated. */
     ATTEMPT_STARTS_ONCE,
+    /** A worker is told of a step before it is asked to upload one of its outputs. */
+    UPLOAD_IS_DESCRIBED,
     /** A worker stops an attempt when the leader tells it to. */
     UNWANTED_IS_STOPPED,
     /** A worker offers only free slots. */
