@@ -81,7 +81,7 @@ final class KillerChecker {
             changed.failureCause().flatMap(FailureCause::task).ifPresent(this::checkBlame);
         } else if (event instanceof Event.JobSuspended suspended) {
             suspended.failure().flatMap(FailureCause::task).ifPresent(this::checkBlame);
-            killsByJob.remove(suspended.job()); // Whoever resumes the job asks for new attempts.
+            killsByJob.remove(suspended.job()); // A user who resumes the job asks for new attempts.
         }
     }
 

@@ -148,6 +148,7 @@ final class SimExecutor {
                     .forEach(this::start);
             return;
         }
+        job.step.checkCounters(job.description);
         waiting.add(new SimAttempt(this, job, assignment));
         sim.events().schedule(0, self, "slot", this::fill);
     }

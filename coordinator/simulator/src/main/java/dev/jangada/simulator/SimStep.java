@@ -52,11 +52,15 @@ record SimStep(
                 locate(StoredNames.describe(result), stored);
             }
         }
+        return new SimStep(position, job.getStep().getFirstJob(), results, parts, stored);
+    }
+
+    /** Checks the description with which a task starts. That of a finished step, for an upload, may lack counters. */
+    void checkCounters(JobDescription job) {
         long before = job.getStep().getCountersOrDefault(POSITION, 0);
         SimCheck.STEPS_KNOW_THE_LAST_COUNTERS.require(
                 before == position - 1,
                 job.getJob() + " is step " + position + ", but received the counters of step " + before);
-        return new SimStep(position, job.getStep().getFirstJob(), results, parts, stored);
     }
 
     /** Returns the number of parts that the step reads. */

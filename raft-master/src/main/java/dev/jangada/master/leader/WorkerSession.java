@@ -416,10 +416,7 @@ final class WorkerSession {
      * </ol>
      */
     private void upload(AttemptId output, ClusterState state, DirectiveBuilder out, LeaderIdentity terms) {
-        KnownStep known = steps.get(output.task().step());
-        if (known == null || !known.isDescribed) {
-            describe(state.step(output.task().step()).orElseThrow(), state, out, terms);
-        }
+        describe(state.step(output.task().step()).orElseThrow(), state, out, terms);
         out.upload(IdCodec.encode(output));
     }
 
