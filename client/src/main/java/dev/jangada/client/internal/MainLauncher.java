@@ -34,7 +34,7 @@ final class MainLauncher {
             throw new IllegalArgumentException(
                     "--token requires a cluster, which remembers it: add --masters or set JANGADA_MASTERS");
         }
-        launcher.addClassPath();
+        launcher.addClassPath(program);
         try (Jangada jangada = launcher.masters.isEmpty() ? Jangada.connect() : Jangada.connect(launcher.masters)) {
             return jangada.run(launcher.job);
         }
@@ -46,9 +46,9 @@ final class MainLauncher {
     }
 
     /** Adds the class path as libraries. A source file already has them, and an embedded cluster needs none. */
-    private void addClassPath() {
+    private void addClassPath(Class<?> program) {
         if (!isEmbedded() && JobSettings.of(job).type().isPresent()) {
-            for (Path library : ClassPathLibraries.ofThisProgram()) {
+            for (Path library : ClassPathLibraries.ofProgramWith(program)) {
                 job = job.library(library);
             }
         }

@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.zip.ZipFile;
 
 /**
@@ -59,7 +62,7 @@ public final class ClassLocations {
             locations.add(own);
         }
         if (Files.isDirectory(own)) {
-            for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator)) {
+            for (String entry : classPathOf(type).split(File.pathSeparator)) {
                 Path directory = Path.of(entry).toAbsolutePath().normalize();
                 if (Files.isDirectory(directory) && !isFramework(directory)) {
                     locations.add(directory);
@@ -73,6 +76,26 @@ public final class ClassLocations {
             }
         }
         return List.copyOf(locations);
+    }
+
+    /**
+     * Returns the class path of the program that contains {@code type}. Under {@code mvn exec:java}, the class path of
+     * the JVM is that of Maven, and only the loader of the class knows the program's entries.
+     */
+    static String classPathOf(Class<?> type) {
+        StringJoiner entries = new StringJoiner(File.pathSeparator);
+        if (type.getClassLoader() instanceof URLClassLoader loader) {
+            for (URL url : loader.getURLs()) {
+                try {
+                    if (url.getProtocol().equals("file")) {
+                        entries.add(Path.of(url.toURI()).toString());
+                    }
+                } catch (URISyntaxException | IllegalArgumentException e) {
+                    entries.add(url.getPath()); // The URL was made without escaping, so it holds the plain path.
+                }
+            }
+        }
+        return entries.add(System.getProperty("java.class.path", "")).toString();
     }
 
     /** Returns the jar from which a class was loaded. A directory is packed into a temporary jar. */

@@ -28,6 +28,11 @@ public final class ClassPathLibraries {
         return of(System.getProperty("java.class.path", ""));
     }
 
+    /** Returns the libraries of the program that contains a class, even if a tool such as Maven has loaded it. */
+    public static List<Path> ofProgramWith(Class<?> type) {
+        return of(ClassLocations.classPathOf(type));
+    }
+
     /**
      * Returns the entries of a class path as jars, in order, with those that their manifests name. Directories are
      * packed into temporary jars. The framework is left out, and so are its dependencies if all of them are there, as

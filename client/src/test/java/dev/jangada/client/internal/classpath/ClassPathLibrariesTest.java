@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ClassPathLibrariesTest {
     @TempDir
     private Path directory;
+
+    private static final class Program {}
 
     private Path jar(String name, String entry, String classPath) throws IOException {
         Manifest manifest = new Manifest();
@@ -43,6 +47,25 @@ class ClassPathLibrariesTest {
         Path last = jar("last.jar", "C.class", "");
 
         assertThat(libraries(first, directory.resolve("gone.jar"), last)).containsExactly(first, named, last);
+    }
+
+    /** {@code mvn exec:java} loads a program in this way. */
+    @Test
+    void programWithItsOwnLoaderHasTheEntriesOfThatLoader() throws Exception {
+        Path classes = ClassLocations.locationOf(Program.class);
+        Path module = Files.createDirectory(directory.resolve("other module"));
+        Path library = jar("a library.jar", "A.class", "");
+        URL[] urls = {
+            classes.toUri().toURL(), module.toUri().toURL(), library.toUri().toURL()
+        };
+
+        try (URLClassLoader loader = new URLClassLoader(urls, null)) {
+            Class<?> program = loader.loadClass(Program.class.getName());
+
+            assertThat(ClassLocations.toShip(program)).startsWith(classes, module);
+            assertThat(ClassLocations.classPathOf(program).split(File.pathSeparator, -1))
+                    .startsWith(classes.toString(), module.toString(), library.toString());
+        }
     }
 
     @Test
