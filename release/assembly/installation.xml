@@ -62,13 +62,15 @@
       <directory>target/licenses</directory>
       <outputDirectory>licenses</outputDirectory>
     </fileSet>
-    <!-- What the projects of "jangada init" need. -->
+    <!-- What the projects of "jangada init" need. ApplicationsIT reads this list. -->
     <fileSet>
       <directory>${release.staging}</directory>
       <outputDirectory>maven</outputDirectory>
       <includes>
         <include>dev/jangada/jangada-api/**</include>
         <include>dev/jangada/jangada-bom/**</include>
+        <include>dev/jangada/jangada-client/**</include>
+        <include>dev/jangada/jangada-embedded/**</include>
         <include>dev/jangada/jangada-formats/**</include>
         <include>dev/jangada/jangada-pipe/**</include>
         <include>dev/jangada/jangada-planner/**</include>

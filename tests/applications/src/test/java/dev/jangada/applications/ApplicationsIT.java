@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,12 +56,6 @@ class ApplicationsIT {
                 "release/embedded")) {
             new Artifact(module).deployTo(directory.resolve("repository"));
         }
-        Path earlierBuild = DOWNLOADS.resolve("maven/dev/jangada");
-        if (Files.exists(earlierBuild)) {
-            try (Stream<Path> files = Files.walk(earlierBuild)) {
-                files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-            }
-        }
         masters = run(
                         directory,
                         LAUNCHER,
@@ -71,6 +66,17 @@ class ApplicationsIT {
                         "--worker-count=1",
                         "--security=certificates")
                 .strip();
+    }
+
+    /** Deletes Maven's copies of our artifacts, so that a project gets only those of its own repository. */
+    @BeforeEach
+    void forgetArtifacts() throws IOException {
+        Path earlierBuild = DOWNLOADS.resolve("maven/dev/jangada");
+        if (Files.exists(earlierBuild)) {
+            try (Stream<Path> files = Files.walk(earlierBuild)) {
+                files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+            }
+        }
     }
 
     @AfterAll
@@ -152,27 +158,58 @@ class ApplicationsIT {
                 "plain class names @JvmRecord: true");
     }
 
+    @Test
+    void newMavenProjectPassesItsTestsAndSubmitsItsJob() throws Exception {
+        Path project = Files.createTempDirectory(directory, "maven");
+        List<String> printed = init(project, "maven");
+        maven(project);
+
+        assertTestedAndRuns(project, "target/surefire-reports", printed);
+        assertThat(printed).contains("  mvn -q exec:java");
+        for (String cluster : List.of("", masters)) {
+            assertThat(maven(project, cluster, "exec:java"))
+                    .containsSubsequence(
+                            "Total[country=unknown, orders=1, cents=9900]",
+                            "Total[country=BR, orders=3, cents=4500]",
+                            "Total[country=DE, orders=1, cents=2000]");
+        }
+        assertThat(run(project, LAUNCHER, "jobs", "list", "--masters=" + masters))
+                .containsOnlyOnce("Revenue");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"maven", "gradle", "kotlin"})
-    void newProjectPassesItsTestsAndRuns(String template) throws Exception {
+    @ValueSource(strings = {"gradle", "kotlin"})
+    void newGradleProjectPassesItsTestsAndRuns(String template) throws Exception {
+        Path project = Files.createTempDirectory(directory, template);
+        List<String> printed = init(project, template);
+        gradle(project, "build");
+
+        assertTestedAndRuns(project, "build/test-results/test", printed);
+    }
+
+    /** Runs {@code jangada init} with only the artifacts that an installation has, and returns what it prints. */
+    private static List<String> init(Path project, String template) throws Exception {
         // The name of the installation has characters that XML, Kotlin and URLs treat specially.
         Path installation = Files.createTempDirectory(directory, "R&D$home%");
-        Files.createSymbolicLink(installation.resolve("maven"), directory.resolve("repository"));
-        Path project = Files.createTempDirectory(directory, template);
-        List<String> printed = run(
-                        project, "env", "JANGADA_JAVA_OPTS=-Djangada.home=" + installation, LAUNCHER, "init", template)
+        Path group = Files.createDirectories(installation.resolve("maven/dev/jangada"));
+        String assembly = Files.readString(Artifact.PROJECT.resolve("release/assembly/installation.xml"));
+        try (Stream<Path> artifacts = Files.list(directory.resolve("repository/dev/jangada"))) {
+            for (Path artifact : artifacts.toList()) {
+                if (assembly.contains("<include>dev/jangada/" + artifact.getFileName() + "/**</include>")) {
+                    Files.createSymbolicLink(group.resolve(artifact.getFileName()), artifact);
+                }
+            }
+        }
+        return run(project, "env", "JANGADA_JAVA_OPTS=-Djangada.home=" + installation, LAUNCHER, "init", template)
                 .lines()
                 .toList();
+    }
 
-        String report = "build/test-results/test/TEST-com.example.RevenueTest.xml";
-        if (template.equals("maven")) {
-            maven(project);
-            report = "target/surefire-reports/TEST-com.example.RevenueTest.xml";
-        } else {
-            gradle(project, "build");
-        }
-
-        assertThat(project.resolve(report)).content().containsPattern("tests=\"[12]\"");
+    /** Checks that the build ran the project's tests, and runs the last command that {@code init} printed. */
+    private static void assertTestedAndRuns(Path project, String reports, List<String> printed) throws Exception {
+        assertThat(project.resolve(reports).resolve("TEST-com.example.RevenueTest.xml"))
+                .content()
+                .containsPattern("tests=\"[12]\"");
         String[] command = printed.get(printed.size() - 1).strip().split(" ");
         command[0] = LAUNCHER;
         assertThat(run(project, command)).containsPattern("BR +3 +4,?500");
@@ -193,16 +230,23 @@ class ApplicationsIT {
     }
 
     private static void maven(Path project) throws Exception {
+        maven(project, "", "package");
+    }
+
+    /** Runs a goal with {@code JANGADA_MASTERS} set to the cluster, and returns the standard output. */
+    private static String maven(Path project, String cluster, String goal) throws Exception {
         String home = System.getProperty("maven.home", "");
-        run(
+        return run(
                 project,
+                "env",
+                "JANGADA_MASTERS=" + cluster,
                 home.isEmpty() ? "mvn" : home + "/bin/mvn",
                 "-B",
                 "-q",
                 "-Dmaven.repo.local=" + DOWNLOADS.resolve("maven"),
                 "-Drepository=" + directory.resolve("repository").toUri(),
                 "-Djangada.version=" + Artifact.VERSION,
-                "package");
+                goal);
     }
 
     /** Runs a program on both JDKs. It must print the lines once for each cluster, and then exit by itself. */
