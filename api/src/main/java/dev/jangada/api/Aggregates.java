@@ -6,7 +6,7 @@ import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.MapFunction;
 
 /**
- * Lists the aggregates that {@link DataSet#aggregate} and {@link KeyedDataSet#aggregate} compute in one pass. Each call
+ * Lists the aggregates that {@link DataSet#aggregate} and {@link KeyedDataSet#aggregate} compute together. Each call
  * adds one aggregate, which fills the next component of the result record.
  *
  * <pre>{@code
@@ -44,6 +44,19 @@ public interface Aggregates<T> {
     Aggregates<T> count(MapFunction<? super T, ?> value);
 
     /**
+     * Counts the different values, like {@code COUNT(DISTINCT column)} in SQL. It skips null and an empty
+     * {@code Optional}. Values are compared as in {@link DataSet#distinct}. The component is a {@code long}.
+     *
+     * <p>The count is exact, and the values need not fit in memory. It needs another shuffle, and the records are
+     * stored before it, so they must have a {@link dev.jangada.api.type.Type Type}.
+     *
+     * @param <C> the class of the values, or an {@code Optional} of it
+     * @param value computes the value of a record
+     * @return these aggregates, followed by the new one
+     */
+    <C> Aggregates<T> countDistinct(MapFunction<? super T, ? extends C> value);
+
+    /**
      * Adds numbers. The component is a {@code long} for whole numbers, a {@code double} for floating-point numbers, and
      * a {@code BigDecimal} for decimals. A {@code BigDecimal} also takes a sum of whole numbers, which then cannot
      * overflow.
@@ -56,7 +69,8 @@ public interface Aggregates<T> {
 
     /**
      * Computes the arithmetic mean from an exact sum. The component is a {@code double}. For whole numbers and decimals
-     * it may also be a {@code BigDecimal}, which is rounded to 34 significant digits.
+     * it may also be a {@code BigDecimal}, which is rounded half up to the scale of the component's {@code @Decimal}.
+     * Without that annotation, it is rounded to 34 significant digits.
      *
      * @param <N> the class of the numbers, or an {@code Optional} of it
      * @param number computes the number of a record

@@ -365,6 +365,27 @@ public interface DataSet<T> {
     DataSet<T> limit(long count);
 
     /**
+     * Numbers the records from 0, like {@code zipWithIndex} in Spark. After {@link #orderBy}, the numbers follow that
+     * order, and otherwise the order of the input.
+     *
+     * <pre>{@code
+     * DataSet<String> ranking = visits.orderBy(by -> by.desc(Visit::millis))
+     *         .zipWithIndex()
+     *         .map((visit, index) -> (index + 1) + ". " + visit.url());
+     * }</pre>
+     *
+     * <p>The results of {@link #distinct}, {@link #repartition}, a join or an aggregation have no order. They are
+     * sorted by their content first, so that their numbers do not depend on the number of tasks. After a
+     * {@code flatMap} of such results, a {@link #union} or any other grouping, call {@code orderBy} yourself.
+     *
+     * <p>This needs a shuffle, and one task numbers all records. They need not fit in memory.
+     *
+     * @return one pair of record and number for each record, in the order of the numbers and in one part
+     * @throws JobDefinitionException if the records have no {@link Type}
+     */
+    KeyedDataSet<T, Long> zipWithIndex();
+
+    /**
      * Keeps a random sample that is the same in every run. Each record is an independent draw, even if records are
      * equal.
      *
@@ -410,10 +431,11 @@ public interface DataSet<T> {
      *
      * <p>Pass the smaller data set as {@code other}. {@link KeyedDataSet#join} describes how a join runs, and its
      * limits. To join on several columns, use a record as the key. A key may be an {@code Optional} on either side. As
-     * in SQL, a key that is missing, or has a missing component, matches nothing.
+     * in SQL, a key that is missing, or has a missing component, matches nothing. Whole numbers match by their value,
+     * so one key may be a {@code long} and the other an {@code int}.
      *
      * @param <U> the record type of the other data set
-     * @param <K> the key type; both functions must return the same class
+     * @param <K> the key type; both functions must return the same class, or whole numbers
      * @param other the right side
      * @param key computes the key of a record of this data set
      * @param otherKey computes the key of a record of {@code other}
@@ -432,7 +454,7 @@ public interface DataSet<T> {
      * }</pre>
      *
      * @param <U> the record type of the other data set
-     * @param <K> the key type; both functions must return the same class
+     * @param <K> the key type; both functions must return the same class, or whole numbers
      * @param other the right side
      * @param key computes the key of a record of this data set
      * @param otherKey computes the key of a record of {@code other}
@@ -452,7 +474,7 @@ public interface DataSet<T> {
      * }</pre>
      *
      * @param <U> the record type of the other data set
-     * @param <K> the key type; both functions must return the same class
+     * @param <K> the key type; both functions must return the same class, or whole numbers
      * @param other the right side
      * @param key computes the key of a record of this data set
      * @param otherKey computes the key of a record of {@code other}
@@ -470,7 +492,7 @@ public interface DataSet<T> {
      * }</pre>
      *
      * @param <U> the record type of the other data set
-     * @param <K> the key type; both functions must return the same class
+     * @param <K> the key type; both functions must return the same class, or whole numbers
      * @param other the right side
      * @param key computes the key of a record of this data set
      * @param otherKey computes the key of a record of {@code other}
@@ -488,7 +510,7 @@ public interface DataSet<T> {
      * }</pre>
      *
      * @param <U> the record type of the other data set
-     * @param <K> the key type; both functions must return the same class
+     * @param <K> the key type; both functions must return the same class, or whole numbers
      * @param other the right side
      * @param key computes the key of a record of this data set
      * @param otherKey computes the key of a record of {@code other}

@@ -4,7 +4,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.BiMapFunction;
 
 /**
- * The matches of a join of two data sets. Call one of the methods to turn each match into records.
+ * The matches of a join of two data sets. Call {@link #map} or {@link #flatMap} to turn them into records.
  *
  * <pre>{@code
  * DataSet<String> pages = visits.join(people, Visit::user, User::name)
@@ -17,6 +17,21 @@ import dev.jangada.api.function.BiMapFunction;
 public interface Joined<A, B> {
 
     /**
+     * Keeps the matches that satisfy a condition, like {@code WHERE} after a join in SQL. An outer join does not keep a
+     * record as unmatched because its matches were dropped. Call {@link #map} or {@link #flatMap} next.
+     *
+     * <pre>{@code
+     * DataSet<Visit> strangers = visits.leftJoin(people, Visit::user, User::name)
+     *         .filter((visit, user) -> user.isEmpty())
+     *         .map((visit, user) -> visit);
+     * }</pre>
+     *
+     * @param condition receives the two sides, and returns true for each match to keep
+     * @return the matches that satisfy the condition
+     */
+    Joined<A, B> filter(BiMapFunction<? super A, ? super B, Boolean> condition);
+
+    /**
      * Transforms each match into one record.
      *
      * @param <R> the output record type
@@ -27,7 +42,7 @@ public interface Joined<A, B> {
     <R> DataSet<R> map(BiMapFunction<? super A, ? super B, ? extends R> function);
 
     /**
-     * Transforms each match into any number of records. Use it for a join condition that compares the two sides.
+     * Transforms each match into any number of records.
      *
      * @param <R> the output record type
      * @param function returns the records for the two sides

@@ -38,9 +38,9 @@ import java.util.function.UnaryOperator;
  *   <li>{@link #reduce(MergeFunction) reduce}, {@link #sum}, {@link #join} and similar operators group the pairs
  *       by key, which usually needs a shuffle. The values of a key stay in input order, except that the order of
  *       the two sides of a {@link #union} is unspecified.
- *   <li>{@link #partitionBy}, {@link #partitionByRange}, {@link #sortValuesBy} and {@link #combine} are <i>grouping
- *       options</i>: they configure the grouping that follows. If no grouping follows one of the first three, the
- *       pairs are shuffled as by {@link #sortWithinPartitions}.
+ *   <li>{@link #partitionBy}, {@link #partitionByRange}, {@link #sortValuesBy}, {@link #orderValuesBy} and
+ *       {@link #combine} are <i>grouping options</i>: they configure the grouping that follows. If no grouping follows
+ *       one of the first four, the pairs are shuffled as by {@link #sortWithinPartitions}.
  * </ul>
  *
  * <p>The rules of {@link DataSet} apply here too.
@@ -220,19 +220,34 @@ public interface KeyedDataSet<K, V> {
 
     /**
      * Makes the next grouping sort the values of each key in ascending order of a sort key. Hadoop calls this a
-     * secondary sort.
+     * secondary sort. For several sort keys or a descending order, use {@link #orderValuesBy}.
      *
      * <pre>{@code
      * KeyedDataSet<String, Visit> fastest = byUser.sortValuesBy(Visit::millis).first();
      * }</pre>
      *
-     * @param <C> the type of the sort key; use a record to sort by several fields
+     * @param <C> the type of the sort key
      * @param order computes the sort key of a value
      * @return the same pairs with this grouping option
      * @throws JobDefinitionException if {@code sortValuesBy} was already called for this grouping, or the values or
      *     sort keys have no {@link Type}
      */
     <C> KeyedDataSet<K, V> sortValuesBy(MapFunction<? super V, ? extends C> order);
+
+    /**
+     * Makes the next grouping sort the values of each key by several sort keys, or in descending order. Values with
+     * equal sort keys stay in input order. What this interface says about {@link #sortValuesBy} applies here too.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Visit> slowest = byUser.orderValuesBy(by -> by.desc(Visit::millis).asc(Visit::url)).first();
+     * }</pre>
+     *
+     * @param order lists the sort keys, as for {@link DataSet#orderBy}
+     * @return the same pairs with this grouping option
+     * @throws JobDefinitionException if the values already have an order for this grouping, or the values or sort keys
+     *     have no {@link Type}
+     */
+    KeyedDataSet<K, V> orderValuesBy(UnaryOperator<Order<V>> order);
 
     /**
      * Adds a combiner to the next grouping, to reduce the amount of shuffled data. The combiner may run any number of

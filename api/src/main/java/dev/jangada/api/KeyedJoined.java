@@ -4,7 +4,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.BiMapFunction;
 
 /**
- * The matches of a join of two keyed data sets. Call one of the methods to turn each match into pairs with its key.
+ * The matches of a join of two keyed data sets. Call {@link #map} or {@link #flatMap} to turn them into pairs.
  *
  * <pre>{@code
  * KeyedDataSet<String, String> pages = byUser.join(users).map((visit, user) -> user.country() + visit.url());
@@ -17,6 +17,23 @@ import dev.jangada.api.function.BiMapFunction;
 public interface KeyedJoined<K, A, B> {
 
     /**
+     * Keeps the matches that satisfy a condition, like {@code WHERE} after a join in SQL. An outer join does not keep a
+     * record as unmatched because its matches were dropped. Call {@link #map} or {@link #flatMap} next.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, String> local = byUser.join(users)
+     *         .filter((visit, user) -> visit.url().endsWith(user.country()))
+     *         .map((visit, user) -> visit.url());
+     * }</pre>
+     *
+     * <p>After {@code cogroup}, only one of the conditions and the function that follows can iterate the left values.
+     *
+     * @param condition receives the two sides, and returns true for each match to keep
+     * @return the matches that satisfy the condition
+     */
+    KeyedJoined<K, A, B> filter(BiMapFunction<? super A, ? super B, Boolean> condition);
+
+    /**
      * Transforms each match into one value.
      *
      * @param <R> the new value type
@@ -27,7 +44,7 @@ public interface KeyedJoined<K, A, B> {
     <R> KeyedDataSet<K, R> map(BiMapFunction<? super A, ? super B, ? extends R> function);
 
     /**
-     * Transforms each match into any number of values. Use it for a join condition that compares the two sides.
+     * Transforms each match into any number of values.
      *
      * @param <R> the new value type
      * @param function returns the values for the two sides

@@ -4,7 +4,8 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.MapFunction;
 
 /**
- * Lists the sort keys of {@link DataSet#orderBy}. A later key orders the records whose earlier keys are equal.
+ * Lists the sort keys of {@link DataSet#orderBy} and {@link KeyedDataSet#orderValuesBy}. A later key orders the records
+ * whose earlier keys are equal.
  *
  * <pre>{@code
  * visits.orderBy(by -> by.desc(Visit::millis).asc(Visit::user)).writeText();

@@ -168,11 +168,11 @@ class MissingValuesTest {
     void keysOfDifferentClassesAreRefusedEvenIfTheCompilerHasErasedThem() {
         both.assertFails(
                 job -> orders(job)
-                        .semiJoin(orders(job), a -> List.of(a.id()), b -> List.of((int) b.id()))
+                        .semiJoin(orders(job), a -> List.of(a.id()), b -> List.of("" + b.id()))
                         .writeText(),
                 "same class",
-                "Long",
-                "Integer");
+                "a whole number",
+                "String");
         both.assertFails(
                 job -> orders(job)
                         .semiJoin(customers(job), Purchase::amount, Customer::email)

@@ -211,7 +211,7 @@ class TableOperatorsTest {
 
     @Test
     void joinKeysMustHaveOneClass() {
-        assertThatThrownBy(() -> numbers(all -> all.semiJoin(all, n -> n, Long::intValue), 1))
+        assertThatThrownBy(() -> numbers(all -> all.semiJoin(all, n -> n, Long::doubleValue), 1))
                 .hasMessageContaining("same class");
     }
 

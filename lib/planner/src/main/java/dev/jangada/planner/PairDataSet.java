@@ -10,6 +10,7 @@ import dev.jangada.api.Iteration;
 import dev.jangada.api.KeyValue;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.KeyedJoined;
+import dev.jangada.api.Order;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.function.AggregateFunction;
@@ -49,6 +50,7 @@ import dev.jangada.planner.join.ValueJoin;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.shuffle.SortOrder;
 import dev.jangada.planner.transform.DuplicateKeyFilter;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
@@ -106,7 +108,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     /**
      * Marks this data set as used and returns its node. Pending partitioning or ordering options add a grouping first.
      */
-    private Node use() {
+    Node use() {
         job.use(this);
         options.requireNoPendingCombiner();
         return options.equals(GroupingOptions.DEFAULT) ? node : sortedNode();
@@ -283,6 +285,15 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         return marked(hasOneValuePerKey, job.register(new PairDataSet<K, V>(job, tagged, keyType, valueType, ordered)));
     }
 
+    @Override
+    public KeyedDataSet<K, V> orderValuesBy(UnaryOperator<Order<V>> order) {
+        GroupingOptions ordered = options.ordered();
+        SortOrder<V> keys = SortOrder.of(order);
+        job.use(this);
+        Node tagged = job.nodes().withSortKey(node, pair -> keys.tag(((Pair) pair).value()), keys.signature());
+        return marked(hasOneValuePerKey, job.register(new PairDataSet<K, V>(job, tagged, keyType, valueType, ordered)));
+    }
+
     /**
      * Computes the sort key of each value in a separate node, so that the function runs once even with several
      * consumers.
@@ -349,9 +360,10 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     @Override
     public <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
-        Aggregation aggregation =
-                Aggregation.ofRecords(Optional.of(keyType.type()), columns(aggregates), Type.record(result));
-        return this.<R>aggregated("aggregate", aggregation, LazyType.of(Type.record(result)))
+        List<AggregateColumn> columns = columns(aggregates);
+        Aggregation aggregation = Aggregation.ofRecords(Optional.of(keyType.type()), columns, Type.record(result));
+        Node pairs = DistinctCounts.withMarkers(job, node, keyType, valueType, columns);
+        return this.<R>aggregated("aggregate", pairs, aggregation.countingMarkers(), LazyType.of(Type.record(result)))
                 .values();
     }
 
@@ -372,13 +384,16 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     /** Aggregates pairs that all have the same key. A generated pair makes sure that there is a result. */
     <R extends Record> DataSet<R> aggregateAll(K key, Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
-        Aggregation aggregation = Aggregation.ofAll(columns(aggregates), Type.record(result));
+        List<AggregateColumn> columns = columns(aggregates);
+        Aggregation aggregation =
+                Aggregation.ofAll(columns, Type.record(result)).countingMarkers();
+        Node pairs = DistinctCounts.withMarkers(job, node, keyType, valueType, columns);
         PairDataSet<K, Object> empty = (PairDataSet<K, Object>) job.generate(1)
                 .flatMapToPairs(
                         Erasure.<Type<K>>erase(keyType.type()),
                         aggregation,
                         (task, out) -> out.emit(key, aggregation.empty()));
-        Node both = new Node.Union(node, empty.use());
+        Node both = new Node.Union(pairs, empty.use());
         job.nodes().add(both, Optional.of(keyType), LazyType.of(aggregation));
         return this.<R>aggregated("aggregate", both, aggregation, LazyType.of(Type.record(result)))
                 .values();
@@ -555,6 +570,10 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     /** Adds the check for remembered records to the function of a group or a join. */
     BiMapFunction<Object, Object, Object> checked(BiMapFunction<Object, Object, Object> function) {
         return StateCheck.around(function, job::allowsExtraCalls);
+    }
+
+    GraphBuilder job() {
+        return job;
     }
 
     LazyType valueType() {

@@ -28,8 +28,15 @@ import java.util.Optional;
  * @param right the build side
  * @param isSorted whether the API promises results that are sorted by key
  * @param call the call of the join, by which users know it
+ * @param conditions the functions of the calls of {@code filter}, which each return a {@code Boolean}
  */
-record PairJoin<K, A, B>(PairDataSet<K, ?> left, PairDataSet<K, ?> right, Kind kind, boolean isSorted, CallSite call)
+record PairJoin<K, A, B>(
+        PairDataSet<K, ?> left,
+        PairDataSet<K, ?> right,
+        Kind kind,
+        boolean isSorted,
+        CallSite call,
+        List<BiMapFunction<Object, Object, Object>> conditions)
         implements KeyedJoined<K, A, B> {
 
     /** The joins that have a function. */
@@ -42,7 +49,7 @@ record PairJoin<K, A, B>(PairDataSet<K, ?> left, PairDataSet<K, ?> right, Kind k
 
     /** Creates the join of the API call that is in progress. */
     PairJoin(PairDataSet<K, ?> left, PairDataSet<K, ?> right, Kind kind, boolean isSorted) {
-        this(left, right, kind, isSorted, CallSite.current());
+        this(left, right, kind, isSorted, CallSite.current(), List.of());
     }
 
     /** Returns a semi join or an anti join. */
@@ -54,6 +61,15 @@ record PairJoin<K, A, B>(PairDataSet<K, ?> left, PairDataSet<K, ?> right, Kind k
                         left.valueType(),
                         ValueJoin.filtering(kind, isSorted),
                         CallSite.current());
+    }
+
+    /** The result is registered, so that a job which drops it is refused and does not ignore the condition. */
+    @Override
+    public PairJoin<K, A, B> filter(BiMapFunction<? super A, ? super B, Boolean> condition) {
+        List<BiMapFunction<Object, Object, Object>> longer = new ArrayList<>(conditions);
+        longer.add(left.checked(erase(condition)));
+        left.job().use(this);
+        return left.job().register(new PairJoin<>(left, right, kind, isSorted, call, longer));
     }
 
     @Override
@@ -68,6 +84,29 @@ record PairJoin<K, A, B>(PairDataSet<K, ?> left, PairDataSet<K, ?> right, Kind k
     }
 
     private <R> KeyedDataSet<K, R> results(
+            BiMapFunction<Object, Object, Object> function, boolean isFlat, LazyType type) {
+        left.job().use(this);
+        return conditions.isEmpty()
+                ? joined(function, isFlat, type)
+                : joined(restricted(function, isFlat, conditions), true, type);
+    }
+
+    /** Returns a function that has no results for a match that fails a condition. */
+    private static BiMapFunction<Object, Object, Object> restricted(
+            BiMapFunction<Object, Object, Object> function,
+            boolean isFlat,
+            List<BiMapFunction<Object, Object, Object>> conditions) {
+        return (one, other) -> {
+            for (BiMapFunction<Object, Object, Object> condition : conditions) {
+                if (!(Boolean) FunctionResults.requireNonNull("filter", condition.map(one, other))) {
+                    return List.of();
+                }
+            }
+            return each(function.map(one, other), isFlat);
+        };
+    }
+
+    private <R> KeyedDataSet<K, R> joined(
             BiMapFunction<Object, Object, Object> function, boolean isFlat, LazyType type) {
         CallSite site = new CallSite(
                 call.method(), call.line(), CallSite.current().instruction(), call.code(), call.suppressed());

@@ -21,6 +21,7 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.function.MergeFunction;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
+import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.internal.DynamicType;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
@@ -32,6 +33,7 @@ import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.check.StateCheck;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.graph.GroupingOptions;
 import dev.jangada.planner.graph.Lineage;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.OutputSpec;
@@ -292,6 +294,25 @@ final class RecordDataSet<T> implements DataSet<T> {
                 .asOneGroup()
                 .<T>firstOfTagged((int) count, type)
                 .values());
+    }
+
+    @Override
+    public KeyedDataSet<T, Long> zipWithIndex() {
+        // A sort orders the records with equal sort keys by their content.
+        DataSet<T> ordered = Lineage.hasNoOrder(job.nodes(), use()) ? orderBy(by -> by.asc(record -> true)) : this;
+        LazyType numbers = LazyType.of(Type.LONG);
+        Node pairs =
+                ((RecordDataSet<T>) ordered).keyed(record -> ONLY_KEY, numbers).use();
+        ReduceFunction<Object, Object, Object, Object> number = (key, records, out) -> {
+            long index = 0;
+            for (Object record : records) {
+                out.emit(record, (Object) index++);
+            }
+        };
+        Node numbered = GroupingOptions.DEFAULT
+                .partitionedBy(new Partitioning.SinglePartition())
+                .group(pairs, numbers.type(), type.type(), new Reduction.ByFunction(type, numbers, number, false));
+        return job.register(new PairDataSet<>(job, numbered, type, numbers));
     }
 
     @Override

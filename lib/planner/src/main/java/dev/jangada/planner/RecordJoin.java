@@ -45,25 +45,29 @@ final class RecordJoin {
             keyType = LazyType.resultOf(key).asKey();
             return;
         }
-        keyType = LazyType.declared(Object.class, key).asKey();
-        leftKey = unwrapped(leftKey);
-        rightKey = unwrapped(rightKey);
         Class<?> one = Signatures.raw(Signatures.content(first));
         Class<?> other = Signatures.raw(Signatures.content(second));
-        if (one == Number.class || (one != other && !Signatures.isErased(one) && !Signatures.isErased(other))) {
-            throw differentClasses(CallSite.current(), "");
-        } else if (Signatures.isErased(one) || Signatures.isErased(other)) {
+        boolean areWhole = JoinKeys.isWhole(one) && JoinKeys.isWhole(other);
+        boolean arePlain = Signatures.raw(first) == one && Signatures.raw(second) == other;
+        keyType = areWhole && arePlain
+                ? LazyType.of(Type.LONG)
+                : LazyType.declared(Object.class, key).asKey();
+        leftKey = comparable(leftKey);
+        rightKey = comparable(rightKey);
+        if (Signatures.isErased(one) || Signatures.isErased(other)) {
             compareClassesAtRunTime();
+        } else if (one != other && !areWhole) {
+            throw differentClasses(CallSite.current(), "");
         }
     }
 
-    private static MapFunction<Object, Object> unwrapped(MapFunction<Object, Object> key) {
-        return record -> MissingValues.unwrap(FunctionResults.requireNonNull("key", key.map(record)));
+    private static MapFunction<Object, Object> comparable(MapFunction<Object, Object> key) {
+        return record -> JoinKeys.widened(MissingValues.unwrap(FunctionResults.requireNonNull("key", key.map(record))));
     }
 
     private static JobDefinitionException differentClasses(CallSite call, String found) {
         return new JobDefinitionException(call + " needs two key functions that return the same class" + found
-                + ": convert one key, as in row -> (long) row.id()");
+                + ": convert one key, as in row -> String.valueOf(row.id())");
     }
 
     /** Keys of different classes would silently match nothing, and the compiler accepts them. This costs a step. */
@@ -99,47 +103,52 @@ final class RecordJoin {
     }
 
     /** Lists the class of a key and those of its first parts, each as {@code place=class}. A missing value has none. */
-    private static List<String> classes(Object key) {
+    private static List<String> classes(Object key) throws ReflectiveOperationException {
         List<String> classes = new ArrayList<>();
         addClasses(key, "", classes);
         return classes;
     }
 
-    private static void addClasses(Object key, String place, List<String> classes) {
+    private static void addClasses(Object key, String place, List<String> classes) throws ReflectiveOperationException {
         Object value = MissingValues.unwrap(key);
-        if (value instanceof Optional || classes.size() >= MAX_PARTS) {
+        if (value == null || value instanceof Optional || classes.size() >= MAX_PARTS) {
             return;
         }
         List<?> parts = value instanceof Map.Entry<?, ?> entry
                 ? List.of(entry.getKey(), entry.getValue())
-                : value instanceof List<?> list ? list : List.of();
+                : value instanceof List<?> list ? list : JoinKeys.genericComponents(value);
         Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
         if (value instanceof Collection || value instanceof Map || value instanceof Map.Entry) {
             type = Collection.class;
         } else if (type.isRecord() && type.getInterfaces().length > 0) {
             type = type.getInterfaces()[0]; // It may be one of several alternatives.
         }
-        classes.add(place + "=" + type.getName());
+        classes.add(place + "=" + (type == Long.class ? "a whole number" : type.getName()));
         for (int i = 0; i < parts.size(); i++) {
             addClasses(parts.get(i), place + "/" + i, classes);
         }
     }
 
     <A, B> Joined<A, B> joined(PairJoin.Kind kind) {
-        PairJoin<Object, A, B> join =
-                new PairJoin<>(left.keyed(leftKey, keyType), right.keyed(rightKey, keyType), kind, false);
-        return new Joined<>() {
-            @Override
-            public <R> DataSet<R> map(BiMapFunction<? super A, ? super B, ? extends R> function) {
-                return join.<R>map(function).values();
-            }
+        return new Matches<>(new PairJoin<>(left.keyed(leftKey, keyType), right.keyed(rightKey, keyType), kind, false));
+    }
 
-            @Override
-            public <R> DataSet<R> flatMap(
-                    BiMapFunction<? super A, ? super B, ? extends Iterable<? extends R>> function) {
-                return join.<R>flatMap(function).values();
-            }
-        };
+    /** Drops the keys from the results of a join of pairs. */
+    private record Matches<A, B>(PairJoin<Object, A, B> join) implements Joined<A, B> {
+        @Override
+        public Joined<A, B> filter(BiMapFunction<? super A, ? super B, Boolean> condition) {
+            return new Matches<>(join.filter(condition));
+        }
+
+        @Override
+        public <R> DataSet<R> map(BiMapFunction<? super A, ? super B, ? extends R> function) {
+            return join.<R>map(function).values();
+        }
+
+        @Override
+        public <R> DataSet<R> flatMap(BiMapFunction<? super A, ? super B, ? extends Iterable<? extends R>> function) {
+            return join.<R>flatMap(function).values();
+        }
     }
 
     /** Returns a semi join or an anti join. Only the keys of the right side are shuffled, with few duplicates. */

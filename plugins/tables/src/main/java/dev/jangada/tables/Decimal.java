@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 /**
  * Declares the size with which the decimals in a record component are written. A value that does not fit fails the job;
  * it is never rounded. Parquet and Avro need a size. Without one, text formats write each value with its own scale.
- * Reading ignores the annotation.
+ * Reading ignores the annotation. An {@code average} that {@code aggregate} computes for the component is rounded half
+ * up to the scale, so it fits.
  *
  * <pre>{@code
  * record Sale(@Decimal(precision = 12, scale = 2) BigDecimal price) {}

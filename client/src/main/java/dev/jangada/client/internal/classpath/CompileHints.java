@@ -11,7 +11,6 @@ final class CompileHints {
     private static final String RECORDS = "\\bDataSet<";
     private static final String PAIRS = "KeyedDataSet<";
     private static final String RECORDS_OR_PAIRS = "DataSet<";
-    private static final String VALUES = "\\bValues<";
     private static final String ANY_API_TYPE = "(DataSet<|Aggregates<|JobBuilder)";
 
     private static final List<Hint> HINTS = List.of(
@@ -59,10 +58,6 @@ final class CompileHints {
                     List.of(missingMethod("avg|mean")),
                     "The mean is average() on pairs, and all.average(value) in aggregate."),
             new Hint(
-                    List.of(missingMethod("countDistinct|countApproxDistinct|approx_count_distinct")),
-                    "Use map(value).distinct().count(). For each key, use map(row -> new KeyValue<>(key, "
-                            + "value)).distinct().keyBy(KeyValue::key).count()."),
-            new Hint(
                     List.of(missingMethod("cache|persist|unpersist|checkpoint|parallel|boxed")),
                     "Remove the call. Data sets are parallel, and one that is used twice is computed once."),
             new Hint(
@@ -70,7 +65,8 @@ final class CompileHints {
                     "For a total, use aggregate(Total.class, all -> all.sum(value)), or broadcastReduce(zero, "
                             + "merge) to use it in a function. For each key, call keyBy(key) first."),
             new Hint(
-                    List.of(missingMethod("limit|orderBy|distinct|sample|keyBy|countByValue|broadcastList", PAIRS)),
+                    List.of(missingMethod(
+                            "limit|orderBy|distinct|sample|keyBy|countByValue|broadcastList|zipWithIndex", PAIRS)),
                     "Turn the pairs into records first, with map((key, value) -> new KeyValue<>(key, value)), "
                             + "keys() or values()."),
             new Hint(
@@ -104,16 +100,9 @@ final class CompileHints {
                     List.of(missingMethod("mapPartitions\\w*")),
                     "Use transform(type, factory), whose operator lives as long as a task."),
             new Hint(
-                    List.of(missingMethod("zip\\w*|rank|rowNumber")),
-                    "Records have no position. Number those of a key with sortValuesBy(order).flatMapGroups(...)."),
-            new Hint(
                     List.of(missingMethod("textFile|readLines|parallelize|broadcast|\\w*[aA]ccumulator")),
                     "Use job.readText(), job.of(list), broadcastList() or broadcastMap() of a data set, and "
-                            + "job.counter(name)."),
-            new Hint(
-                    List.of(missingMethod("\\w+", VALUES)),
-                    "The values of a group can be iterated only once. Use a for loop, or "
-                            + "StreamSupport.stream(values.spliterator(), false)."));
+                            + "job.counter(name)."));
 
     private static final Pattern UNKNOWN_CLASS = Pattern.compile("(?:symbol: +(?:class|variable)|package) ([A-Z]\\w*)");
     /** The packages in which an unknown class is looked up. */

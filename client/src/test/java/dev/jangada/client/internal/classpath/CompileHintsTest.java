@@ -23,7 +23,6 @@ class CompileHintsTest {
             long n = lines.count()                                | only describes the job
             lines.aggregate(R.class, all -> all.avg(line -> 1))   | average
             pairs.mean()                                          | average
-            lines.aggregate(R.class, all -> all.countDistinct())  | distinct()
             Dataset<String> same = lines                          | DataSet<T> for records
             lines.cache()                                         | computed once
             lines.reduce(String::concat)                          | broadcastReduce
@@ -36,9 +35,7 @@ class CompileHintsTest {
             lines.coalesce(2)                                     | use repartition
             lines.subtract(lines)                                 | antiJoin
             lines.mapToLong(String::length)                       | Use map
-            lines.zipWithIndex()                                  | sortValuesBy
             job.textFile("a")                                     | readText()
-            pairs.mapGroups((key, values) -> values.size())       | only once
             """)
     void habitGetsAdvice(String statement, String advice, @TempDir Path directory) throws Exception {
         Path source = Files.writeString(

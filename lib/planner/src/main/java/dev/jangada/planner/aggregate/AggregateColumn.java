@@ -50,6 +50,7 @@ public record AggregateColumn(
     /** The aggregate functions. */
     public enum Kind {
         COUNT,
+        COUNT_DISTINCT,
         SUM,
         AVERAGE,
         MIN,
@@ -159,6 +160,15 @@ public record AggregateColumn(
                 kind, value, type, record -> condition.test(record) && further.test(record), true, custom);
     }
 
+    /** Returns this aggregate for records that are mixed with {@link DistinctMarker markers}, given its position. */
+    AggregateColumn amongMarkers(int position) {
+        if (kind == Kind.COUNT_DISTINCT) {
+            return new AggregateColumn(kind, marker -> true, type, new DistinctMarker(position)::equals, true, null);
+        }
+        FilterFunction<Object> ofRecords = each -> !(each instanceof DistinctMarker) && condition.test(each);
+        return new AggregateColumn(kind, value, type, ofRecords, mayBeEmpty, custom);
+    }
+
     /** Returns this aggregate of the values of {@link Pair pairs}. */
     AggregateColumn ofPairs() {
         return new AggregateColumn(
@@ -190,7 +200,7 @@ public record AggregateColumn(
 
     Accumulator accumulator(boolean defers) {
         return switch (kind) {
-            case COUNT -> new NumberAccumulator.Count();
+            case COUNT, COUNT_DISTINCT -> new NumberAccumulator.Count();
             case TOP, REDUCE, USER_DEFINED ->
                 Objects.requireNonNull(custom).accumulators().apply(defers);
             case SUM, AVERAGE -> sum();
@@ -213,12 +223,15 @@ public record AggregateColumn(
 
     /** Returns whether the result can be stored in a component of a class, which is not a primitive class. */
     boolean fits(Class<?> component) {
-        if (kind != Kind.USER_DEFINED && kind != Kind.COUNT && type instanceof ErasedType) {
+        if (kind != Kind.USER_DEFINED
+                && kind != Kind.COUNT
+                && kind != Kind.COUNT_DISTINCT
+                && type instanceof ErasedType) {
             return kind == Kind.MIN || kind == Kind.MAX || Number.class.isAssignableFrom(component);
         }
         boolean isDecimal = component == BigDecimal.class && !isFloating();
         return switch (kind) {
-            case COUNT -> WHOLE.contains(component);
+            case COUNT, COUNT_DISTINCT -> WHOLE.contains(component);
             case TOP, REDUCE, USER_DEFINED ->
                 userResult().isAssignableFrom(component)
                         || component.isAssignableFrom(userResult())
@@ -235,7 +248,7 @@ public record AggregateColumn(
     /** Names the usual class of the result, for messages. */
     String resultName() {
         return switch (kind) {
-            case COUNT -> "long";
+            case COUNT, COUNT_DISTINCT -> "long";
             case TOP, REDUCE, USER_DEFINED -> userResult().getSimpleName();
             case SUM -> isFloating() ? "double" : WHOLE.contains(classOf(type)) ? "long" : "BigDecimal";
             case AVERAGE -> "double";

@@ -53,6 +53,11 @@ public record AggregateList<T>(List<AggregateColumn> columns, BooleanSupplier is
     }
 
     @Override
+    public <C> Aggregates<T> countDistinct(MapFunction<? super T, ? extends C> value) {
+        return with(AggregateColumn.Kind.COUNT_DISTINCT, value, LazyType.resultOf(value));
+    }
+
+    @Override
     public <C> Aggregates<T> apply(MapFunction<? super T, ? extends C> value, AggregateFunction<C, ?, ?> function) {
         return with(
                 AggregateColumn.of(Erasure.erase(function), Erasure.erase(value), LazyType.resultOf(value), isChecked));

@@ -3,6 +3,7 @@ package dev.jangada.planner.aggregate;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.AggregateFunction;
 import dev.jangada.api.function.CombineFunction;
+import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.Values;
 import dev.jangada.api.internal.ErasedType;
@@ -25,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -158,9 +160,22 @@ public final class Aggregation implements Type<Object> {
     public Aggregation keepingKeyForms(Type<Object> keys) {
         List<AggregateColumn> longer = new ArrayList<>();
         columns.forEach(column -> longer.add(column.ofPairs()));
+        // The key of a marker has lost its form.
+        FilterFunction<Object> hasForm = pair -> !(((Pair) pair).value() instanceof DistinctMarker);
         longer.add(new AggregateColumn(
-                AggregateColumn.Kind.FIRST, pair -> ((Pair) pair).key(), keys, pair -> true, false, null));
+                AggregateColumn.Kind.FIRST, pair -> ((Pair) pair).key(), keys, hasForm, false, null));
         return new Aggregation(longer, finisher, false, true);
+    }
+
+    /** Returns this aggregation for an input that has the {@link DistinctMarker markers} of its distinct counts. */
+    public Aggregation countingMarkers() {
+        if (columns.stream().noneMatch(column -> column.kind() == AggregateColumn.Kind.COUNT_DISTINCT)) {
+            return this;
+        }
+        List<AggregateColumn> changed = IntStream.range(0, columns.size())
+                .mapToObj(i -> columns.get(i).amongMarkers(i))
+                .toList();
+        return new Aggregation(changed, finisher, takesLongs, keepsKeyForms);
     }
 
     /** Returns an aggregation of all records, of which there may be none. */
@@ -213,19 +228,22 @@ public final class Aggregation implements Type<Object> {
             }
         }
         ComponentNames.rejectSwapped(columns, List.of(components).subList(keys, components.length));
+        List<OptionalInt> scales = DeclaredScales.ofAverages(columns, components);
         Finisher finisher = (group, all) -> {
             Object[] values = Arrays.copyOf(keyValues.apply(group), components.length);
             for (int i = 0; i < classes.length; i++) {
-                values[keys + i] = stored(all, i, classes[i], components[keys + i]);
+                values[keys + i] = stored(all, i, classes[i], components[keys + i], scales.get(i));
             }
             return result.construct(values);
         };
         return new Aggregation(columns, finisher, false, false);
     }
 
-    private static Object stored(OneGroup all, int column, Class<?> content, RecordComponent component)
-            throws Exception {
-        Object value = all.result(column, content);
+    private static Object stored(
+            OneGroup all, int column, Class<?> content, RecordComponent component, OptionalInt scale) throws Exception {
+        Object value = scale.isPresent()
+                ? all.states.average(all.state, column, scale.getAsInt())
+                : all.result(column, content);
         if (component.getType() == Optional.class) {
             return value instanceof Optional<?>
                     ? value
@@ -238,7 +256,7 @@ public final class Aggregation implements Type<Object> {
     }
 
     /** Returns the boxed class of a component, or of its content if it is an {@code Optional}. */
-    private static Class<?> valueClass(RecordComponent component) {
+    static Class<?> valueClass(RecordComponent component) {
         return component.getType() == Optional.class
                         && ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0]
                                 instanceof Class<?> content

@@ -54,6 +54,7 @@ final class ComponentNames {
         List<String> words = words(component);
         String kind = switch (column.kind()) {
             case COUNT -> "count|cnt|n|num" + (words.equals(List.of("total")) ? "|total" : "");
+            case COUNT_DISTINCT -> "count|cnt|n|num|distinct|unique" + (words.equals(List.of("total")) ? "|total" : "");
             case SUM -> "sum|total";
             case AVERAGE -> "avg|average|mean";
             case MIN -> "min|minimum|lowest|smallest|earliest";

@@ -2,6 +2,8 @@ package dev.jangada.planner.aggregate;
 
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.planner.transform.StageClasses;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -125,6 +127,18 @@ public final class GroupStates {
         }
         long divisor = kind == AggregateColumn.Kind.AVERAGE ? state[offsets[firsts[column] + 1]] : 0;
         return accumulators[firsts[column]].result(state, offsets[firsts[column]], divisor, component);
+    }
+
+    /** Returns an average that is rounded once, half up, from the exact sum. It is null if there were no values. */
+    @Nullable
+    BigDecimal average(long[] state, int column, int scale) throws Exception {
+        int first = firsts[column];
+        long count = state[offsets[first + 1]];
+        if (count == 0) {
+            return null;
+        }
+        BigDecimal sum = (BigDecimal) accumulators[first].result(state, offsets[first], 0, BigDecimal.class);
+        return sum.divide(BigDecimal.valueOf(count), scale, RoundingMode.HALF_UP);
     }
 
     /** Returns the estimated memory of the states that are objects, in bytes. */

@@ -38,8 +38,8 @@ public record GroupingOptions(
 
     public GroupingOptions ordered() {
         if (isOrdered) {
-            throw new JobDefinitionException("values can have only one order: call sortValuesBy once, with a"
-                    + " record as the sort key to sort by several fields");
+            throw new JobDefinitionException("values can have only one order: list all sort keys in one call, as in"
+                    + " orderValuesBy(by -> by.asc(first).desc(second))");
         }
         return new GroupingOptions(partitioning, true, combiner);
     }
@@ -76,15 +76,15 @@ public record GroupingOptions(
 
     public void requireNoOrder(String method) {
         if (isOrdered) {
-            throw new JobDefinitionException(
-                    method + "() does not depend on the order of values: remove sortValuesBy(...)");
+            throw new JobDefinitionException(method
+                    + "() does not depend on the order of values: remove sortValuesBy(...) or orderValuesBy(...)");
         }
     }
 
     public void requireDefault() {
         if (!equals(DEFAULT)) {
             throw new JobDefinitionException("a join does its own grouping: remove partitionBy,"
-                    + " partitionByRange, sortValuesBy and combine before it");
+                    + " partitionByRange, sortValuesBy, orderValuesBy and combine before it");
         }
     }
 

@@ -10,10 +10,33 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
-/** Looks at the nodes from which a node is computed, to decide how {@code sample} can tell its records apart. */
+/** Looks at the nodes from which a node is computed, to find what identifies its records and what orders them. */
 public final class Lineage {
+    /** The operators that promise no order of their results, not even among those of one key. */
+    private static final Pattern UNORDERED = Pattern.compile(
+            "distinct|repartition|count(ByValue)?|aggregate|reduce|sum|min|max|average|first|mapGroups|join|.*Join");
+
     private Lineage() {}
+
+    /** Returns whether the job is certain to have given the records of a node no order at all. */
+    public static boolean hasNoOrder(NodeTable nodes, Node node) {
+        Node origin = node;
+        while (origin instanceof Node.Transformed step
+                && (step.transform().emitsAtMostOne() || step.transform() instanceof Transform.Sample)) {
+            origin = step.input();
+        }
+        // A full join may end with a union, which adds the records whose keys are missing.
+        if (origin instanceof Node.Union union
+                && !nodes.callSite(union).method().equals("union")) {
+            return hasNoOrder(nodes, union.first());
+        }
+        return origin instanceof Node.Grouping grouping
+                && (grouping.spec().partitioning() instanceof Partitioning.ByHash
+                        || grouping.spec().partitioning() instanceof Partitioning.RoundRobin)
+                && UNORDERED.matcher(nodes.callSite(grouping).method()).matches();
+    }
 
     /** Returns the number of samples among a node and its ancestors. */
     public static int samples(Node node) {

@@ -51,7 +51,7 @@ public record ShuffleSpec(
             return "a record after repartition(...)";
         }
         return partitioning instanceof Partitioning.SinglePartition
-                ? "the records of aggregate(...), limit(...) or broadcastReduce(...)"
+                ? "the records of aggregate(...), limit(...), zipWithIndex() or broadcastReduce(...)"
                 : "key " + key;
     }
 

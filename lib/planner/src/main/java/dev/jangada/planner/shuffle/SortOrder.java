@@ -50,8 +50,7 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
     public static <T> SortOrder<T> of(UnaryOperator<Order<T>> definition) {
         SortOrder<T> order = (SortOrder<T>) definition.apply(new SortOrder<>(List.of()));
         if (order.keys.isEmpty()) {
-            throw new JobDefinitionException(
-                    "orderBy(...) has no sort key: return one, as in by -> by.asc(Visit::time)");
+            throw new JobDefinitionException("the order has no sort key: return one, as in by -> by.asc(Visit::time)");
         }
         return order;
     }
