@@ -66,6 +66,7 @@ nav:
   - Guides:
       - Writing jobs:
           - guides/write-a-job.md
+          - guides/recipes.md
           - guides/test-a-job.md
           - guides/submit-a-job.md
           - guides/applications.md
