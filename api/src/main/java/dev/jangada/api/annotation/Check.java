@@ -4,7 +4,10 @@ package dev.jangada.api.annotation;
 public enum Check {
     /** The job reads something that differs between the submitter and the workers, such as the environment. */
     HOST,
-    /** A result depends on what a variable or a field has kept from earlier records, or from another attempt. */
+    /**
+     * A result depends on what a variable or a field has kept from earlier records, or from another attempt. That
+     * includes a seeded {@code Random}, and a static object that is not thread-safe.
+     */
     STATE,
     /** Two functions capture one variable with different contents, but both would see only the last. */
     CAPTURE,

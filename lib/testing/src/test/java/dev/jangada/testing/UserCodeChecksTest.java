@@ -31,7 +31,7 @@ class UserCodeChecksTest {
     private static final String IMPORTS = """
             import dev.jangada.api.*; import dev.jangada.api.annotation.*; import dev.jangada.api.function.*;
             import dev.jangada.api.type.*; import java.time.*; import java.util.*; import java.util.logging.*;
-            import java.util.concurrent.*; import java.util.concurrent.atomic.*;
+            import java.util.concurrent.*; import java.util.concurrent.atomic.*; import java.text.*;
             class Log { static final Logger LOG = Logger.getLogger("job"); }
             """;
     private static final String JOB = """
@@ -153,8 +153,8 @@ class UserCodeChecksTest {
             VAR Map<String, String> m = new LinkedHashMap<>(4, 1, true) { \
                 protected boolean removeEldestEntry(Map.Entry<String, String> e) { return size() > 2; } }; \
                 ~ all = all.map(w -> m.computeIfAbsent(w, k -> k))
-            VAR StringBuilder b = new StringBuilder(); ~ all = all.map(w -> { b.setLength(0); return "" + \
-                b.append(w); })
+            ~ StringBuilder b = new StringBuilder(); all = all.map(w -> { b.setLength(0); return "" + b.append(w); })
+            StringBuilder b = new StringBuilder(); ~ all = all.map(w -> { b.setLength(0); return "" + b.append(w); })
             VAR int[] n = {0}; ~ all = all.keyBy(w -> w).flatMapGroups((w, group) -> { if (n[0]++ == 0) LOG.fine(w); \
                 List<String> l = new ArrayList<>(); group.forEach(l::add); return l; }).values()
             """);
@@ -172,6 +172,8 @@ class UserCodeChecksTest {
                 out.emit(w); })
             VAR long[] n = {0}; ~ all = all.keyBy(w -> w).mapGroups((w, group) -> w + n[0]++).values()
             VAR long[] n = {0}; ~ all = all.join(all, w -> w, w -> w).map((a, b) -> a + n[0]++)
+            VAR Random r = new Random(22); ~ all = all.map(w -> w + new UUID(r.nextLong(), r.nextLong()))
+            static DateFormat f = new SimpleDateFormat("yyyy"); ~ all = all.map(w -> f.format(new Date(w.length())))
             long id; ~ all = all.map(w -> w + id++)
             boolean isHeader = true; ~ all = all.filter(w -> { boolean was = isHeader; isHeader = false; return !was; })
             Set<String> seen; boolean isNew(String w) { if (seen == null) seen = new HashSet<>(); return seen.add(w); \

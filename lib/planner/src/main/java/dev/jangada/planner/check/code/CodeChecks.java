@@ -57,6 +57,7 @@ public final class CodeChecks {
                 Check.STATE,
                 all -> new StaticState(classes, checked(all), new LogFlow(classes, all))
                         .used(Type.getInternalName(job)));
+        run(Check.STATE, all -> SharedObjects.first(classes, checked(all), new LogFlow(classes, all), roots));
         run(Check.OPTIONAL_NULL, all -> new NullTests(classes, checked(all)).first());
         run(Check.TEXT_COMPARISON, all -> new TextComparisons(classes, checked(all)).first());
     }
