@@ -6,10 +6,12 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.storage.InputFile;
-import dev.jangada.tables.inspect.JsonView;
+import dev.jangada.tables.inspect.GuessingView;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +23,8 @@ import picocli.CommandLine.Parameters;
         name = "cat",
         description =
                 "Print CSV, JSON, Parquet, Avro or text files as JSON lines. CSV values are strings, and a line of"
-                        + " plain text is the member \"line\". Does not need a cluster.",
+                        + " plain text is the member \"line\". Guesses the CSV options that you leave out, and says so on"
+                        + " standard error. Does not need a cluster.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada cat report --limit 10",
@@ -34,6 +37,7 @@ public final class CatCommand implements Callable<Integer> {
 
     private final Terminal terminal;
     private final ByteSink lines = new ByteSink(FLUSH_BYTES);
+    private final Set<String> reported = new HashSet<>();
     private long printed;
 
     @Parameters(
@@ -57,7 +61,7 @@ public final class CatCommand implements Callable<Integer> {
         if (limit < 0) {
             throw CommandException.usage("--limit must be at least 0, not " + limit);
         }
-        JsonView view = options.view();
+        GuessingView view = new GuessingView(options.view(), options.given(), this::report);
         List<InputFile> files = new ArrayList<>();
         for (String input : inputs) {
             files.addAll(FileOptions.list(input));
@@ -72,6 +76,13 @@ public final class CatCommand implements Callable<Integer> {
             flush();
         }
         return ExitCode.SUCCEEDED;
+    }
+
+    /** Reports a guess for the first file that needs it, because the files of a table are usually alike. */
+    private void report(String file, String guess) {
+        if (reported.add(guess)) {
+            terminal.printMessage(file + ": " + guess);
+        }
     }
 
     /** Returns false after the last wanted row, or if nobody reads the output any more. */

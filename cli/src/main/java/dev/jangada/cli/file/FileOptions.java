@@ -75,7 +75,7 @@ final class FileOptions {
             names = "--charset",
             converter = CharsetName.class,
             paramLabel = "NAME",
-            description = "the encoding of CSV files (default: UTF-8)")
+            description = "the encoding of CSV files (default: a guess)")
     private @Nullable Charset charset;
 
     @Option(names = "--no-quotes", description = "read quotes in CSV files as ordinary characters")
@@ -108,8 +108,11 @@ final class FileOptions {
             description = "let a CSV row lack its last fields, or have further empty ones")
     private boolean isRagged;
 
+    @Option(names = "--header", description = "the first row of a CSV file is a header, even if it looks like data")
+    private boolean hasHeader;
+
     /** Returns the options that the user has decided. */
-    Set<Choice> given(boolean hasHeader) {
+    Set<Choice> given() {
         if (hasHeader && !columns.isEmpty()) {
             throw CommandException.usage("--columns is for a file without a header: remove it or --header");
         }

@@ -45,9 +45,6 @@ public final class SchemaCommand implements Callable<Integer> {
             description = "examine at most N rows of CSV or JSON (default: 1000000)")
     private long limit = 1_000_000;
 
-    @Option(names = "--header", description = "the first row of a CSV file is a header, even if it looks like data")
-    private boolean hasHeader;
-
     @Mixin
     private FileOptions options = new FileOptions();
 
@@ -69,7 +66,7 @@ public final class SchemaCommand implements Callable<Integer> {
             throw CommandException.usage(input + " contains no files");
         }
         try {
-            TableSurvey survey = new TableSurvey(options.view(), options.given(hasHeader), limit);
+            TableSurvey survey = new TableSurvey(options.view(), options.given(), limit);
             int next = 0;
             while (next < files.size() && add(survey, files.get(next))) {
                 next++;

@@ -147,6 +147,17 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
     }
 
     /**
+     * Reads numbers with a comma in place of the decimal point, such as {@code -63,89}. A number with a point is then
+     * bad, because the point may group its digits.
+     *
+     * @param columns the names of columns or of components; with none, the option applies to all numbers
+     * @return the changed format
+     */
+    public Csv<R> decimalComma(String... columns) {
+        return change(dialect -> dialect.with(dialect.notation().withDecimalCommas(List.of(columns))));
+    }
+
+    /**
      * Reads {@code \"} and {@code \\} in a quoted field as a quote and a backslash. Spark writes this by default.
      *
      * @return the changed format

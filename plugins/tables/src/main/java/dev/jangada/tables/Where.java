@@ -17,7 +17,8 @@ import java.util.List;
  * A condition on one column, for {@link TableFormat#where}. Values are compared in the order of their type, and a
  * missing value satisfies no condition. A constant has the class of the component, or is a number that converts to it
  * exactly. The conditions on text apply to a {@code String} or a {@link Utf8}. They distinguish upper and lower case,
- * and have no wildcards. Instances are immutable.
+ * and have no wildcards. NaN is neither greater nor less than any number, as in Java, and equals only NaN. Instances
+ * are immutable.
  */
 public final class Where {
 

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.formats.ByteArrayRange;
 import dev.jangada.tables.Samples.Nested;
+import dev.jangada.tables.inspect.GuessingView;
 import dev.jangada.tables.inspect.TableSurvey;
 import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +53,7 @@ class SuggestionTest {
     void findsSeparatorsAndQuotes() throws Exception {
         assertThat(csv("city;n\nRio;1\n", "{'city':'Rio','n':1}"))
                 .contains("Csv.of(Item.class).separator(';')", "Guessed");
-        csv("a;b\n1,5;2,5\n", "{'a':'1,5','b':'2,5'}");
+        csv("a;b\n1,5;2,5\n", "{'a':1.5,'b':2.5}");
         csv("a|b\r1|x,y\r", "{'a':1,'b':'x,y'}");
         csv("name\nRio\nPorto\n", "{'name':'Rio'}", "{'name':'Porto'}");
         csv("a,b\n1,\"x\\\"y\"\n", "{'a':1,'b':'x\\'y'}");
@@ -91,6 +93,69 @@ class SuggestionTest {
                         "{'wei':1234567.123456789012345678,'id':12345678901234567890123,'price':10.50,"
                                 + "'zip':'007','x':1.25E-7}"))
                 .contains("BigDecimal wei", "String zip", "double x");
+    }
+
+    @Test
+    void findsDecimalCommas() throws Exception {
+        assertThat(csv(
+                        "a;b;c\n-63,89;1,234;1.234\n7;2;5\n",
+                        "{'a':-63.89,'b':1.234,'c':'1.234'}",
+                        "{'a':7.00,'b':2.000,'c':'5'}"))
+                .contains(".decimalComma()", "BigDecimal a", "points may separate thousands");
+        assertThat(csv("a;b;c\n1,5;2.5;1,2,3\n", "{'a':1.5,'b':2.5,'c':'1,2,3'}"))
+                .contains(".decimalComma(\"a\")");
+        for (String doubtful : List.of("a;b\n1,234;1\n", "a,b\n\"1,2\",1\n")) {
+            assertThat(survey(9, Map.of("f.csv", doubtful))).contains("String a", "add decimalComma(\"a\")");
+        }
+        assertThat(survey(9, Map.of("f.csv", "a;b\n1,5;1\n2.5;1\n"))).contains("String a");
+    }
+
+    @Test
+    void pointBesideDecimalCommasIsBad() {
+        record Count(long n) {}
+
+        assertThatThrownBy(() -> TableFiles.read(Csv.of(Count.class).decimalComma(), "n\n1.000\n"))
+                .hasMessageContaining("has a point");
+        assertThatThrownBy(() -> TableFiles.read(Csv.of(Count.class).decimalComma("m"), "n\n1\n"))
+                .hasMessageContaining("has no column");
+    }
+
+    @Test
+    void codesThatLookLikeExponentsStayText() throws Exception {
+        assertThat(csv("code,x\n12E3,1e-5\n7E21,2e3\n", "{'code':'12E3','x':1.0E-5}", "{'code':'7E21','x':2000.0}"))
+                .contains("String code", "may be codes", "double x");
+        assertThat(survey(9, Map.of("k=12E3/f.json", "{\"x\":12E3}"))).contains("String k", "double x");
+    }
+
+    @Test
+    void mapHasTheTypeOfItsValues() throws Exception {
+        String texts = "{'m':{" + wide(900, "'k#':'v#'").replaceFirst(".*?(?='k770')", "") + "}}";
+        assertThat(json(texts, texts)).contains("Map<String, String> m");
+        String nested = texts.replaceAll("'v(\\d+)'", "{'n':[$1]}").replace("{'n':[770]}", "null");
+        assertThat(json(nested, nested)).contains("Map<String, Optional<M>> m", "List<Long> n");
+        String mixed = texts.replace("'v770'", "1");
+        assertThat(json(mixed, mixed)).contains("Map<String, JsonValue> m");
+    }
+
+    private static List<String> cat(String name, String content, List<String> notes) throws IOException {
+        GuessingView view = new GuessingView(TableFiles.VIEW, Set.of(), (file, note) -> notes.add(note));
+        return TableFiles.read(view, name, content.getBytes(UTF_8)).stream()
+                .map(row -> row.toString().replace('"', '\''))
+                .toList();
+    }
+
+    @Test
+    void catGuessesAndSaysSo() throws IOException {
+        List<String> notes = new ArrayList<>();
+
+        assertThat(cat("f.csv", "a,b\nx,y\n", notes)).containsExactly("{'a':'x','b':'y'}");
+        assertThat(cat("part-m-00000.csv", "a\nx;y\nx;z\n", notes)).containsExactly("{'a':'x;y'}", "{'a':'x;z'}");
+        assertThat(cat("part-m-00000.csv", "1,2\n3,4\n", notes)).containsExactly("{'1':'3','2':'4'}");
+        assertThat(notes).isEmpty();
+        for (String name : List.of("f.csv", "part-m-00000.csv")) {
+            assertThat(cat(name, "a;b\n1;2,5\n", notes)).containsExactly("{'a':'1','b':'2,5'}");
+        }
+        assertThat(notes).hasSize(2).allMatch(note -> note.contains("--separator"));
     }
 
     @Test

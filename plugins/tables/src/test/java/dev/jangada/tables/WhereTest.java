@@ -76,6 +76,33 @@ class WhereTest {
     }
 
     @Test
+    void notANumberIsNeitherGreaterNorLess() throws IOException {
+        record Point(double x, float y) {}
+        List<Point> points = List.of(new Point(1, 1), new Point(Double.NaN, Float.NaN), new Point(4, 4));
+        Map<Where, Predicate<Point>> conditions = Map.of(
+                Where.greaterThan(3), point -> point.x() > 3,
+                Where.atLeast(4.0), point -> point.x() >= 4,
+                Where.lessThan(3), point -> point.x() < 3,
+                Where.atMost(Double.NaN), point -> false,
+                Where.notEqualTo(1), point -> point.x() != 1,
+                Where.equalTo(Double.NaN), point -> Double.isNaN(point.x()));
+        for (String extension : List.of("csv", "jsonl", "avro", "parquet")) {
+            byte[] file = TableFiles.write(Samples.output(extension), Point.class, points);
+            for (var condition : conditions.entrySet()) {
+                List<Point> expected =
+                        points.stream().filter(condition.getValue()).toList();
+                for (String column : List.of("x", "y")) {
+                    assertThat(TableFiles.read(
+                                    AnyTable.of(Point.class).where(column, condition.getKey()), "f." + extension, file))
+                            .isEqualTo(expected);
+                }
+            }
+            assertThat(TableFiles.read(AnyTable.rows().where("x", Where.greaterThan(3.0)), "f." + extension, file))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
     void textConditionOnANumberIsRefused() {
         assertThatThrownBy(() -> Csv.of(Item.class).where("id", Where.startsWith("1")))
                 .isInstanceOf(JobDefinitionException.class)

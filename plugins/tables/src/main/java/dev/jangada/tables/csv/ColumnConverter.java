@@ -3,6 +3,7 @@ package dev.jangada.tables.csv;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.tables.model.Conversions;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
@@ -49,12 +50,15 @@ final class ColumnConverter {
         List<String> names = List.of(name, field.column(), field.component());
         List<String> markers = dialect.notation().nullsOf(names);
         this.nulls = markers.stream().map(Utf8::of).toArray(Utf8[]::new);
-        this.parser = parser(
+        Function<Utf8, Object> standard = parser(
                 dialect.notation().patternOf(names).orElse(null),
                 scalar,
                 name,
                 scan.options().zone());
-        this.trustsDigits = markers.stream().noneMatch(text -> text.matches(".*[0-9].*"));
+        boolean hasComma =
+                Conversions.isNumber(scalar.kind()) && dialect.notation().hasDecimalComma(names);
+        this.parser = hasComma ? text -> standard.apply(withDecimalPoint(text)) : standard;
+        this.trustsDigits = !hasComma && markers.stream().noneMatch(text -> text.matches(".*[0-9].*"));
         this.values = new Object[capacity];
         this.cache = new ValueCache(
                 scalar.kind(),
@@ -72,6 +76,20 @@ final class ColumnConverter {
                     + scalar.typeName() + ": make it a LocalDate, a LocalTime, a LocalDateTime or an Instant");
         }
         return text -> pattern.parse(text.toString(), scalar.kind(), zone);
+    }
+
+    /** Beside a decimal comma, a point groups digits, so 1.000 must not be read as 1. */
+    private static Utf8 withDecimalPoint(Utf8 text) {
+        byte[] bytes = text.toByteArray();
+        for (int i = 0; i < bytes.length; i++) {
+            if (bytes[i] == '.') {
+                throw new IllegalArgumentException(
+                        "has a point, although the column has a decimal comma (read grouped digits as a String)");
+            } else if (bytes[i] == ',') {
+                bytes[i] = '.';
+            }
+        }
+        return Utf8.wrap(bytes);
     }
 
     int component() {

@@ -113,6 +113,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
     private static void checkOptions(Notation notation, Scan scan, List<String> columns) throws FormatException {
         Set<String> unknown = new TreeSet<>(notation.columnNulls().keySet());
         unknown.addAll(notation.patterns().keySet());
+        notation.decimalCommas().ifPresent(unknown::addAll);
         columns.forEach(unknown::remove);
         for (Shape.Field field : scan.shape().fields()) {
             unknown.remove(field.component());
@@ -121,7 +122,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         if (!unknown.isEmpty() && !columns.isEmpty()) {
             throw scan.failure(
                     "has no column " + TextValues.quote(unknown.iterator().next())
-                            + ": correct the name in nullsIn(...) or pattern(...)");
+                            + ": correct the name in nullsIn(...), pattern(...) or decimalComma(...)");
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Guesses the dialect of a file for {@code jangada schema}. Jobs never guess. Owned by one thread. */
+/** Guesses the dialect of a file for {@code jangada schema} and {@code cat}. Jobs never guess. Owned by one thread. */
 public final class CsvSniffer {
 
     private static final int HEAD_BYTES = 16 << 20;
@@ -78,6 +79,21 @@ public final class CsvSniffer {
         Trial best =
                 sniffer.syntax(given.contains(Choice.CHARSET) ? options : options.withCharset(sniffer.charset(bytes)));
         return best.width == 0 ? best.dialect : sniffer.layout(best);
+    }
+
+    /**
+     * Like {@link #sniff}, but guesses only the separator of a file that a job has written. It must divide the header,
+     * because the rows of a single column may contain any character.
+     */
+    public static CsvDialect sniffUnlessPart(InputRange file, CsvDialect options, Set<Choice> given, List<String> notes)
+            throws IOException {
+        if (!Header.isPart(file.fileName())) {
+            return sniff(file, options, given, notes);
+        } else if (given.contains(Choice.SEPARATOR)) {
+            return options;
+        }
+        CsvDialect guess = sniff(file, options, EnumSet.complementOf(EnumSet.of(Choice.SEPARATOR)), notes);
+        return guess.describe(file).fields().size() > 1 ? options.withSeparator(guess.separator()) : options;
     }
 
     private Charset charset(byte[] bytes) throws FormatException {

@@ -53,7 +53,7 @@ final class Header {
         List<String> fields = splitter.texts(scanner.record());
         // A job's part file has exactly one header, and any of its rows may look like it.
         boolean isChecked = dialect.layout().repeats() != CsvDialect.Repeats.KEEP
-                && !PART.matcher(scanner.fileName()).find()
+                && !isPart(scanner.fileName())
                 && !fields.stream().allMatch(String::isEmpty);
         return new Header(isChecked ? fields : List.of(), unique(fields));
     }
@@ -117,5 +117,10 @@ final class Header {
     boolean hasSameOrder(Utf8 record, FieldSplitter splitter) {
         List<String> row = splitter.texts(record);
         return row.subList(1, row.size()).equals(fields.subList(1, fields.size()));
+    }
+
+    /** Returns whether a file has the name of a part of a job's output. */
+    static boolean isPart(String fileName) {
+        return PART.matcher(fileName).find();
     }
 }

@@ -15,29 +15,35 @@ import java.util.Optional;
  * @param nulls the texts that stand for a missing value
  * @param columnNulls the texts that do so in single columns instead
  * @param patterns the patterns of dates and times that are not in ISO 8601
+ * @param decimalCommas the columns whose numbers have a decimal comma, if there are any; an empty list stands for all
  */
 public record Notation(
         boolean hasBase64,
         List<String> nulls,
         Map<String, List<String>> columnNulls,
-        Map<String, TimePattern> patterns) {
+        Map<String, TimePattern> patterns,
+        Optional<List<String>> decimalCommas) {
 
-    static final Notation DEFAULT = new Notation(false, List.of(), Map.of(), Map.of());
+    static final Notation DEFAULT = new Notation(false, List.of(), Map.of(), Map.of(), Optional.empty());
 
     public Notation withBase64() {
-        return new Notation(true, nulls, columnNulls, patterns);
+        return new Notation(true, nulls, columnNulls, patterns, decimalCommas);
     }
 
     public Notation withNulls(List<String> texts) {
-        return new Notation(hasBase64, List.copyOf(texts), columnNulls, patterns);
+        return new Notation(hasBase64, List.copyOf(texts), columnNulls, patterns, decimalCommas);
     }
 
     public Notation withNullsIn(String column, List<String> texts) {
-        return new Notation(hasBase64, nulls, plus(columnNulls, column, List.copyOf(texts)), patterns);
+        return new Notation(hasBase64, nulls, plus(columnNulls, column, List.copyOf(texts)), patterns, decimalCommas);
     }
 
     public Notation withPattern(String column, TimePattern pattern) {
-        return new Notation(hasBase64, nulls, columnNulls, plus(patterns, column, pattern));
+        return new Notation(hasBase64, nulls, columnNulls, plus(patterns, column, pattern), decimalCommas);
+    }
+
+    public Notation withDecimalCommas(List<String> columns) {
+        return new Notation(hasBase64, nulls, columnNulls, patterns, Optional.of(List.copyOf(columns)));
     }
 
     private static <V> Map<String, V> plus(Map<String, V> map, String key, V value) {
@@ -53,6 +59,12 @@ public record Notation(
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(nulls);
+    }
+
+    boolean hasDecimalComma(List<String> names) {
+        return decimalCommas
+                .filter(columns -> columns.isEmpty() || !Collections.disjoint(columns, names))
+                .isPresent();
     }
 
     Optional<TimePattern> patternOf(List<String> names) {

@@ -137,7 +137,7 @@ public final class TableSurvey {
                 .toList();
         lacksColumns |= !texts.isEmpty() && !names.isEmpty() && !texts.keySet().equals(new HashSet<>(names));
         List<TextSurvey> columns = names.stream()
-                .map(name -> texts.computeIfAbsent(name, absent -> new TextSurvey(true)))
+                .map(name -> texts.computeIfAbsent(name, absent -> new TextSurvey(TextSurvey.Source.CSV)))
                 .toList();
         Shape.Struct shape = Shape.Struct.ofArrays(
                 names.stream().map(name -> Shape.Field.of(name, TEXT)).toList());
@@ -237,7 +237,8 @@ public final class TableSurvey {
         Map<String, TextSurvey> directories = new LinkedHashMap<>();
         allFiles.forEach(name -> PartitionPath.parse(name)
                 .forEach((key, value) -> value.map(Utf8::toString)
-                        .ifPresent(directories.computeIfAbsent(key, absent -> new TextSurvey(false))::add)));
+                        .ifPresent(directories.computeIfAbsent(
+                                key, absent -> new TextSurvey(TextSurvey.Source.DIRECTORY))::add)));
         directories.forEach((key, values) ->
                 fields.put(key, field(key, values.shape(false, key, notes), values.count(true) < allFiles.size())));
         if (badRows > 0) {
@@ -298,6 +299,7 @@ public final class TableSurvey {
     /** Returns the columns, and appends their options. A marker is a missing value only among numbers or times. */
     private List<Shape.Field> csvFields(CsvDialect dialect, StringBuilder options) {
         List<Shape.Field> fields = new ArrayList<>();
+        options.append(decimalCommas(dialect));
         texts.forEach((name, values) -> {
             Shape.Scalar shape = values.shape(false, name, notes);
             boolean isText = shape.kind() == Primitive.STRING;
@@ -316,6 +318,35 @@ public final class TableSurvey {
             fields.add(field(name, shape, values.count(isText) < Math.max(1, rows)));
         });
         return fields;
+    }
+
+    /**
+     * Decides which columns have a decimal comma, and returns the option for them. One number such as 2,5 shows that
+     * the file has decimal commas. There 1.234 may be a whole number, and in other files 1,234 may be one.
+     */
+    private String decimalCommas(CsvDialect dialect) {
+        boolean hasCommas = dialect.separator() != ','
+                && texts.values().stream().anyMatch(values -> values.hasSeparator(',') && !values.mayBeGrouped());
+        texts.forEach((name, values) -> {
+            if (!hasCommas && values.hasSeparator(',')) {
+                values.excludeNumbers();
+                notes.add(TextValues.quote(name) + " is a String, because its commas may separate thousands or items."
+                        + " If they are decimal commas, add decimalComma(" + literal(name) + ") and change the type.");
+            } else if (hasCommas && values.hasSeparator('.') && values.mayBeGrouped()) {
+                values.excludeNumbers();
+                notes.add(TextValues.quote(name) + " is a String, because its points may separate thousands.");
+            }
+        });
+        if (!hasCommas) {
+            return "";
+        }
+        notes.add("Guessed that a comma in a number is a decimal comma.");
+        boolean hasPoints = texts.values().stream().anyMatch(values -> values.hasSeparator('.'));
+        List<String> columns = texts.entrySet().stream()
+                .filter(column -> hasPoints && column.getValue().hasSeparator(','))
+                .map(Map.Entry::getKey)
+                .toList();
+        return ".decimalComma(" + literals(columns) + ")";
     }
 
     /** Returns the calls that set the options of a dialect, except its encoding. */

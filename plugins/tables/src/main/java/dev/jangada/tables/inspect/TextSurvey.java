@@ -31,6 +31,13 @@ final class TextSurvey {
     private static final Pattern NUMBER =
             Pattern.compile("-?(0|[1-9][0-9]*+|(?=\\.[0-9]))(\\.[0-9]*+)?([eE][-+]?[0-9]{1,3})?");
 
+    /** A number such as 12E3 may be a code. Programs write an exponent with a sign, or after a fraction. */
+    private static final Pattern CODE = Pattern.compile("[0-9]++([eE][0-9]++)?");
+
+    /** A number whose comma or point may also separate thousands. */
+    private static final Pattern GROUPED = Pattern.compile("-?[1-9][0-9]{0,2}[.,][0-9]{3}");
+
+    private static final Pattern DECIMAL_COMMA = Pattern.compile("[^,]*+,[0-9][^,]*+");
     private static final Pattern NOT_FINITE = Pattern.compile("(?i)nan|-?inf(inity)?");
     private static final Pattern NANOSECONDS = Pattern.compile("\\.[0-9]{6}0{0,2}[1-9]");
 
@@ -64,7 +71,7 @@ final class TextSurvey {
                             time.isEmpty() ? Primitive.DATE : Primitive.DATE_TIME, new TimePattern(date + time))))
             .toList();
 
-    private final boolean isCsv;
+    private final Source source;
     private final List<Candidate> possible = new ArrayList<>(STANDARD);
     private final Set<String> markers = new TreeSet<>();
     private long values;
@@ -75,9 +82,20 @@ final class TextSurvey {
     private boolean isDouble = true;
     private boolean isFinite = true;
     private boolean hasExponent;
+    private boolean mayBeCodes = true;
+    private boolean mayBeGrouped = true;
+    private boolean hasComma;
+    private boolean hasPoint;
     private boolean hasOffset;
     private int wholeDigits;
     private int scale;
+
+    /** Where the texts are. Only CSV files can have patterns, decimal commas and markers of missing values. */
+    enum Source {
+        CSV,
+        JSON,
+        DIRECTORY
+    }
 
     private record Candidate(Primitive kind, @Nullable TimePattern pattern) {
 
@@ -98,25 +116,67 @@ final class TextSurvey {
         }
     }
 
-    /** Creates a survey. Only the columns of CSV files can have patterns and markers of missing values. */
-    TextSurvey(boolean isCsv) {
-        this.isCsv = isCsv;
-        possible.addAll(isCsv ? PATTERNS : List.of());
+    TextSurvey(Source source) {
+        this.source = source;
+        possible.addAll(source == Source.CSV ? PATTERNS : List.of());
     }
 
     void add(String text) {
-        if (isCsv && TextValues.NULL_MARKERS.contains(text) && !text.equalsIgnoreCase("nan")) {
+        if (source == Source.CSV && TextValues.NULL_MARKERS.contains(text) && !text.equalsIgnoreCase("nan")) {
             markers.add(text);
             markedValues++;
         } else if (values++ == 0 || !text.equals(previous)) {
             previous = text;
-            isNumber = isNumber && addNumber(text);
+            isNumber = isNumber && addNumber(withPoint(text)) && !(hasComma && hasPoint);
             possible.removeIf(candidate -> !candidate.fits(text));
             hasOffset |= !possible.isEmpty() && !text.endsWith("Z") && !text.endsWith("+00:00");
         }
     }
 
+    /** Adds the texts of another survey of JSON. */
+    void addAll(TextSurvey other) {
+        possible.retainAll(other.possible);
+        values += other.values;
+        isNumber &= other.isNumber;
+        isLong &= other.isLong;
+        isDouble &= other.isDouble;
+        isFinite &= other.isFinite;
+        hasExponent |= other.hasExponent;
+        hasOffset |= other.hasOffset;
+        wholeDigits = Math.max(wholeDigits, other.wholeDigits);
+        scale = Math.max(scale, other.scale);
+    }
+
+    /** Notes the decimal separator of a text, and returns the text with a point in its place. */
+    private String withPoint(String text) {
+        boolean isComma = source == Source.CSV
+                && text.contains(",")
+                && DECIMAL_COMMA.matcher(text).matches();
+        boolean isPoint = text.contains(".");
+        hasComma |= isComma;
+        hasPoint |= isPoint;
+        mayBeGrouped =
+                mayBeGrouped && (!(isComma || isPoint) || GROUPED.matcher(text).matches());
+        return isComma ? text.replace(',', '.') : text;
+    }
+
+    /** Returns whether the texts are numbers, of which some have this decimal separator. */
+    boolean hasSeparator(char separator) {
+        return isNumber && (separator == ',' ? hasComma : hasPoint);
+    }
+
+    /** Returns whether each comma or point could also separate thousands, as in 1,234. */
+    boolean mayBeGrouped() {
+        return mayBeGrouped;
+    }
+
+    /** Rules out that the texts are numbers. */
+    void excludeNumbers() {
+        isNumber = false;
+    }
+
     private boolean addNumber(String text) {
+        mayBeCodes = mayBeCodes && source != Source.JSON && CODE.matcher(text).matches();
         if (text.length() > 1_000 || !NUMBER.matcher(text).matches()) {
             isLong = false;
             isFinite = false;
@@ -148,7 +208,10 @@ final class TextSurvey {
     Shape.Scalar shape(boolean areStrings, String column, List<String> notes) {
         String name = TextValues.quote(column);
         int digits = wholeDigits + scale;
-        if (values > 0 && isNumber && !areStrings) {
+        if (isNumber && hasExponent && mayBeCodes) {
+            notes.add(name + " is a String, because values such as 12E3 may be codes. If they are numbers, change the"
+                    + " type to double.");
+        } else if (values > 0 && isNumber && !areStrings) {
             if (isLong || (isDouble && (!isFinite || hasExponent || scale > AMOUNT_SCALE))) {
                 return Shape.Scalar.of(isLong ? Primitive.LONG : Primitive.DOUBLE);
             } else if (isFinite && digits <= PRECISIONS.get(2)) {

@@ -32,13 +32,17 @@ final class ValueSurvey {
     private final int depth;
     private final AtomicInteger places;
     private final Set<JsonToken> kinds = EnumSet.noneOf(JsonToken.class);
-    private final TextSurvey scalars = new TextSurvey(false);
+    private final TextSurvey scalars = new TextSurvey(TextSurvey.Source.JSON);
     private final Map<String, ValueSurvey> members = new LinkedHashMap<>();
     private @Nullable ValueSurvey elements;
-    private boolean hasMoreMembers;
+
+    /** The values of the members for which there was no room. */
+    private @Nullable ValueSurvey others;
+
+    private boolean hasSkippedMembers;
     private long values;
 
-    /** The number of array elements, including nulls. */
+    /** The number of array elements or of members, including nulls. */
     private long entries;
 
     /** Creates the survey of the rows. */
@@ -63,14 +67,17 @@ final class ValueSurvey {
             kinds.add(token);
             for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                 parser.nextToken();
+                entries++;
                 boolean hasRoom = depth == 0
                         ? members.size() < MAX_PLACES
                         : depth < MAX_DEPTH && members.size() < MAX_MEMBERS && places.get() < MAX_PLACES;
                 if (hasRoom || members.containsKey(name)) {
                     members.computeIfAbsent(name, absent -> new ValueSurvey(depth + 1, places))
                             .add(parser);
+                } else if (depth < MAX_DEPTH && (others != null || places.get() < MAX_PLACES)) {
+                    others().add(parser);
                 } else {
-                    hasMoreMembers = true;
+                    hasSkippedMembers = true;
                     parser.skipChildren();
                 }
             }
@@ -98,6 +105,44 @@ final class ValueSurvey {
         }
     }
 
+    private ValueSurvey others() {
+        others = others == null ? new ValueSurvey(depth + 1, places) : others;
+        return others;
+    }
+
+    /** Adds the values of another survey, which must not be used afterwards. */
+    private ValueSurvey addAll(ValueSurvey other) {
+        kinds.addAll(other.kinds);
+        scalars.addAll(other.scalars);
+        values += other.values;
+        entries += other.entries;
+        hasSkippedMembers |= other.hasSkippedMembers;
+        if (other.elements != null) {
+            elements = elements == null ? other.elements : elements.addAll(other.elements);
+        }
+        if (other.others != null) {
+            others().addAll(other.others);
+        }
+        other.members.forEach((name, member) -> {
+            if (members.size() < MAX_MEMBERS || members.containsKey(name)) {
+                members.merge(name, member, ValueSurvey::addAll);
+            } else {
+                others().addAll(member);
+            }
+        });
+        return this;
+    }
+
+    /** Returns a shape for the values of all members. Call it once. */
+    private Shape mapValues(String path, List<String> notes) {
+        if (hasSkippedMembers || others == null) {
+            return JSON;
+        }
+        members.values().forEach(others::addAll);
+        Shape shape = others.shape(entries, path + "[]", notes);
+        return shape.content().equals(JSON) ? JSON : shape;
+    }
+
     /** Returns a shape for the values that {@code expected} places had. */
     private Shape shape(long expected, String path, List<String> notes) {
         Set<JsonToken> seen = EnumSet.copyOf(kinds);
@@ -108,8 +153,8 @@ final class ValueSurvey {
         if (seen.size() > 1) {
             notes.add(TextValues.quote(path) + " is a JsonValue, because its values have different types.");
         } else if (seen.contains(JsonToken.START_OBJECT)) {
-            content = hasMoreMembers || members.isEmpty()
-                    ? new Shape.MapOf(Shape.Scalar.of(Primitive.STRING), JSON)
+            content = hasSkippedMembers || others != null || members.isEmpty()
+                    ? new Shape.MapOf(Shape.Scalar.of(Primitive.STRING), mapValues(path, notes))
                     : Shape.Struct.ofArrays(fields(path, notes));
         } else if (elements != null) {
             content = new Shape.ListOf(entries == 0 ? JSON : elements.shape(entries, path + "[]", notes));

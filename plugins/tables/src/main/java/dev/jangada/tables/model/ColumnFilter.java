@@ -1,6 +1,7 @@
 package dev.jangada.tables.model;
 
 import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.ExactSum;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,13 +43,24 @@ public record ColumnFilter(int field, Relation relation, List<Object> constants)
         return switch (relation) {
             case EQUAL -> ValueOrder.compare(value, constant) == 0;
             case NOT_EQUAL -> ValueOrder.compare(value, constant) != 0;
-            case AT_LEAST -> ValueOrder.compare(value, constant) >= 0;
-            case GREATER -> ValueOrder.compare(value, constant) > 0;
-            case AT_MOST -> ValueOrder.compare(value, constant) <= 0;
-            case LESS -> ValueOrder.compare(value, constant) < 0;
+            case AT_LEAST -> ValueOrder.compare(value, constant) >= 0 && areOrdered(value, constant);
+            case GREATER -> ValueOrder.compare(value, constant) > 0 && areOrdered(value, constant);
+            case AT_MOST -> ValueOrder.compare(value, constant) <= 0 && areOrdered(value, constant);
+            case LESS -> ValueOrder.compare(value, constant) < 0 && areOrdered(value, constant);
             case STARTS_WITH, ENDS_WITH, CONTAINS ->
                 value instanceof String text ? has(text, (String) constant) : has((Utf8) value, (Utf8) constant);
         };
+    }
+
+    /** NaN is last in the order of keys, but Java's operators find it neither greater nor less than anything. */
+    private static boolean areOrdered(Object value, Object constant) {
+        return !isNaN(value) && !isNaN(constant);
+    }
+
+    private static boolean isNaN(Object value) {
+        return (value instanceof Double wide && wide.isNaN())
+                || (value instanceof Float narrow && narrow.isNaN())
+                || (value instanceof ExactSum sum && Double.isNaN(sum.value()));
     }
 
     private boolean has(String text, String part) {

@@ -27,6 +27,9 @@ public final class Times {
     private static final List<String> SPARK_LEGACY_KEYS =
             List.of("org.apache.spark.legacyDateTime", "org.apache.spark.legacyINT96");
 
+    /** The keys that are "false" if Hive has done the same, in Parquet and in Avro (HIVE-22589). */
+    private static final List<String> HIVE_PROLEPTIC_KEYS = List.of("writer.date.proleptic", "writer.proleptic");
+
     private static final LocalDate FIRST_GREGORIAN_DATE = LocalDate.of(1582, 10, 15);
     private static final long YEAR_1900_SECONDS = -2_208_988_800L;
 
@@ -63,13 +66,15 @@ public final class Times {
     private static void checkCalendar(boolean isAmbiguous) {
         if (isAmbiguous) {
             throw new IllegalArgumentException(
-                    "is an old date in the Julian calendar of Spark 2 (write the file again in rebase mode CORRECTED)");
+                    "is an old date in the Julian calendar of Spark 2 or Hive (write the file again, with Spark in"
+                            + " rebase mode CORRECTED, or with Hive's proleptic.gregorian setting)");
         }
     }
 
-    /** Returns whether a file's metadata says that Spark wrote it with the calendar of Spark 2. */
+    /** Returns whether a file's metadata says that Spark or Hive wrote its old dates in the Julian calendar. */
     public static boolean isLegacyCalendar(Map<String, String> metadata) {
         return SPARK_LEGACY_KEYS.stream().anyMatch(metadata::containsKey)
+                || HIVE_PROLEPTIC_KEYS.stream().anyMatch(key -> "false".equalsIgnoreCase(metadata.get(key)))
                 || metadata.getOrDefault("org.apache.spark.version", "").matches("[12]\\..*");
     }
 
