@@ -32,8 +32,8 @@ import java.util.function.UnaryOperator;
  * {@link #orderBy} to choose an order.
  *
  * <p>Every data set must be used, either by another operator or by a write method. A data set that is used several
- * times is computed only once. Functions must not return or emit null. At most 600 operators may follow one
- * another without a shuffle between them.
+ * times is computed only once. A record must not be null when it is stored or written. At most 600 operators may follow
+ * one another without a shuffle between them.
  *
  * <h2>Types</h2>
  *
@@ -419,7 +419,7 @@ public interface DataSet<T> {
      * @return exactly one record, even if this data set is empty
      * @throws JobDefinitionException if the components of the result do not match the aggregates
      */
-    <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<T>> aggregates);
+    <R> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<T>> aggregates);
 
     /**
      * Performs an inner join, which matches each record with each record of {@code other} that has the same key.

@@ -8,6 +8,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The entry point for describing a job: it provides the job's arguments, sources and counters. A job needs at
@@ -191,6 +192,28 @@ public interface JobBuilder {
      *     with {@code jangada.}, or if the job already has 100 counters
      */
     Counter counter(String name);
+
+    /**
+     * Adds a class that Jangada cannot store, by converting it to one that it can. The class can then be a key, a
+     * value, a component and a column. Call this before the first use of the class.
+     *
+     * <pre>{@code
+     * job.type(java.nio.file.Path.class, String.class, Object::toString, java.nio.file.Path::of);
+     * }</pre>
+     *
+     * <p>The two functions must be deterministic, and each must undo the other. They never receive null. Keys are
+     * compared and sorted in their stored form.
+     *
+     * @param <T> the class to add
+     * @param <S> the stored class
+     * @param type the class to add; the conversion also applies to its subclasses
+     * @param stored a class that {@link Type#of} supports
+     * @param toStored converts a value to its stored form
+     * @param fromStored restores a value
+     * @return this builder
+     * @throws JobDefinitionException if the class is already added or is built in, or the stored class is not supported
+     */
+    <T, S> JobBuilder type(Class<T> type, Class<S> stored, Function<T, S> toStored, Function<S, T> fromStored);
 
     /**
      * Declares that a map task may produce different output when it is run again, for example because it uses random

@@ -371,7 +371,7 @@ public interface KeyedDataSet<K, V> {
      * @throws JobDefinitionException if the components of the result do not match the key and the aggregates, or if
      *     {@link #combine} or {@link #sortValuesBy} was called for this grouping
      */
-    <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<V>> aggregates);
+    <R> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<V>> aggregates);
 
     /**
      * Computes a user-defined aggregate of the values of each key. Each task aggregates its values before the shuffle.

@@ -22,7 +22,7 @@ public final class Tsv {
      * @return the format
      * @throws JobDefinitionException if the records have no text form
      */
-    public static <R extends Record> ReadFormat<R> of(Class<R> record) {
+    public static <R> ReadFormat<R> of(Class<R> record) {
         return BuiltInFormats.get().tsv(record);
     }
 }

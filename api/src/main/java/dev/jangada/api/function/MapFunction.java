@@ -17,7 +17,7 @@ public interface MapFunction<T, R> extends Serializable {
      * Transforms one record or value.
      *
      * @param record the input. If it is a view, the result may be or contain a part of that view
-     * @return the result, never null
+     * @return the result. It may be null as a key or a sort key, or if the next function removes it
      * @throws Exception to fail the attempt
      */
     R map(T record) throws Exception;

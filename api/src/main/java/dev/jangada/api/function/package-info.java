@@ -4,7 +4,7 @@
  * <p>Most functions are written as lambdas. They are never serialized, because each task attempt creates them
  * again by calling {@link dev.jangada.api.JobDefinition#define JobDefinition.define}. A function can therefore
  * capture any object, and it is called by one thread only. It may throw any exception, which fails the attempt. It
- * must not return or emit null.
+ * may return null only where that is documented.
  *
  * <p>Implement {@link Operator} when you need to set up or release a resource in each task.
  */

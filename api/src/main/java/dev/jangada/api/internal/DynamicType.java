@@ -6,6 +6,7 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.type.Type;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The type of rows whose columns are known only when the job runs. All parts of an output need the same columns, so the
@@ -20,6 +21,9 @@ public interface DynamicType<T> extends Type<T> {
 
     /** Returns a format that reads only enough of the same files to find their columns, if there is one. */
     Optional<ReadFormat<T>> headers(ReadFormat<T> source);
+
+    /** Returns the function that turns values into rows for an output, or empty if their columns are known already. */
+    Optional<UnaryOperator<Object>> from(Type<?> values, WriteFormat<Object> output);
 
     /** Returns the survey that an output needs, or empty if each row can be written on its own. */
     Optional<Survey<T>> survey(WriteFormat<Object> output);

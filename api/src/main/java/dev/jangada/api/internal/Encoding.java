@@ -1,22 +1,21 @@
 package dev.jangada.api.internal;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Set;
+import java.util.List;
 import java.util.function.Function;
 
 /** Encodes, decodes and quotes single values, such as the keys and values of a named data set. */
 public final class Encoding {
     /** The character that the JDK substitutes for invalid UTF-8. */
     private static final char REPLACEMENT = '\ufffd';
-
-    /** The encoding of -0.0, which a key also changes. */
-    private static final long NEGATIVE_ZERO = Long.MAX_VALUE;
 
     private Encoding() {}
 
@@ -28,31 +27,43 @@ public final class Encoding {
     }
 
     /**
-     * Returns whether a type is known to have no decimals. As keys, its values then lose nothing but the sign of a
-     * zero.
+     * Returns whether equal values of a description can look different: decimals by their trailing zeros, and sets and
+     * maps by their order. The encoding of a key loses that form. This does not look at the parts of the description.
      */
-    public static boolean lacksDecimals(Type<?> type) {
-        try {
-            return !Schema.of(type).contains(Set.of(Schema.Primitive.DECIMAL));
-        } catch (JobDefinitionException hasNoSchema) {
-            return false;
+    public static boolean hasKeyForms(Description values) {
+        return values instanceof Description.Mapping
+                || values.type() == BigDecimal.class
+                || (values instanceof Description.Converted converted && converted.canonical() != null)
+                || (values instanceof Description.Sequence
+                        && !values.type().isArray()
+                        && !List.class.isAssignableFrom(values.type()));
+    }
+
+    /**
+     * Returns whether the keys of a type are known to have no {@linkplain #hasKeyForms forms}. They then lose nothing
+     * but the sign of a zero and the class of a list.
+     */
+    public static boolean lacksKeyForms(Type<?> type) {
+        return EngineAccess.describe(type)
+                .filter(values -> !values.contains(part -> hasKeyForms(part) || part instanceof Description.Any))
+                .isPresent();
+    }
+
+    /** Refuses a value whose encoding as a key drops the trailing zeros of a decimal, or the order of a set or map. */
+    public static <T> void requireKeyForm(Type<T> type, T value, String reason) {
+        if (!text(type, value).equals(text(type.asKey(), value))) {
+            throw new JobDefinitionException(PrintableText.quoted(
+                            value instanceof Object[] fields ? Arrays.deepToString(fields) : value.toString())
+                    + " would lose its trailing zeros or the order of its elements, because " + reason
+                    + ", or call stripTrailingZeros()");
         }
     }
 
-    /** Refuses a value whose encoding as a key drops the trailing zeros of a decimal. */
-    public static <T> void requireKeyForm(Type<T> type, T value, String reason) {
-        Utf8 exact = encode(type, value);
-        Utf8 key = encode(type.asKey(), value);
-        for (int i = 0; i < Math.min(exact.length(), key.length()); i++) {
-            if (KeyBytes.word(exact.bytes(), i, exact.length() - i) == NEGATIVE_ZERO
-                    && key.byteAt(i) != exact.byteAt(i)) {
-                i += Long.BYTES - 1;
-            } else if (Byte.compareUnsigned(exact.byteAt(i), key.byteAt(i)) > 0) {
-                throw new JobDefinitionException(PrintableText.quoted(
-                                value instanceof Object[] fields ? Arrays.deepToString(fields) : value.toString())
-                        + " would lose its trailing zeros, because " + reason + ", or call stripTrailingZeros()");
-            }
-        }
+    private static <T> String text(Type<T> type, T value) {
+        Utf8 encoded = encode(type, value);
+        ByteSink text = new ByteSink(32);
+        type.render(encoded.bytes(), 0, encoded.length(), text);
+        return new String(text.bytes(), 0, text.length(), StandardCharsets.ISO_8859_1).replace("-0.0", "0.0");
     }
 
     /** Renders and quotes an encoded value for an error message. */

@@ -3,18 +3,25 @@ package dev.jangada.api.internal;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.TextSearch;
+import dev.jangada.api.internal.codec.ClassInspector;
 import dev.jangada.api.internal.codec.ColumnLayout;
 import dev.jangada.api.internal.codec.ColumnWriter;
 import dev.jangada.api.internal.codec.FieldCodec;
 import dev.jangada.api.internal.codec.RecordCodec;
+import dev.jangada.api.internal.model.Describer;
+import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.internal.text.ByteSearch;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Schema;
+import dev.jangada.api.type.Type;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -31,13 +38,25 @@ public final class EngineAccess {
     private static final MethodHandle TAKE_MISUSE = find(Utf8.class, "takeMisuse");
     private static final MethodHandle KNOWN = find(Arguments.class, "known");
     private static final MethodHandle SEARCH = find(TextSearch.class, "search");
-    private static final MethodHandle RECORD_CODEC = find(RecordType.class, "codec");
     private static final MethodHandle COLUMNS = find(RecordType.class, "columns");
-    private static final MethodHandle SCHEMA_CODEC = find(RecordType.class, "codecOf", Schema.class, boolean.class);
 
-    private static final MethodHandle CLASS_CODEC = find(RecordType.class, "codecOf", Class.class, boolean.class);
+    private static final Class<?> TYPES = load("dev.jangada.api.type.Types");
+    private static final MethodHandle DESCRIBER = find(TYPES, "describer");
+    private static final MethodHandle DESCRIPTION = find(TYPES, "description", Type.class);
+    private static final MethodHandle CODEC_OF_TYPE = find(TYPES, "codecOf", Type.class);
+    private static final MethodHandle SCHEMA_CODEC = find(TYPES, "schemaCodec", Schema.class, boolean.class);
+    private static final MethodHandle CODEC =
+            find(TYPES, "codec", Describer.class, Description.class, boolean.class, List.class, ClassInspector.class);
 
     private EngineAccess() {}
+
+    private static Class<?> load(String name) {
+        try {
+            return Class.forName(name);
+        } catch (ClassNotFoundException e) {
+            throw new LinkageError(name + " is missing", e);
+        }
+    }
 
     private static MethodHandle find(Class<?> owner, String name, Class<?>... parameters) {
         try {
@@ -96,32 +115,63 @@ public final class EngineAccess {
         }
     }
 
+    /** Returns the codec of a built-in type whose values may have several columns of text, or null. */
+    public static @Nullable FieldCodec codecOf(Type<?> type) {
+        try {
+            return type instanceof ErasedType erased ? erased.codec() : (FieldCodec) CODEC_OF_TYPE.invokeExact(type);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
     /**
-     * Renders an encoded record like {@link RecordType#render} and counts its columns, so that the caller can detect
-     * tabs in the data.
+     * Renders an encoded value like {@link Type#render} and counts its columns, so that the caller can detect tabs in
+     * the data.
      *
      * @return the number of columns, or 0 if the text is ambiguous: an Optional or List that holds only an empty text
      *     looks as if it were empty
      */
-    public static int renderColumns(RecordType<?> type, byte[] bytes, int offset, int length, ByteSink out) {
+    public static int renderColumns(FieldCodec codec, byte[] bytes, int offset, int length, ByteSink out) {
         ColumnWriter line = new ColumnWriter(out);
-        codec(type).writeColumns(bytes, offset, offset + length, line);
+        codec.writeColumns(bytes, offset, offset + length, line);
         return line.columns();
     }
 
     /**
-     * Returns a function like {@link RecordType#construct} that does not check its values. It does not keep the array.
+     * Returns a function like {@link RecordType#construct} that does not check its values, and does not keep the array.
+     * All tasks share its compiled code. The result is empty unless the structure is a record without type parameters
+     * and conversions.
      */
-    public static Function<Object[], Object> uncheckedConstructor(RecordType<?> type) {
-        return codec(type)::constructUnchecked;
+    public static Optional<Function<Object[], Object>> compiledConstructor(Description.Structure structure) {
+        Class<?> record = structure.type();
+        return record.isRecord()
+                        && record.getTypeParameters().length == 0
+                        && !structure.contains(Description.Converted.class::isInstance)
+                ? Optional.of(((RecordCodec) Objects.requireNonNull(codecOf(Type.of(record))))::constructUnchecked)
+                : Optional.empty();
     }
 
-    private static RecordCodec codec(RecordType<?> type) {
+    /** Returns the describer with the conversions of the job that this thread is defining. */
+    public static Describer describer() {
         try {
-            return (RecordCodec) RECORD_CODEC.invokeExact(type);
+            return (Describer) DESCRIBER.invokeExact();
         } catch (Throwable e) {
             throw unchecked(e);
         }
+    }
+
+    /** Returns the description of a type that {@link Type#of} has returned. Any other type has none. */
+    public static Optional<Description> describe(Type<?> type) {
+        try {
+            return Optional.ofNullable((Description) DESCRIPTION.invokeExact(type));
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    /** Returns the description of a record type. */
+    public static Description.Structure describe(RecordType<?> type) {
+        return (Description.Structure) describe((Type<?>) type).orElseThrow();
     }
 
     /**
@@ -146,10 +196,15 @@ public final class EngineAccess {
         }
     }
 
-    /** Returns the codec of a class that has a type. Its encodings can be followed by other data. */
-    static FieldCodec codecOf(Class<?> values, boolean isKey) {
+    /** Returns the codec of whole values. It looks up the classes of values in the given loaders. */
+    public static FieldCodec codecOf(
+            Describer describer,
+            Description values,
+            boolean isKey,
+            List<ClassLoader> loaders,
+            ClassInspector inspector) {
         try {
-            return (FieldCodec) CLASS_CODEC.invokeExact(values, isKey);
+            return (FieldCodec) CODEC.invokeExact(describer, values, isKey, loaders, inspector);
         } catch (Throwable e) {
             throw unchecked(e);
         }

@@ -1,6 +1,7 @@
 package dev.jangada.api.internal;
 
 import dev.jangada.api.KeyValue;
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.codec.EscapedBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
@@ -20,6 +21,9 @@ public record KeyValueType(Type<Object> keys, Type<Object> values) implements Ty
     @Override
     public void encode(Object element, ByteSink out) {
         KeyValue<?, ?> pair = (KeyValue<?, ?>) element;
+        if (pair.value() == null) {
+            throw new JobDefinitionException("the value of a pair is null: map the pair to a record, or filter it out");
+        }
         int start = out.length();
         keys.encode(pair.key(), out);
         EscapedBytes.escape(out, start);

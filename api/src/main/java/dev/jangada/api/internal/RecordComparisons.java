@@ -1,22 +1,28 @@
 package dev.jangada.api.internal;
 
 import dev.jangada.api.annotation.Check;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.codec.ClassInspector;
 import dev.jangada.api.internal.codec.RecordCodec;
+import dev.jangada.api.internal.model.Containers;
+import dev.jangada.api.internal.model.Describer;
+import dev.jangada.api.internal.model.Description;
+import dev.jangada.api.internal.model.Structures;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.JsonValue;
-import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.TypeVariable;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +30,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a record whose own {@code equals} or {@code compareTo} disagrees with its encoding, which is all that the
@@ -67,24 +75,93 @@ public final class RecordComparisons {
 
     /** Checks the records in the values of a type, which are sorted or only grouped. */
     public static void check(Type<?> values, boolean isSorted) {
-        if (values instanceof RecordType<?> records) {
-            check(records.recordClass(), isSorted);
-        } else if ((Object) values instanceof ErasedType erased && isSorted) {
+        if ((Object) values instanceof ErasedType erased && isSorted) {
             erased.refuseOtherOrders();
+            if (erased.declared() instanceof Class<?> declared) {
+                requireOneClass(declared);
+            }
+        }
+        EngineAccess.describe(values).ifPresent(found -> check(EngineAccess.describer(), found, isSorted));
+    }
+
+    static void check(Describer describer, Description values, boolean isSorted) {
+        check(describer, values, isSorted, new HashSet<>());
+    }
+
+    private static void check(Describer describer, Description values, boolean isSorted, Set<Class<?>> sealed) {
+        values.parts().forEach(part -> check(describer, part, isSorted, sealed));
+        Class<?> type = values.type();
+        if (values instanceof Description.Structure structure) {
+            compareExamples(describer, structure, isSorted);
+            if (isSorted) {
+                requireOwnOrder(type);
+            }
+        } else if (values instanceof Description.Any && sealed.add(type)) {
+            if (isSorted) {
+                requireOneClass(type);
+            }
+            if (!Modifier.isAbstract(type.getModifiers()) && type.getClassLoader() != null) {
+                check(describer, describer.exact(type), isSorted, sealed);
+            }
+            for (Class<?> permitted : type.isSealed() ? type.getPermittedSubclasses() : new Class<?>[0]) {
+                check(describer, describer.describe(permitted), isSorted, sealed);
+            }
         }
     }
 
+    /** Returns the inspector that checks the {@code equals} of each class that a key turns out to contain. */
+    public static ClassInspector ofKeys(Describer describer) {
+        return new ClassInspector() {
+            @Override
+            public @Nullable Consumer<Object> inspect(Description found) {
+                check(describer, found, false);
+                return null;
+            }
+        };
+    }
+
+    /** Values of different classes sort by their class first, so an order among subclasses would be ignored. */
+    private static void requireOneClass(Class<?> declared) {
+        boolean hasSubclasses = Modifier.isAbstract(declared.getModifiers())
+                || Stream.of(declared.getNestMembers())
+                        .anyMatch(each -> each != declared && declared.isAssignableFrom(each));
+        if (declared == Number.class
+                || (hasSubclasses
+                        && declared.getClassLoader() != null
+                        && Comparable.class.isAssignableFrom(declared))) {
+            throw sortsByClass(declared);
+        }
+    }
+
+    /** Refuses a class that inherits an order which it shares with other classes. */
+    private static void requireOwnOrder(Class<?> type) {
+        for (Method method : Comparable.class.isAssignableFrom(type) ? type.getMethods() : new Method[0]) {
+            if (method.getName().equals("compareTo") && !method.isBridge() && method.getParameterCount() == 1) {
+                Class<?> other = method.getParameterTypes()[0];
+                if (other != type
+                        && other.isAssignableFrom(type)
+                        && Comparable.class.isAssignableFrom(other)
+                        && other.getClassLoader() != null
+                        && other.getTypeParameters().length == 0
+                        && !Checks.suppressedBy(type).contains(Check.RECORD_COMPARISON)) {
+                    throw sortsByClass(other);
+                }
+            }
+        }
+    }
+
+    static JobDefinitionException sortsByClass(Class<?> declared) {
+        return Checks.refusal(
+                Check.RECORD_COMPARISON,
+                "the values of " + declared.getName() + " have several classes, which Jangada would sort one after the"
+                        + " other: sort by a value that all of them have, as in orderBy(by -> by.asc(Event::time))");
+    }
+
     @SuppressWarnings("unchecked") // A record is only compared with others of its class.
-    static void check(java.lang.reflect.Type type, boolean isSorted) {
-        if (type instanceof ParameterizedType generic) {
-            Stream.of(generic.getActualTypeArguments()).forEach(part -> check(part, isSorted));
-        }
-        if (!(type instanceof Class<?> record) || !record.isRecord()) {
-            return;
-        }
-        Stream.of(record.getRecordComponents()).forEach(part -> check(part.getGenericType(), isSorted));
+    private static void compareExamples(Describer describer, Description.Structure structure, boolean isSorted) {
+        Class<?> record = structure.type();
         boolean isSuspect = isSorted ? Comparable.class.isAssignableFrom(record) : mayOverrideEquals(record);
-        List<?> all = isSuspect ? examples(record) : List.of();
+        List<?> all = isSuspect ? examples(describer, structure) : List.of();
         for (int i = 0; i < all.size(); i++) {
             for (Object later : all.subList(i + 1, all.size())) {
                 boolean differs;
@@ -98,7 +175,8 @@ public final class RecordComparisons {
                 if (differs && !Checks.suppressedBy(record).contains(Check.RECORD_COMPARISON)) {
                     throw Checks.refusal(
                             Check.RECORD_COMPARISON,
-                            "record " + record.getName()
+                            (record.isRecord() ? "record " : "class ")
+                                    + record.getName()
                                     + (isSorted
                                             ? " has its own compareTo, but Jangada orders records by their"
                                                     + " components, from the first to the last: sort by"
@@ -115,6 +193,9 @@ public final class RecordComparisons {
 
     /** Reflection cannot tell the compiler's {@code equals} from another. Only the former needs this descriptor. */
     private static boolean mayOverrideEquals(Class<?> record) {
+        if (!record.isRecord()) {
+            return !record.isInterface() && Structures.hasOwnEquals(record);
+        }
         String name = record.getName().replace('.', '/');
         try (InputStream in = record.getResourceAsStream("/" + name + ".class")) {
             return in == null
@@ -125,48 +206,53 @@ public final class RecordComparisons {
         }
     }
 
-    /** Returns values of a type. Records have different encodings, and are in their order. */
-    private static List<?> examples(java.lang.reflect.Type type) {
-        if (type instanceof ParameterizedType generic) {
-            Class<?> raw = (Class<?>) generic.getRawType();
-            return raw.isRecord()
-                    ? examples(raw)
-                    : examples(generic.getActualTypeArguments()[0]).stream()
-                            .flatMap(part -> Stream.of(
-                                    List.of(part), Set.of(part), Optional.of(part), Map.entry(part, part), Map.of()))
-                            .filter(raw::isInstance)
-                            .distinct()
-                            .toList();
-        }
-        if (!(type instanceof Class<?> declared)) {
-            // A type variable stands for one class.
-            List<?> all = type instanceof TypeVariable<?> variable && variable.getBounds()[0] instanceof Class<?> bound
-                    ? SCALARS.stream().filter(bound::isInstance).toList()
-                    : SCALARS;
-            return all.stream()
-                    .filter(each -> each.getClass() == all.get(0).getClass())
+    /** Returns values of a description. Those of a structure have different encodings, and are in their order. */
+    private static List<?> examples(Describer describer, Description values) {
+        if (values instanceof Description.Structure structure) {
+            return records(describer, structure);
+        } else if (values instanceof Description.Maybe maybe) {
+            return examples(describer, maybe.content()).stream()
+                    .map(Optional::of)
                     .toList();
+        } else if (values instanceof Description.Sequence sequence) {
+            return examples(describer, sequence.element()).stream()
+                    .map(part -> Containers.create(values, List.of(part)))
+                    .toList();
+        } else if (values instanceof Description.Mapping) {
+            return List.of(Containers.create(values, List.of()));
+        } else if (values instanceof Description.Converted converted) {
+            List<Object> valid = new ArrayList<>();
+            for (Object stored : examples(describer, converted.stored().description())) {
+                try {
+                    valid.add(converted.stored().from().apply(stored));
+                } catch (RuntimeException invalid) {
+                    // The conversion accepts only some values.
+                }
+            }
+            return valid;
+        } else if (values.type().isEnum()) {
+            return List.of(values.type().getEnumConstants());
         }
-        Class<?> plain = MethodType.methodType(declared).wrap().returnType();
-        if (!plain.isRecord()) {
-            return plain.isEnum()
-                    ? List.of(plain.getEnumConstants())
-                    : SCALARS.stream().filter(plain::isInstance).toList();
-        }
-        RecordCodec codec = plain.getTypeParameters().length == 0
-                ? (RecordCodec) EngineAccess.codecOf(plain, true)
-                : RecordCodec.of(
-                        plain,
-                        Collections.nCopies(
-                                plain.getRecordComponents().length, new ErasedCodec(List.of(), false, false, "")));
-        List<? extends List<?>> parts = Stream.of(plain.getRecordComponents())
-                .map(part -> examples(part.getGenericType()))
+        // A type variable stands for one class.
+        List<?> all = SCALARS.stream().filter(values.boxed()::isInstance).toList();
+        return all.stream()
+                .filter(each -> each.getClass() == all.get(0).getClass())
+                .toList();
+    }
+
+    private static List<?> records(Describer describer, Description.Structure structure) {
+        RecordCodec codec =
+                (RecordCodec) EngineAccess.codecOf(describer, structure, true, List.of(), ClassInspector.NONE);
+        // A component without examples stays null, so that the others are still compared.
+        List<List<?>> parts = structure.parts().stream()
+                .map(part -> examples(describer, part))
+                .<List<?>>map(some -> some.isEmpty() ? Collections.singletonList(null) : some)
                 .toList();
         Map<Utf8, Object> sorted = new TreeMap<>();
         Random random = new Random(0);
         Object[] values = new Object[parts.size()];
         // Each example differs from an earlier one in one component.
-        for (int i = 0; i < MAX_EXAMPLES && !parts.contains(List.of()); i++) {
+        for (int i = 0; i < MAX_EXAMPLES; i++) {
             Object[] next = values.clone();
             for (int part = 0; part < next.length; part++) {
                 if (sorted.isEmpty() || part == i % next.length) {

@@ -86,4 +86,9 @@ final class EnumType<T> extends ScalarType<T> {
         }
         return constant;
     }
+
+    /** Returns the enum, or {@code String} if the type has only the names. */
+    Class<?> enumClass() {
+        return constants.get(0) instanceof Enum<?> constant ? constant.getDeclaringClass() : String.class;
+    }
 }

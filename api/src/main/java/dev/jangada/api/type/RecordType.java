@@ -7,13 +7,14 @@ import dev.jangada.api.internal.codec.ColumnWriter;
 import dev.jangada.api.internal.codec.FieldCodec;
 import dev.jangada.api.internal.codec.FieldReader;
 import dev.jangada.api.internal.codec.RecordCodec;
+import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Type} of a Java record. Get an instance from {@link Type#record}. Use a record as a key to group or
- * sort by several fields.
+ * The {@link Type} of a Java record, or of another class with fields. Get an instance from {@link Type#record}. Use a
+ * record as a key to group or sort by several fields.
  *
  * <pre>{@code
  * record Page(String host, String path) {}
@@ -25,25 +26,26 @@ import java.util.Set;
  *
  * <h2>Components</h2>
  *
- * <p>A component is a {@link Schema.Primitive primitive}, an enum, another record, or a {@code List}, {@code Map}
- * or {@code Optional} of these. No component may be null, and a record cannot contain itself. The record's
- * constructor runs each time a record is decoded, so it must not change a value that it has already accepted.
+ * <p>A component has any class that {@link Type#of} supports, and may be null. The constructor of a record runs each
+ * time that it is decoded, so it must not change a value that it has already accepted. The components of another class
+ * are its fields, starting with those of its superclasses. They are restored without a constructor.
  *
  * <h2>Order</h2>
  *
  * <p>Records are compared component by component. Lists are compared element by element, and a prefix comes before
  * a longer list. A map is compared as the list of its entries in key order. Enum constants are in declaration
- * order. An empty {@code Optional} comes first.
+ * order. Null and an empty {@code Optional} come first.
  *
  * <h2>Encoding</h2>
  *
  * <p>The encodings of the components are concatenated. If more data follows a variable-length value, its 0x00
- * bytes are escaped as 0x00 0x01, and it ends with 0x00 0x00. A list has 0x01 before each element and 0x00 at its
- * end. An {@code Optional} is 0x01 and its value, or 0x00.
+ * bytes are escaped as 0x00 0x01, and it ends with 0x00 0x00. A component that is not of a primitive class is
+ * 0x01 and its value, or 0x00 if it is null or an empty {@code Optional}. A collection has 0x11 before each element,
+ * and 0x10 for null. It ends with a smaller byte that says what kind of collection it is, which is 0x00 in a key.
  *
  * <h2>Text form</h2>
  *
- * <p>Each component is one tab-separated column, and nested records are flattened. An empty {@code Optional}
+ * <p>Each component is one tab-separated column, and nested records are flattened. Null or an empty {@code Optional}
  * leaves its columns empty. A list has columns for each element, and must be the last component. A record with a
  * map, or with a list in another position, has no text form.
  *
@@ -51,38 +53,21 @@ import java.util.Set;
  *
  * @param <R> the record class
  */
-public final class RecordType<R extends Record> implements Type<R> {
-    /** One instance per class, so that all tasks share the code that {@link RecordCodec} generates. */
-    private static final ClassValue<RecordType<?>> INSTANCES = new ClassValue<>() {
-        @Override
-        protected RecordType<?> computeValue(Class<?> record) {
-            return new RecordType<>(record.asSubclass(Record.class), false);
-        }
-    };
-
-    private final Class<R> record;
+public final class RecordType<R> implements Type<R> {
+    private final Description.Structure description;
     private final RecordCodec codec;
     private final ColumnLayout columns;
     private final String name;
 
     private final RecordType<R> keyType;
 
-    private RecordType(Class<R> record, boolean isKey) {
-        this.record = record;
-        this.codec = TypeDerivation.recordCodec(record, isKey);
-        this.columns = ColumnLayout.of(codec);
-        this.name = codec.declaration();
-        this.keyType = isKey
-                        || !TypeDerivation.schemaOf(record)
-                                .contains(Set.of(
-                                        Schema.Primitive.DECIMAL, Schema.Primitive.DOUBLE, Schema.Primitive.FLOAT))
-                ? this
-                : new RecordType<>(record, true);
-    }
-
-    @SuppressWarnings("unchecked") // The cache holds the type of each class.
-    static <R extends Record> RecordType<R> of(Class<R> record) {
-        return (RecordType<R>) INSTANCES.get(record);
+    /** Creates the type. {@code keys} is null if the records have no other encoding as keys. */
+    RecordType(Description.Structure description, FieldCodec codec, @Nullable FieldCodec keys) {
+        this.description = description;
+        this.codec = (RecordCodec) codec;
+        this.columns = ColumnLayout.of(this.codec);
+        this.name = this.codec.declaration();
+        this.keyType = keys == null ? this : new RecordType<>(description, keys, null);
     }
 
     /**
@@ -90,18 +75,20 @@ public final class RecordType<R extends Record> implements Type<R> {
      *
      * @return the class
      */
+    @SuppressWarnings("unchecked") // The description is that of this class.
     public Class<R> recordClass() {
-        return record;
+        return (Class<R>) description.type();
     }
 
     /**
      * Derives the schema of the records. Call this once, not for each record.
      *
-     * @return a schema with one field for each component, in declaration order
+     * @return a schema with one field for each component, in declaration order. A boxed number is optional there
+     * @throws JobDefinitionException if a component has an interface, an abstract class or a class that contains itself
      */
     @Experimental
     public Schema.Struct schema() {
-        return (Schema.Struct) TypeDerivation.schemaOf(record);
+        return (Schema.Struct) Schemas.of(description);
     }
 
     /**
@@ -109,13 +96,12 @@ public final class RecordType<R extends Record> implements Type<R> {
      *
      * @param value the record
      * @param index the position of the component in {@link #schema()}, starting at 0
-     * @return the value that the accessor returns, boxed if necessary. To read a nested record, use its own
-     *     {@code RecordType}
+     * @return the value that the accessor returns, boxed if necessary; it may be null. To read a nested record, use
+     *     its own {@code RecordType}
      * @throws IndexOutOfBoundsException if there is no such component
-     * @throws IllegalArgumentException if the component is null
      */
     @Experimental
-    public Object component(R value, int index) {
+    public @Nullable Object component(R value, int index) {
         return codec.component(value, index);
     }
 
@@ -125,11 +111,11 @@ public final class RecordType<R extends Record> implements Type<R> {
      *
      * @param components one value for each component, in declaration order
      * @return the new record
-     * @throws IllegalArgumentException if the number of values is wrong, or a value is null or not an instance of its
-     *     component's class
+     * @throws IllegalArgumentException if the number of values is wrong, or a value does not fit the class of
+     *     its component
      */
     @Experimental
-    public R construct(Object... components) {
+    public R construct(@Nullable Object... components) {
         return cast(codec.constructChecked(components));
     }
 
@@ -198,13 +184,7 @@ public final class RecordType<R extends Record> implements Type<R> {
         return columns;
     }
 
-    /** Called through {@code EngineAccess}. */
-    static FieldCodec codecOf(Schema schema, boolean isKey) {
-        return TypeDerivation.codecOf(schema, isKey);
-    }
-
-    /** Called through {@code EngineAccess}. */
-    static FieldCodec codecOf(Class<?> values, boolean isKey) {
-        return TypeDerivation.codecOf(values, isKey);
+    Description.Structure description() {
+        return description;
     }
 }

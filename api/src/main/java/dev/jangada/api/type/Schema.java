@@ -2,6 +2,7 @@ package dev.jangada.api.type;
 
 import dev.jangada.api.annotation.Experimental;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.text.Utf8;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -46,13 +47,13 @@ public sealed interface Schema {
      *
      * @param type a built-in type, or a type returned by {@link Type#of}
      * @return the schema
-     * @throws JobDefinitionException if the type is a custom implementation of {@link Type}
+     * @throws JobDefinitionException if the type is a custom implementation of {@link Type}, or has values of an
+     *     interface, an abstract class or a class that contains itself
      */
     static Schema of(Type<?> type) {
-        if (type instanceof RecordType<?> record) {
-            return record.schema();
-        } else if (type instanceof ScalarType<?> scalar) {
-            return scalar.schema();
+        Description description = Types.description(type);
+        if (description != null) {
+            return type instanceof ScalarType<?> scalar ? scalar.schema() : Schemas.of(description);
         }
         throw new JobDefinitionException("the custom type " + type.name()
                 + " has no schema, so other programs could not read it: use a record, text or a number");
@@ -236,7 +237,7 @@ public sealed interface Schema {
     }
 
     /**
-     * The schema of a {@code List}.
+     * The schema of a collection or an array.
      *
      * @param element the schema of the elements
      */

@@ -17,7 +17,9 @@ import dev.jangada.api.text.Utf8;
  *
  * <h2>Custom types</h2>
  *
- * <p>You can implement this interface for other classes. The engine partitions, sorts and groups encoded bytes,
+ * <p>To add a class, register a conversion with {@code JobBuilder.type}. Implement this interface only for an encoding
+ * of your own.
+ * <p>The engine partitions, sorts and groups encoded bytes,
  * and decodes only the values that it passes to user code. An implementation must therefore follow these rules:
  *
  * <ul>
@@ -54,21 +56,22 @@ public interface Type<T> {
     Type<byte[]> BYTES = new BytesType();
 
     /**
-     * Returns the type of a Java record class.
+     * Returns the type of a record, a bean or another class with fields.
      *
-     * @param <R> the record class
-     * @param record the record class
-     * @return the type, which is the same instance for each call
-     * @throws JobDefinitionException if the record has no components, contains itself, or has a component of an
-     *     unsupported class
+     * @param <R> the class
+     * @param record the class
+     * @return the type
+     * @throws JobDefinitionException if the class is not one of these, or has a component of an unsupported class
      */
-    static <R extends Record> RecordType<R> record(Class<R> record) {
-        return RecordType.of(record);
+    static <R> RecordType<R> record(Class<R> record) {
+        return Types.record(record);
     }
 
     /**
-     * Returns the type of a class. Supported are the classes listed in {@link Schema.Primitive}, enums, and Java
-     * records. To use a {@code List}, {@code Map} or {@code Optional}, make it a component of a record.
+     * Returns the type of a class. Supported are the classes listed in {@link Schema.Primitive}, most other value
+     * classes of the JDK, enums, records, classes with fields, arrays, collections, and the classes that the job has
+     * registered with {@code JobBuilder.type}. A value of an interface or an abstract class is encoded together with
+     * its class.
      *
      * @param <T> the class of the values
      * @param valueClass the class of the values
@@ -77,7 +80,7 @@ public interface Type<T> {
      */
     @SuppressWarnings("unchecked") // Each type is looked up by the class of its values.
     static <T> Type<T> of(Class<T> valueClass) {
-        return (Type<T>) TypeDerivation.typeOf(valueClass);
+        return (Type<T>) Types.of(valueClass);
     }
 
     /**
@@ -90,8 +93,8 @@ public interface Type<T> {
     /**
      * Returns the type that encodes these values when they are keys. It differs from this type only if values that are
      * equal as keys have different encodings. That is the case for decimals: as values, 1.0 and 1.00 keep their scales,
-     * and as keys, both become 1. Likewise, -0.0 becomes 0.0. The two types have the same name, and each decodes the
-     * encodings of the other.
+     * and as keys, both become 1. Likewise, -0.0 becomes 0.0, and a set or a map is sorted. The two types have the same
+     * name, and each decodes the encodings of the other.
      *
      * @return the type of keys, which is the same instance for each call; by default, this type
      */

@@ -37,7 +37,8 @@ class SchemaCodecTest {
 
         assertThat(SchemaCodec.of(Type.of(Visit.class))).isEqualTo(schema);
         assertThat(schema.render(encoded)).hasToString("a\0b\t-1\tIMAGE\t1970-01-01T00:00:00Z\t\ttrue\tx\ty");
-        assertThat(schema.encode(schema.render(encoded))).isEqualTo(encoded);
+        assertThat(schema.encode(schema.render(encoded)))
+                .isEqualTo(Encoding.encode(Type.of(Visit.class).asKey(), visit));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.jangada.api.type;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -68,8 +70,8 @@ class RecordTypeSimTest {
     }
 
     private static void assertOrder(RecordType<Record> type, Class<?> record, Object a, Object b) {
-        byte[] first = encoded(type, a);
-        byte[] second = encoded(type, b);
+        byte[] first = Encoding.encode(type.asKey(), (Record) a).toByteArray();
+        byte[] second = Encoding.encode(type.asKey(), (Record) b).toByteArray();
         assertThat(Integer.signum(Arrays.compareUnsigned(first, second)))
                 .as("%s: %s and %s", type.name(), a, b)
                 .isEqualTo(Integer.signum(RandomValues.compare(record, a, b)));
@@ -89,7 +91,8 @@ class RecordTypeSimTest {
             return false;
         }
         ByteSink line = new ByteSink(16);
-        int columns = EngineAccess.renderColumns(type, encoded, 0, encoded.length, line);
+        int columns = EngineAccess.renderColumns(
+                Objects.requireNonNull(EngineAccess.codecOf(type)), encoded, 0, encoded.length, line);
         String text = new String(line.bytes(), 0, line.length(), StandardCharsets.ISO_8859_1);
         if (columns != text.chars().filter(c -> c == '\t').count() + 1 || text.endsWith("\r")) {
             return false; // The engine rejects the first case, and a final CR is read as a line ending.
@@ -111,7 +114,10 @@ class RecordTypeSimTest {
             type.decoder().decode(damaged, 0, damaged.length);
             type.render(damaged, 0, damaged.length, new ByteSink(16));
         } catch (IllegalArgumentException e) {
-            assertThat(e).message().containsPattern("is truncated|range of an int|has no constant|range of an Instant");
+            assertThat(e)
+                    .message()
+                    .containsPattern(
+                            "is truncated|are not the encoding|range of an int|has no constant|range of an Instant");
         }
     }
 }

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -106,14 +105,14 @@ class RecordTypeTest {
     void encodingsAreStable() {
         All all = new All("a\0", new byte[] {1}, -1, 1, -2.0, true, Utf8.of("b\0"));
         assertThat(HexFormat.of().formatHex(encoded(ALL, all)))
-                .isEqualTo("6100010000" + "010000" + "7fffffffffffffff" + "8000000000000001" + "3fffffffffffffff" + "01"
-                        + "6200");
+                .isEqualTo("016100010000" + "01010000" + "7fffffffffffffff" + "8000000000000001" + "3fffffffffffffff"
+                        + "01" + "016200");
         record New(Kind kind, Instant time, Optional<Visit> visit, List<String> tags, Map<Integer, Boolean> flags) {}
         New nested = new New(
                 Kind.B, Instant.ofEpochSecond(-1, 256), Optional.of(new Visit("u", 0)), List.of("t"), Map.of(1, true));
         assertThat(HexFormat.of().formatHex(encoded(Type.record(New.class), nested)))
-                .isEqualTo("0001" + "7fffffffffffffff00000100" + "01" + "750000" + "8000000000000000" + "01" + "740000"
-                        + "00" + "01" + "8000000000000001" + "01" + "00");
+                .isEqualTo("010001" + "017fffffffffffffff00000100" + "01" + "01750000" + "8000000000000000"
+                        + "0111740000" + "03" + "0111" + "018000000000000001" + "0101" + "08");
     }
 
     private enum Kind {
@@ -143,38 +142,33 @@ class RecordTypeTest {
         assertThat(visits.name()).isEqualTo("Visit(String user, long time)");
     }
 
-    private record Odd(String name, Set<String> list) {}
+    private record Odd(String name, List<Thread> threads) {}
 
-    private record None() {}
+    private static final class Cached {
+        @SuppressWarnings("UnusedVariable") // It is under test.
+        private transient int hash;
+    }
 
-    private record Bare(@SuppressWarnings("rawtypes") List list) {}
+    private record Holder(Optional<Cached> cached) {}
 
-    private record Pair<A>(A first, long second) {}
-
-    private record Pairs(Pair<String> pair) {}
-
-    private record Arrayed(Map<byte[], Long> counts) {}
-
-    private record Tree(String name, List<Tree> children) {}
-
-    private record Hen(Optional<Egg> egg) {}
-
-    private record Egg(Map<String, Hen> hens) {}
+    @SuppressWarnings("ClassCanBeStatic") // It is under test.
+    private final class Inner {
+        @Override
+        public String toString() {
+            return RecordTypeTest.this.toString();
+        }
+    }
 
     static Stream<Arguments> unsupportedRecords() {
         return Stream.of(
-                Arguments.of(Odd.class, "component list of record", "Odd: its type java.util.Set", "use String"),
-                Arguments.of(None.class, "None must be a record with at least one component", ""),
-                Arguments.of(Bare.class, "component list", "needs type arguments, such as List<String>"),
-                Arguments.of(Pairs.class, "component first of record", "Pair: its type A is not supported"),
-                Arguments.of(Arrayed.class, "component counts", "cannot be a Map key"),
-                Arguments.of(Tree.class, "component children", "a Tree cannot contain itself"),
-                Arguments.of(Hen.class, "component hens", "a Hen cannot contain itself"));
+                Arguments.of(Odd.class, "component threads of record", "job.type(Thread.class, String.class,"),
+                Arguments.of(Holder.class, "component cached", "whose transient field hash would be lost"),
+                Arguments.of(Inner.class, "Inner", "unless you make it static"));
     }
 
     @ParameterizedTest
     @MethodSource("unsupportedRecords")
-    void unsupportedComponentsAreNamed(Class<? extends Record> record, String component, String reason) {
+    void unsupportedComponentsAreNamed(Class<?> record, String component, String reason) {
         assertThatThrownBy(() -> Type.record(record))
                 .isInstanceOf(JobDefinitionException.class)
                 .hasMessageContainingAll(component, reason);
@@ -183,40 +177,32 @@ class RecordTypeTest {
     private record Tagged(Visit visit, List<String> tags, Map<String, Long> counts) {}
 
     @Test
-    void nullComponentsAreNamed() {
+    void nullSurvivesAtEveryDepthAndSortsFirst() {
         Map<String, Long> counts = new HashMap<>();
         counts.put("a", nothing());
-        Visit visit = new Visit("zoe", 1);
-        assertNamed(
+        Type<Tagged> type = Type.record(Tagged.class);
+        byte[] previous = {};
+        for (Tagged each : List.of(
+                new Tagged(nothing(), nothing(), nothing()),
                 new Tagged(new Visit(nothing(), 1), List.of(), Map.of()),
-                "component user of Visit[user=null, time=1] is null");
-        assertNamed(new Tagged(visit, nothing(), Map.of()), "component tags of Tagged[");
-        assertNamed(
-                new Tagged(visit, Arrays.asList("a", nothing()), Map.of()),
-                "component tags of record",
-                "Tagged contains null");
-        assertNamed(new Tagged(visit, List.of(), counts), "component counts of record", "Tagged contains null");
-    }
-
-    private static void assertNamed(Tagged tagged, String... message) {
-        assertThatThrownBy(() -> encoded(Type.record(Tagged.class), tagged))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContainingAll(message);
+                new Tagged(new Visit("", 1), Arrays.asList(nothing(), "a"), Map.of()),
+                new Tagged(new Visit("", 1), List.of(""), counts))) {
+            byte[] bytes = encoded(type, each);
+            assertThat(type.decoder().decode(bytes, 0, bytes.length)).isEqualTo(each);
+            assertThat(Arrays.compareUnsigned(previous, bytes)).isNegative();
+            previous = bytes;
+        }
     }
 
     private record Counts(Map<Double, Long> counts) {}
 
     @Test
-    void equalMapsHaveEqualEncodingsAndCollidingKeysAreRejected() {
+    void equalMapsAreEqualKeys() {
         Map<Double, Long> counts = new LinkedHashMap<>();
         counts.put(2.0, 1L);
         counts.put(0.0, 2L);
-        Type<Counts> type = Type.record(Counts.class);
+        Type<Counts> type = Type.record(Counts.class).asKey();
         assertThat(encoded(type, new Counts(counts))).isEqualTo(encoded(type, new Counts(new TreeMap<>(counts))));
-        counts.put(-0.0, 3L);
-        assertThatThrownBy(() -> encoded(type, new Counts(counts)))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("two keys with the same encoding");
     }
 
     @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -110,12 +112,11 @@ class SchemaTest {
     }
 
     @Test
-    void messagesListThePrimitives() {
-        record Price(char currency) {}
-        String list = "String, Utf8, byte[], long, int, double, boolean, Instant, ExactSum";
+    void boxedComponentIsOptionalAndAConvertedOneHasItsStoredForm() {
+        record Price(Long cents, char currency, Set<YearMonth> months) {}
 
-        assertThatThrownBy(() -> Type.of(Character.class)).hasMessageContaining(list);
-        assertThatThrownBy(() -> Type.of(Price.class)).hasMessageContaining(list);
+        assertThat(Schema.of(Type.of(Price.class)))
+                .hasToString("record(cents:optional(long),currency:optional(int),months:list(date))");
     }
 
     @Test
@@ -141,10 +142,7 @@ class SchemaTest {
                 .isThrownBy(() -> type.construct("ana", 80L))
                 .withMessageContaining("component port");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> type.construct(null, 80))
-                .withMessageContaining("component name");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> type.component(new Client(null, 80), 0))
-                .withMessageContaining("component name");
+                .isThrownBy(() -> type.construct("ana", null))
+                .withMessageContaining("component port");
     }
 }

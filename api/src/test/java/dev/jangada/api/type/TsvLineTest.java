@@ -129,8 +129,8 @@ class TsvLineTest {
         return Stream.of(
                 Arguments.of(new Real(-1500), "-1.5e3", List.of("", " 1", "1 ", "1,5", "one")),
                 Arguments.of(new Flag(true), "TRUE", List.of("", "2", "yes")),
-                Arguments.of(new Time(Instant.EPOCH), "1970-01-01T01:00:00+01:00", List.of("", "1970-01-01", "0")),
-                Arguments.of(new Verb(Method.GET), "GET", List.of("", "get", "PUT")),
+                Arguments.of(new Time(Instant.EPOCH), "1970-01-01T01:00:00+01:00", List.of("1970-01-01", "0")),
+                Arguments.of(new Verb(Method.GET), "GET", List.of("get", "PUT")),
                 Arguments.of(new Name("\ufffd"), "\ufffd", List.of()));
     }
 

@@ -167,10 +167,10 @@ class TypeTest {
 
     @Test
     void unsupportedClassesAreRejected() {
-        for (Class<?> other : List.of(List.class, StringBuilder.class, Enum.class, long[].class)) {
+        for (Class<?> other : List.of(Thread.class, Random.class)) {
             assertThatExceptionOfType(JobDefinitionException.class)
                     .isThrownBy(() -> Type.of(other))
-                    .withMessageContaining("there is no type for " + other.getTypeName() + ": make it a record");
+                    .withMessageContaining("job.type(" + other.getSimpleName() + ".class, ");
         }
     }
 

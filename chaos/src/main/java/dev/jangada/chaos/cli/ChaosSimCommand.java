@@ -88,7 +88,9 @@ final class ChaosSimCommand implements Callable<Integer> {
         if (failure.isPresent()) {
             printFailure(failure.get());
         } else if (isTracing && campaign.runs() == 1) {
-            Simulation.run(firstSchedule(), Simulation.Inspection.VERBOSE).lines().forEach(terminal.out()::println);
+            Simulation.run(firstSchedule(), Simulation.Inspection.VERBOSE)
+                    .lines()
+                    .forEach(terminal.out()::println);
         }
         campaign.report(terminal.out()::println);
         return failure.isPresent() ? 1 : 0;

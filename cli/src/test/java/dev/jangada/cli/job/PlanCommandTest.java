@@ -54,7 +54,7 @@ class PlanCommandTest {
                         "Step 3 is repeated, at most 50 times: iterate (PageRank.java)",
                         "",
                         "STEP NAME READS SHUFFLE MAPS REDUCES",
-                        "1 mapGroups Link (PageRank.java) Link Link by STRING, about 22 bytes 1 3",
+                        "1 mapGroups Link (PageRank.java) Link Link by STRING, about 26 bytes 1 3",
                         "2 mapValues Page (PageRank.java) step 1 3 0",
                         "3 sum Share (PageRank.java) step 2, step 1 [sum] by STRING, combined 3 3",
                         "4 writeText Page (PageRank.java) step 3 3 0",

@@ -138,19 +138,6 @@ class FailureMessagesTest {
     void aNullFromAnyFunctionIsNamed() {
         MergeFunction<String> none = (a, b) -> null;
         List<JobDefinition> programs = List.of(
-                job -> words(job)
-                        .orderBy(by -> by.desc(word -> (Long) null))
-                        .limit(1)
-                        .writeText(),
-                job -> words(job)
-                        .keyBy(word -> word)
-                        .top(1, word -> (Long) null)
-                        .writeText(),
-                job -> words(job).orderBy(by -> by.asc(word -> (Long) null)).writeText(),
-                job -> words(job)
-                        .keyBy(word -> word)
-                        .sortValuesBy(word -> (Long) null)
-                        .writeText(),
                 job -> words(job).keyBy(word -> (Long) null).count().writeText(),
                 job -> words(job).flatMap(word -> (List<String>) null).writeText(),
                 job -> words(job)
@@ -186,7 +173,7 @@ class FailureMessagesTest {
                     .allSatisfy(message ->
                             assertThat(message).doesNotContain("NullPointerException", "combine function", "key '0'"));
         }
-        both().assertFails(programs.get(0), "the order function returned null", "byte offset 0");
+        both().assertFails(programs.get(0), "the key function returned null", "byte offset 0");
     }
 
     @Test

@@ -190,11 +190,11 @@ class OrdinaryCodeTest {
                 "2\t3\t2");
         both.assertFails(
                 job -> job.readText()
-                        .flatMap(line -> List.of(new StringBuilder(line)))
+                        .flatMap(line -> List.of(new Thread(line)))
                         .distinct()
                         .writeText(),
                 "OrdinaryCodeTest.java:",
-                "no type for java.lang.StringBuilder");
+                "cannot store a java.lang.Thread");
     }
 
     @Test
@@ -394,7 +394,7 @@ class OrdinaryCodeTest {
                 job -> prices(job)
                         .map(each -> new Stock(Map.of(each.price(), 1L)))
                         .distinct()
-                        .map(each -> each.byPrice() + " " + each.byPrice().get(new BigDecimal("19.9")))
+                        .map(each -> each.byPrice() + " " + each.byPrice().get(new BigDecimal("19.90")))
                         .writeText(),
                 "{19.90=1} 1",
                 "{100.00=1} null");

@@ -88,7 +88,8 @@ class TableOperatorsTest {
     @Test
     void aggregateOfNothingIsOneRecord() {
         record Totals(long sales, BigDecimal total, Optional<Double> mean) {}
-        record Latest(LocalDate day) {}
+        record Latest(long sales, LocalDate day) {}
+        record Mean(double price) {}
 
         assertThat(run(
                         sales -> sales.aggregate(
@@ -96,8 +97,10 @@ class TableOperatorsTest {
                                 all -> all.count().sum(Sale::price).average(Sale::price)),
                         ""))
                 .containsExactly("0\t0\t");
-        assertThatThrownBy(() -> run(sales -> sales.aggregate(Latest.class, all -> all.max(Sale::day)), ""))
-                .hasMessageContainingAll("day", "Optional");
+        assertThat(run(sales -> sales.aggregate(Latest.class, all -> all.count().max(Sale::day)), ""))
+                .containsExactly("0\t");
+        assertThatThrownBy(() -> run(sales -> sales.aggregate(Mean.class, all -> all.average(Sale::price)), ""))
+                .hasMessageContainingAll("price", "Optional");
     }
 
     @Test

@@ -32,7 +32,7 @@ public final class StandardFormats implements BuiltInFormats {
     }
 
     @Override
-    public <R extends Record> ReadFormat<R> tsv(Class<R> record) {
+    public <R> ReadFormat<R> tsv(Class<R> record) {
         RecordType<R> type = Type.record(record);
         EngineAccess.checkText(type, true);
         return new TsvFormat<>(type);

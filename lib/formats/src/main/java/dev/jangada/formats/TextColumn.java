@@ -2,12 +2,14 @@ package dev.jangada.formats;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.internal.EngineAccess;
-import dev.jangada.api.internal.ErasedType;
+import dev.jangada.api.internal.NullableKeyType;
+import dev.jangada.api.internal.codec.FieldCodec;
 import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renders a key, a value or a record as text. It rejects text that a reader would split into different lines or
@@ -18,13 +20,26 @@ import dev.jangada.api.type.Type;
  * @param columns the number of columns in the text, or {@link #ANY}; a record type counts its own
  * @param isLast whether the text ends the line
  * @param lineBreakRemedy what a user can do about a line break in the text
+ * @param codec counts the columns that it renders, if the type has one
  */
-record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isLast, String lineBreakRemedy) {
+record TextColumn(
+        Type<Object> type,
+        boolean isChecked,
+        int columns,
+        boolean isLast,
+        String lineBreakRemedy,
+        @Nullable FieldCodec codec) {
 
     private static final int ANY = -1;
 
     private TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isLast) {
-        this(type, isChecked, columns, isLast, "replace it, or end the job with write(FixedLength.output())");
+        this(
+                type,
+                isChecked,
+                columns,
+                isLast,
+                "replace it, or end the job with write(FixedLength.output())",
+                EngineAccess.codecOf(type));
     }
 
     /** Returns a column that is written without checks. */
@@ -39,13 +54,16 @@ record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isL
 
     /** Returns a column that a tab follows. Text must not contain a tab, but a user-defined type may have columns. */
     static TextColumn first(Type<Object> type) {
-        Object known = type;
-        boolean isOneColumn = known == Type.TEXT || known == Type.STRING || known == Type.BYTES;
-        return new TextColumn(type, mayContainText(type), isOneColumn ? 1 : ANY, false);
+        Object known = NullableKeyType.plain(type);
+        boolean isOneColumn = known == Type.TEXT
+                || known == Type.STRING
+                || known == Type.BYTES
+                || (known != type && mayContainText(known));
+        return new TextColumn(type, mayContainText(known), isOneColumn ? 1 : ANY, false);
     }
 
     TextColumn withLineBreakRemedy(String remedy) {
-        return new TextColumn(type, isChecked, columns, isLast, remedy);
+        return new TextColumn(type, isChecked, columns, isLast, remedy, codec);
     }
 
     private static boolean mayContainText(Object type) {
@@ -57,12 +75,14 @@ record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isL
         int expected = columns;
         if ((Object) type == Type.TEXT) { // The JIT does not inline type.render once it has seen many types.
             out.write(encoded, offset, length);
-        } else if (isChecked && (Object) type instanceof RecordType<?> record) {
-            expected = EngineAccess.renderColumns(record, encoded, offset, length, out);
-            rejectTrailingCr(start, out);
-        } else if (isChecked && type instanceof ErasedType erased) {
-            int written = erased.renderColumns(encoded, offset, length, out);
-            expected = written == 1 && isLast ? ANY : written;
+        } else if (isChecked && codec != null) {
+            int written = EngineAccess.renderColumns(codec, encoded, offset, length, out);
+            if ((Object) type instanceof RecordType<?>) {
+                rejectTrailingCr(start, out);
+                expected = written;
+            } else {
+                expected = written == 1 && isLast ? ANY : written;
+            }
         } else {
             type.render(encoded, offset, length, out);
         }

@@ -1,9 +1,10 @@
 package dev.jangada.formats;
 
 import dev.jangada.api.format.BadRecordException;
+import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.RecordType;
-import dev.jangada.api.type.Schema;
 import java.util.stream.Collectors;
 
 /**
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
  *
  * @param <R> the record class
  */
-public final class TsvFormat<R extends Record> extends LineFormat<R> {
+public final class TsvFormat<R> extends LineFormat<R> {
 
     private final RecordType<R> type;
 
@@ -42,7 +43,9 @@ public final class TsvFormat<R extends Record> extends LineFormat<R> {
      */
     @Override
     void checkFirstLine(Utf8 line) {
-        String header = type.schema().fields().stream().map(Schema.Field::name).collect(Collectors.joining("\t"));
+        String header = EngineAccess.describe(type).components().stream()
+                .map(Description.Component::name)
+                .collect(Collectors.joining("\t"));
         if (header.contains("\t")
                 && line.length() <= 2 * header.length() + 1
                 && letters(line.toString()).equalsIgnoreCase(letters(header))) {

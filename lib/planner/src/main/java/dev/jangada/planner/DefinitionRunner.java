@@ -4,6 +4,7 @@ import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.api.internal.model.JobTypes;
 import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.transform.Throwables;
 import java.util.Set;
@@ -13,6 +14,10 @@ final class DefinitionRunner {
     private DefinitionRunner() {}
 
     static JobGraph run(JobDefinition definition, Arguments arguments, OutputOptions output) {
+        return new JobTypes().call(() -> define(definition, arguments, output));
+    }
+
+    private static JobGraph define(JobDefinition definition, Arguments arguments, OutputOptions output) {
         GraphBuilder builder = new GraphBuilder(arguments);
         try {
             definition.define(builder);

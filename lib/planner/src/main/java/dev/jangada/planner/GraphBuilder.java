@@ -17,8 +17,11 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.ErasedType;
 import dev.jangada.api.internal.OutputNames;
+import dev.jangada.api.internal.model.Conversion;
+import dev.jangada.api.internal.model.JobTypes;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -53,6 +56,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -222,6 +226,20 @@ final class GraphBuilder implements JobBuilder {
             throw new JobDefinitionException(reason);
         });
         return addBroadcastValue(new BroadcastValue.JobCounter(name, nodes.all().size()));
+    }
+
+    @Override
+    public <T, S> JobBuilder type(Class<T> type, Class<S> stored, Function<T, S> toStored, Function<S, T> fromStored) {
+        if (type.isEnum()
+                || type.isPrimitive()
+                || type.isAssignableFrom(stored)
+                || EngineAccess.describer().isScalar().test(type)) {
+            throw new JobDefinitionException(CallSite.current() + " cannot convert " + type.getSimpleName() + " to "
+                    + stored.getSimpleName() + ": name a class that is not built in, and another class to store");
+        }
+        EngineAccess.describer().describe(stored); // Refuses a class that is not supported.
+        JobTypes.current().add(Conversion.of(type, stored, toStored, fromStored));
+        return this;
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -52,23 +53,36 @@ record KeyForms(LazyType keyType, Type<Object> values) {
      * read.
      */
     static Join.GroupMatcher joining(Join.GroupMatcher matcher) {
-        return (probe, build, out) -> {
-            Iterator<Object> all = probe.iterator();
-            Object first = all.hasNext() ? all.next() : null;
-            KeyValue<?, ?>[] last = {(KeyValue<?, ?>) (first == null ? build.get(0) : first)};
-            Group left = new Group(first, all, each -> {
-                last[0] = (KeyValue<?, ?>) each;
-                return last[0].value();
-            });
-            List<Object> right = build.stream()
-                    .<Object>map(each -> ((KeyValue<?, ?>) each).value())
-                    .toList();
-            matcher.match(
-                    left,
-                    right,
-                    result ->
-                            out.accept(new KeyValue<>(last[0].key(), FunctionResults.requireNonNull("join", result))));
+        return new Join.GroupMatcher() {
+            @Override
+            public void match(Values<Object> probe, List<Object> build, Consumer<Object> out) throws Exception {
+                matchWithKeys(matcher, probe, build, out);
+            }
+
+            @Override
+            public void matchNull(Values<Object> probe, List<Object> build, Consumer<Object> out) throws Exception {
+                matchWithKeys(matcher::matchNull, probe, build, out);
+            }
         };
+    }
+
+    private static void matchWithKeys(
+            Join.GroupMatcher matcher, Values<Object> probe, List<Object> build, Consumer<Object> out)
+            throws Exception {
+        Iterator<Object> all = probe.iterator();
+        Object first = all.hasNext() ? all.next() : null;
+        KeyValue<?, ?>[] last = {(KeyValue<?, ?>) (first == null ? build.get(0) : first)};
+        Group left = new Group(first, all, each -> {
+            last[0] = (KeyValue<?, ?>) each;
+            return last[0].value();
+        });
+        List<Object> right = build.stream()
+                .<Object>map(each -> ((KeyValue<?, ?>) each).value())
+                .toList();
+        matcher.match(
+                left,
+                right,
+                result -> out.accept(new KeyValue<>(last[0].key(), FunctionResults.requireNonNull("join", result))));
     }
 
     /** Adds the nodes of a grouping, and returns the last, which the caller must add to the table. */

@@ -24,6 +24,7 @@ import dev.jangada.api.function.Values;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.KeyValueType;
+import dev.jangada.api.internal.NullableKeyType;
 import dev.jangada.api.internal.RecordComparisons;
 import dev.jangada.api.internal.codec.EncodedKeyMap;
 import dev.jangada.api.type.RecordType;
@@ -59,9 +60,9 @@ import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.PipeTransforms;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
-import dev.jangada.planner.transform.TypeSignature;
 import dev.jangada.planner.types.MissingValues;
 import dev.jangada.planner.types.Signatures;
+import java.util.AbstractMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -209,7 +210,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     @Override
     public DataSet<K> keys() {
-        return thenRecords(Pair.KEYS, keyType);
+        return thenRecords(Pair.KEYS, keyType.asValue());
     }
 
     @Override
@@ -222,7 +223,8 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         PairDataSet<K, V> pairs = valueType.trySet(values)
                 ? this
                 : thenPairs(new Transform.MapValues(value -> value), LazyType.of(values));
-        return pairs.withKeys(LazyType.of(keys).asStoredKey().type());
+        Type<Object> stored = LazyType.of(keys).asStoredKey().type();
+        return stored == NullableKeyType.plain(keyType.type()) ? pairs : pairs.withKeys(stored);
     }
 
     /**
@@ -233,6 +235,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
             return this;
         }
         LazyType encoded = LazyType.of(keys);
+        keyType.passesTo(encoded);
         Node pairs = new Node.Transformed(use(), new Transform.ToPairs(Pair.EMIT, encoded, valueType));
         return job.register(new PairDataSet<>(job, pairs, encoded, valueType));
     }
@@ -253,7 +256,9 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public KeyedDataSet<K, V> union(KeyedDataSet<K, V> other) {
         PairDataSet<K, V> second = (PairDataSet<K, V>) other;
-        return job.register(new PairDataSet<>(job, new Node.Union(use(), second.use()), keyType, valueType));
+        second.keyType.passesTo(keyType);
+        Node both = new Node.Union(use(), second.use());
+        return job.register(new PairDataSet<>(job, both, keyType, valueType.unitedWith(second.valueType)));
     }
 
     private PairDataSet<K, V> with(GroupingOptions grouping) {
@@ -280,31 +285,22 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     @Override
     public <C> KeyedDataSet<K, V> sortValuesBy(MapFunction<? super V, ? extends C> order) {
-        GroupingOptions ordered = options.ordered();
-        Node tagged = tagged(erase(order), LazyType.resultOf(order));
-        return marked(hasOneValuePerKey, job.register(new PairDataSet<K, V>(job, tagged, keyType, valueType, ordered)));
+        return orderValuesBy(by -> by.asc(order));
     }
 
     @Override
     public KeyedDataSet<K, V> orderValuesBy(UnaryOperator<Order<V>> order) {
         GroupingOptions ordered = options.ordered();
-        SortOrder<V> keys = SortOrder.of(order);
-        job.use(this);
-        Node tagged = job.nodes().withSortKey(node, pair -> keys.tag(((Pair) pair).value()), keys.signature());
-        return marked(hasOneValuePerKey, job.register(new PairDataSet<K, V>(job, tagged, keyType, valueType, ordered)));
+        return marked(
+                hasOneValuePerKey,
+                job.register(new PairDataSet<K, V>(job, tagged(order), keyType, valueType, ordered)));
     }
 
-    /**
-     * Computes the sort key of each value in a separate node, so that the function runs once even with several
-     * consumers.
-     */
-    private Node tagged(MapFunction<Object, Object> order, LazyType orderType) {
+    /** Computes the sort key of each value in a separate node, so that it runs once even with several consumers. */
+    private Node tagged(UnaryOperator<Order<V>> order) {
+        SortOrder<V> keys = SortOrder.of(order);
         job.use(this);
-        return job.nodes()
-                .withSortKey(
-                        node,
-                        TaggedValue.order(order, orderType.sorted().asKey().type()),
-                        TypeSignature.of(orderType.type()));
+        return job.nodes().withSortKey(node, pair -> keys.tag(((Pair) pair).value()), keys.signature());
     }
 
     @Override
@@ -359,7 +355,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     @Override
-    public <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
+    public <R> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
         List<AggregateColumn> columns = columns(aggregates);
         Aggregation aggregation = Aggregation.ofRecords(Optional.of(keyType.type()), columns, Type.record(result));
         Node pairs = DistinctCounts.withMarkers(job, node, keyType, valueType, columns);
@@ -383,7 +379,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     /** Aggregates pairs that all have the same key. A generated pair makes sure that there is a result. */
-    <R extends Record> DataSet<R> aggregateAll(K key, Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
+    <R> DataSet<R> aggregateAll(K key, Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
         List<AggregateColumn> columns = columns(aggregates);
         Aggregation aggregation =
                 Aggregation.ofAll(columns, Type.record(result)).countingMarkers();
@@ -441,7 +437,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public <C> KeyedDataSet<K, V> top(int limit, MapFunction<? super V, ? extends C> order) {
         requireSeveralValuesPerKey("largest values", SORT_ALL);
-        return top(limit, tagged(erase(order), LazyType.resultOf(order)), valueType, true);
+        return top(limit, tagged(by -> by.asc(order)), valueType, true);
     }
 
     /** Keeps the smallest of values that are already {@link TaggedValue}s, and removes their tags. */
@@ -612,14 +608,12 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     private <R> PairDataSet<K, R> joinedByEncoding(
             PairDataSet<K, ?> other, LazyType result, Join.GroupMatcher matcher, CallSite call) {
-        // Both sides must store equal keys as equal bytes, because a merge join compares those.
-        boolean isMixed = keyType.isErased() != other.keyType.isErased();
-        PairDataSet<K, ?> probe = withKeys(
-                isMixed && keyType.isErased()
-                        ? other.keyType.type().asKey()
-                        : keyType.type().asKey());
-        PairDataSet<K, ?> build = other.withKeys(
-                isMixed ? probe.keyType.type() : other.keyType.type().asKey());
+        JoinKeys.Encodings both = JoinKeys.encodings(keyType.type(), other.keyType.type(), matcher);
+        PairDataSet<K, ?> probe = withKeys(both.left());
+        PairDataSet<K, ?> build = other.withKeys(both.right());
+        if (!(matcher instanceof ValueJoin)) {
+            build.keyType.passesTo(probe.keyType);
+        }
         job.use(probe);
         job.use(build);
         LazyType keys = probe.keyType;
@@ -668,12 +662,15 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         IterationBuilder loop = new IterationBuilder(job, use(), maxIterations);
         PairDataSet<K, V> last = (PairDataSet<K, V>)
                 loop.run(body, job.register(new PairDataSet<K, V>(job, loop.input(), keyType, valueType)));
+        Type<Object> first = NullableKeyType.plain(keyType.type());
+        Type<Object> end = NullableKeyType.plain(last.keyType.type());
         if (valueType.isErased() != last.valueType.isErased()
                 || keyType.isErased() != last.keyType.isErased()
-                || (keyType.type().asKey() == last.keyType.type().asKey() && keyType.type() != last.keyType.type())) {
-            last = last.returns(erase(keyType.type()), erase(valueType.type()));
+                || (first.asKey() == end.asKey() && first != end)) {
+            last = last.returns(erase(first), erase(valueType.type()));
         }
         loop.requireSame(keyType, last.keyType);
+        last.keyType.passesTo(keyType);
         loop.requireSame(valueType, last.valueType);
         return job.register(new PairDataSet<>(job, loop.end(last.use()), keyType, valueType));
     }
@@ -687,7 +684,8 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     private Map<K, V> asMap(List<Object> pairs) {
         Type<Object> keys = keyType.type().asKey();
         List<Map.Entry<K, V>> entries = pairs.stream()
-                .map(pair -> Map.<K, V>entry(erase(((Pair) pair).key()), erase(((Pair) pair).value())))
+                .<Map.Entry<K, V>>map(
+                        pair -> new AbstractMap.SimpleEntry<>(erase(((Pair) pair).key()), erase(((Pair) pair).value())))
                 .toList();
         return new EncodedKeyMap<>(keys.name(), keys::encode, entries, key -> {
             throw new JobDefinitionException("broadcastMap() has two values for the key " + Encoding.quote(keys, key)
@@ -776,6 +774,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
             return true;
         });
         PairDataSet<K, V> pairs = (hasKeyForms() ? this.<V>thenPairs(check, valueType) : this).withKeys(keys.asKey());
-        job.save(pairs.use(), pairs.types(), target);
+        Node saved = pairs.use();
+        job.save(saved, job.nodes().typesWithoutNull(saved), target);
     }
 }

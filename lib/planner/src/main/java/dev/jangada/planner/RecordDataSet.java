@@ -25,6 +25,9 @@ import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.internal.DynamicType;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
+import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.api.internal.WritesRows;
+import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.formats.StandardFormats;
@@ -45,6 +48,7 @@ import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.shuffle.SortOrder;
 import dev.jangada.planner.transform.Erasure;
+import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Pair;
@@ -119,9 +123,10 @@ final class RecordDataSet<T> implements DataSet<T> {
         return job.register(new PairDataSet<>(job, pairs, keyType, valueType));
     }
 
-    <K, V> PairDataSet<K, V> keyed(MapFunction<?, ?> key, LazyType keys) {
-        LazyType keyType = keys.asStoredKey();
-        Node pairs = new Node.Transformed(use(), new Transform.KeyBy(erase(key)));
+    /** Pairs each record with its key. If {@code sources} has functions, a key may be null as their results may. */
+    <K, V> PairDataSet<K, V> keyed(MapFunction<?, ?> key, LazyType keys, Object... sources) {
+        LazyType keyType = keys.asStoredKey().orNullFrom(sources);
+        Node pairs = new Node.Transformed(use(), new Transform.KeyBy(erase(key), keyType));
         return job.register(new PairDataSet<>(job, pairs, keyType, type));
     }
 
@@ -199,7 +204,8 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public DataSet<T> union(DataSet<T> other) {
         RecordDataSet<T> second = (RecordDataSet<T>) other;
-        RecordDataSet<T> both = new RecordDataSet<>(job, new Node.Union(use(), second.use()), type);
+        RecordDataSet<T> both =
+                new RecordDataSet<>(job, new Node.Union(use(), second.use()), type.unitedWith(second.type));
         if (!origins.isEmpty() && !second.origins.isEmpty()) {
             both.origins = Stream.concat(origins.stream(), second.origins.stream())
                     .distinct()
@@ -211,7 +217,7 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public <K> KeyedDataSet<K, T> keyBy(MapFunction<? super T, ? extends K> key) {
         type.learnFrom(key);
-        return keyed(key, LazyType.resultOf(key));
+        return keyed(key, LazyType.resultOf(key), key);
     }
 
     @Override
@@ -242,9 +248,14 @@ final class RecordDataSet<T> implements DataSet<T> {
                     .first()
                     .values());
         }
-        // An erased record may contain decimals, which only a value keeps as they are.
+        // Only a value keeps the class and the order of a collection. An erased record may also contain decimals.
+        boolean hasCollections = EngineAccess.describe(type.type())
+                .filter(values -> values.contains(part -> part instanceof Description.Sequence
+                        || part instanceof Description.Mapping
+                        || part instanceof Description.Any))
+                .isPresent();
         return unchanged(
-                type.isErased()
+                type.isErased() || hasCollections
                         ? this.<T, T>keyed(record -> record, type.asKey())
                                 .first()
                                 .values()
@@ -351,7 +362,7 @@ final class RecordDataSet<T> implements DataSet<T> {
     }
 
     @Override
-    public <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<T>> aggregates) {
+    public <R> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<T>> aggregates) {
         return asOneGroup().aggregateAll(ONLY_KEY, result, aggregates);
     }
 
@@ -449,6 +460,16 @@ final class RecordDataSet<T> implements DataSet<T> {
                     throw new JobDefinitionException("Text.outputBy(...) chooses the outputs itself: remove the name");
                 }
                 job.addDynamicSink(use(), erase(byName.name()), types());
+                return;
+            }
+        }
+        WritesRows table = format.getClass().getAnnotation(WritesRows.class);
+        if (table != null) {
+            DynamicType<?> rows = table.value().getEnumConstants()[0];
+            UnaryOperator<Object> toRow = rows.from(type.type(), format).orElse(null);
+            if (toRow != null) {
+                then(new Transform.Map(record -> toRow.apply(FunctionResults.requireRecord(record))), LazyType.of(rows))
+                        .write(format, name);
                 return;
             }
         }

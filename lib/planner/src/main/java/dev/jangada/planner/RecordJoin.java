@@ -20,6 +20,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /** Expresses a join of records as a join of pairs. It finds one key type for both key functions. */
 final class RecordJoin {
@@ -32,6 +35,9 @@ final class RecordJoin {
     private MapFunction<Object, Object> leftKey;
     private MapFunction<Object, Object> rightKey;
 
+    /** The key functions, if their results are the keys as they are. */
+    private Object[] sources = {};
+
     RecordJoin(RecordDataSet<?> left, MapFunction<?, ?> key, RecordDataSet<?> right, MapFunction<?, ?> otherKey) {
         left.type().learnFrom(key);
         right.type().learnFrom(otherKey);
@@ -41,28 +47,45 @@ final class RecordJoin {
         this.rightKey = erase(otherKey);
         java.lang.reflect.Type first = Signatures.result(key);
         java.lang.reflect.Type second = Signatures.result(otherKey);
-        if (first.equals(second) && !Signatures.isErased(Signatures.raw(first))) {
+        boolean mayBeNull = Signatures.mayReturnNull(key) || Signatures.mayReturnNull(otherKey);
+        if (first.equals(second) && !isOpen(Signatures.raw(first))) {
             keyType = LazyType.resultOf(key).asKey();
+            sources = new Object[] {key, otherKey};
             return;
         }
         Class<?> one = Signatures.raw(Signatures.content(first));
         Class<?> other = Signatures.raw(Signatures.content(second));
         boolean areWhole = JoinKeys.isWhole(one) && JoinKeys.isWhole(other);
-        boolean arePlain = Signatures.raw(first) == one && Signatures.raw(second) == other;
+        boolean arePlain = !mayBeNull && Signatures.raw(first) == one && Signatures.raw(second) == other;
         keyType = areWhole && arePlain
                 ? LazyType.of(Type.LONG)
                 : LazyType.declared(Object.class, key).asKey();
-        leftKey = comparable(leftKey);
-        rightKey = comparable(rightKey);
-        if (Signatures.isErased(one) || Signatures.isErased(other)) {
+        boolean allowsNull = !areWhole || !arePlain;
+        leftKey = comparable(leftKey, allowsNull);
+        rightKey = comparable(rightKey, allowsNull);
+        if (isOpen(one) || isOpen(other)) {
             compareClassesAtRunTime();
         } else if (one != other && !areWhole) {
             throw differentClasses(CallSite.current(), "");
         }
     }
 
-    private static MapFunction<Object, Object> comparable(MapFunction<Object, Object> key) {
-        return record -> JoinKeys.widened(MissingValues.unwrap(FunctionResults.requireNonNull("key", key.map(record))));
+    private static boolean isOpen(Class<?> keys) {
+        return Signatures.isErased(keys) || isOptionalNumber(keys) || JoinKeys.isGeneric(keys);
+    }
+
+    private static boolean isOptionalNumber(Class<?> keys) {
+        return keys == OptionalInt.class || keys == OptionalLong.class || keys == OptionalDouble.class;
+    }
+
+    /** With {@code allowsNull}, null becomes an empty {@code Optional}, which matches nothing. */
+    private static MapFunction<Object, Object> comparable(MapFunction<Object, Object> key, boolean allowsNull) {
+        return record -> {
+            Object found = key.map(record);
+            return found == null && allowsNull
+                    ? Optional.empty()
+                    : JoinKeys.widened(MissingValues.unwrap(FunctionResults.requireNonNull("key", found)));
+        };
     }
 
     private static JobDefinitionException differentClasses(CallSite call, String found) {
@@ -103,20 +126,18 @@ final class RecordJoin {
     }
 
     /** Lists the class of a key and those of its first parts, each as {@code place=class}. A missing value has none. */
-    private static List<String> classes(Object key) throws ReflectiveOperationException {
+    private static List<String> classes(Object key) {
         List<String> classes = new ArrayList<>();
         addClasses(key, "", classes);
         return classes;
     }
 
-    private static void addClasses(Object key, String place, List<String> classes) throws ReflectiveOperationException {
+    private static void addClasses(Object key, String place, List<String> classes) {
         Object value = MissingValues.unwrap(key);
         if (value == null || value instanceof Optional || classes.size() >= MAX_PARTS) {
             return;
         }
-        List<?> parts = value instanceof Map.Entry<?, ?> entry
-                ? List.of(entry.getKey(), entry.getValue())
-                : value instanceof List<?> list ? list : JoinKeys.genericComponents(value);
+        List<?> parts = JoinKeys.genericParts(value);
         Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
         if (value instanceof Collection || value instanceof Map || value instanceof Map.Entry) {
             type = Collection.class;
@@ -130,7 +151,8 @@ final class RecordJoin {
     }
 
     <A, B> Joined<A, B> joined(PairJoin.Kind kind) {
-        return new Matches<>(new PairJoin<>(left.keyed(leftKey, keyType), right.keyed(rightKey, keyType), kind, false));
+        return new Matches<>(new PairJoin<>(
+                left.keyed(leftKey, keyType, sources), right.keyed(rightKey, keyType, sources), kind, false));
     }
 
     /** Drops the keys from the results of a join of pairs. */
@@ -154,10 +176,15 @@ final class RecordJoin {
     /** Returns a semi join or an anti join. Only the keys of the right side are shuffled, with few duplicates. */
     <T> DataSet<T> filtered(ValueJoin.Kind kind) {
         MapFunction<Object, Object> key = rightKey;
-        PairDataSet<Object, T> records = left.keyed(leftKey, keyType);
+        PairDataSet<Object, T> records = left.keyed(leftKey, keyType, sources);
         PairDataSet<Object, Object> keys = right.pairs(
-                (record, out) -> out.emit(FunctionResults.requireNonNull("key", key.map(record)), true),
-                keyType,
+                (record, out) -> {
+                    Object found = key.map(record);
+                    if (found != null) {
+                        out.emit(found, true);
+                    }
+                },
+                keyType.orNullFrom(sources),
                 LazyType.of(Type.of(Boolean.class)));
         return PairJoin.filtered(records, keys.withFewerDuplicateKeys(), kind, false)
                 .values();

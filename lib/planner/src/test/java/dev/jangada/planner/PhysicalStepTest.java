@@ -245,26 +245,26 @@ class PhysicalStepTest {
         assertRefused(
                 job -> job.read(Text.utf8())
                         .countByValue()
-                        .map((line, n) -> new StringBuilder())
+                        .map((line, n) -> new Thread())
                         .distinct()
                         .writeText(),
-                "there is no type for java.lang.StringBuilder");
+                "cannot store a java.lang.Thread");
     }
 
     @Test
     void onlyGroupedOrWrittenRecordsNeedAType() {
         assertRefused(
                 job -> job.read(Text.utf8())
-                        .map(line -> new StringBuilder(line.toString()))
+                        .map(line -> new Thread(line.toString()))
                         .writeText(),
-                "there is no type for java.lang.StringBuilder: make it a record");
+                "job.type(Thread.class, ");
         assertRefused(
-                job -> job.read(Text.utf8()).map(line -> new StringBuilder()).distinct(),
+                job -> job.read(Text.utf8()).map(line -> new Thread()).distinct(),
                 " creates records that are grouped or written");
         PhysicalStep plan = PhysicalStep.of(
                 job -> job.read(Text.utf8())
-                        .keyBy(line -> new StringBuilder(line.toString()))
-                        .map((text, line) -> text.length())
+                        .keyBy(line -> new Thread(line.toString()))
+                        .map((thread, line) -> thread.getPriority())
                         .writeText(),
                 Arguments.none());
         assertThat(plan.parts(0).orElseThrow().types().orElseThrow().valueType().name())

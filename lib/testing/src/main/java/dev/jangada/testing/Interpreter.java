@@ -374,7 +374,7 @@ final class Interpreter {
     }
 
     private static void checkDiffers(Object key, Object before) {
-        if (key.equals(before)) {
+        if (key != null && key.equals(before)) {
             throw new IllegalArgumentException(
                     "the key equals the previous key but has a different encoding: equal keys must"
                             + " encode to the same bytes, so equals() must compare every encoded field");

@@ -3,6 +3,7 @@ package dev.jangada.testing;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
+import dev.jangada.planner.transform.RequireValueStage;
 import dev.jangada.planner.transform.TaskOperators;
 import dev.jangada.planner.transform.Transform;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class LocalPipeline {
     void run(LocalTask task, MaterializedResults results, Consumer<Operator<Object, Object>> input) {
         TaskOperators operators = task.operators();
         try {
-            Operator<Object, Object> next = sink;
+            Operator<Object, Object> next = lastToFirst.isEmpty() ? sink : RequireValueStage.before(sink);
             for (Link link : lastToFirst) {
                 next = open(link, next, task, results);
             }

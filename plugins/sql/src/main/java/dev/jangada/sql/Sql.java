@@ -76,7 +76,7 @@ public final class Sql {
      * @return this query
      * @throws JobDefinitionException if the name is in use, or Parquet cannot store the records
      */
-    public Sql table(String name, DataSet<? extends Record> records) {
+    public Sql table(String name, DataSet<?> records) {
         Type<Object> type = DataSetTypes.of(records);
 
         ByteArrayOutputStream empty = new ByteArrayOutputStream();
@@ -129,7 +129,7 @@ public final class Sql {
      * @param record its class; a component that can be NULL must be an {@code Optional}
      * @throws JobDefinitionException if an option is invalid
      */
-    public <R extends Record> DataSet<R> as(Class<R> record) {
+    public <R> DataSet<R> as(Class<R> record) {
         ReadFormat<R> format = Parquet.of(record);
         Query query = new Query(text, new TreeMap<>(inputs), new TreeMap<>(schemas), new TreeMap<>(options));
         QueryOperator operator = new QueryOperator(query, new RecordResult(format));

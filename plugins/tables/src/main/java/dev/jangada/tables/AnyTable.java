@@ -29,7 +29,7 @@ public final class AnyTable<R> extends TableFormat<R, AnyTable<R>> {
      * @return the format with its default options
      * @throws JobDefinitionException if a component has an unsupported type
      */
-    public static <R extends Record> AnyTable<R> of(Class<R> record) {
+    public static <R> AnyTable<R> of(Class<R> record) {
         return new AnyTable<>(record, TableSource.of(new DetectedFormat(CsvDialect.DEFAULT), record));
     }
 

@@ -29,7 +29,7 @@ public final class Avro<R> extends TableFormat<R, Avro<R>> {
      * @return the format with its default options
      * @throws JobDefinitionException if a component has an unsupported type
      */
-    public static <R extends Record> Avro<R> of(Class<R> record) {
+    public static <R> Avro<R> of(Class<R> record) {
         return new Avro<>(record, TableSource.of(AvroFormat.INSTANCE, record));
     }
 

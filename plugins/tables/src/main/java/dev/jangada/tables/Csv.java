@@ -17,8 +17,9 @@ import java.util.function.UnaryOperator;
  * }</pre>
  *
  * <p>Lines end with LF or CRLF, or with CR if the first one does. A quoted field may contain line breaks, and several
- * tasks can still share the file. An empty field is a missing value, except that a {@code String} that is not optional
- * reads it as the empty text. Blank lines are skipped, unless the file has only one column.
+ * tasks can still share the file. An empty field is a missing value, except that a {@code String} reads it as the empty
+ * text unless it is {@code @Nullable} or in an {@code Optional}. Blank lines are skipped, unless the file has only one
+ * column.
  *
  * <p>A column without a name is named by its position, as in {@code column3}. Columns with the same name {@code a} are
  * named {@code a_1}, {@code a_2} and so on.
@@ -41,7 +42,7 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
      * @return the format with its default options
      * @throws JobDefinitionException if a component has an unsupported type
      */
-    public static <R extends Record> Csv<R> of(Class<R> record) {
+    public static <R> Csv<R> of(Class<R> record) {
         TableSource source = TableSource.of(CsvDialect.DEFAULT, record);
         CsvRowWriter.check(source.shape());
         return new Csv<>(record, source);

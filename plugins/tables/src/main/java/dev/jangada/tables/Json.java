@@ -33,7 +33,7 @@ public final class Json<R> extends TableFormat<R, Json<R>> {
      * @return the format with its default options
      * @throws JobDefinitionException if a component has an unsupported type
      */
-    public static <R extends Record> Json<R> of(Class<R> record) {
+    public static <R> Json<R> of(Class<R> record) {
         return new Json<>(record, TableSource.of(JsonFormat.INSTANCE, record));
     }
 
@@ -48,7 +48,7 @@ public final class Json<R> extends TableFormat<R, Json<R>> {
      * @return the output
      */
     public static TableOutput output() {
-        return TableOutput.JSON_LINES;
+        return TableOutput.of(TableOutput.Kind.JSON_LINES, ',');
     }
 
     @Override

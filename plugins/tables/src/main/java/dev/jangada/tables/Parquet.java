@@ -29,7 +29,7 @@ public final class Parquet<R> extends TableFormat<R, Parquet<R>> {
      * @return the format with its default options
      * @throws JobDefinitionException if a component has an unsupported type
      */
-    public static <R extends Record> Parquet<R> of(Class<R> record) {
+    public static <R> Parquet<R> of(Class<R> record) {
         return new Parquet<>(record, TableSource.of(ParquetFormat.INSTANCE, record));
     }
 

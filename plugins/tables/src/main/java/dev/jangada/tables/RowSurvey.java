@@ -42,7 +42,7 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
     private static final int MAX_DIGITS = 38;
 
     /** The type of a column without any values. */
-    private static final Shape.Scalar NULL = Shape.Scalar.of(Primitive.STRING).withForm("null");
+    static final Shape.Scalar NULL = Shape.Scalar.of(Primitive.STRING).withForm("null");
 
     /**
      * The columns of some rows.

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Encodes a {@link Row} as its {@linkplain RowColumns columns}, followed by its values. The encoding loses nothing, and
@@ -159,5 +160,10 @@ enum RowType implements DynamicType<Row> {
     @Override
     public Optional<Survey<Row>> survey(WriteFormat<Object> output) {
         return output instanceof TableOutput table ? table.survey() : Optional.empty();
+    }
+
+    @Override
+    public Optional<UnaryOperator<Object>> from(Type<?> values, WriteFormat<Object> output) {
+        return output instanceof TableOutput table ? table.toRows(values) : Optional.empty();
     }
 }

@@ -42,8 +42,12 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     final Class<R> record;
     final TableSource source;
 
+    /** It is derived while the job is defined, when the conversions of the job are known. */
+    private final Type<R> type;
+
     TableFormat(Class<R> record, TableSource source) {
         this.record = record;
+        this.type = Type.of(record);
         this.source = source;
     }
 
@@ -78,7 +82,7 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
      * @param types a record class whose components are single values
      * @throws JobDefinitionException if this format does not read rows, or a component is nested, an enum or a Utf8
      */
-    public final F types(Class<? extends Record> types) {
+    public final F types(Class<?> types) {
         return with(source.with(RowScanner.declaring(source.shape(), RecordShapes.of(types)), source.rejects()));
     }
 
@@ -101,10 +105,10 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     }
 
     /**
-     * Lets a file lack the column of an {@code Optional} component, which is then empty. Use it if a column was added
-     * to a table later. Without this option such a file fails the job, so that a misspelled name is noticed. In JSON,
-     * any row may lack a member, and this option lets all rows lack it. For {@link Row}s, it lets the files of an
-     * output have different columns, and lets {@link Row#find} ask for a column that a row lacks.
+     * Lets a file lack the column of a component that may be missing, which is then null or empty. Use it if a column
+     * was added to a table later. Without this option such a file fails the job, so that a misspelled name is noticed.
+     * In JSON, any row may lack a member, and this option lets all rows lack it. For {@link Row}s, it lets the files of
+     * an output have different columns, and lets {@link Row#find} ask for a column that a row lacks.
      *
      * @return the changed format
      */
@@ -155,7 +159,7 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
 
     @Override
     public final Type<R> type() {
-        return Type.of(record);
+        return type;
     }
 
     @Override
@@ -190,7 +194,7 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
 
     @Override
     public final Optional<RejectOutput<?>> rejectOutput() {
-        return source.rejects().map(name -> new RejectOutput<>(name, source.badRows(), TableOutput.JSON_LINES));
+        return source.rejects().map(name -> new RejectOutput<>(name, source.badRows(), Json.output()));
     }
 
     @Override

@@ -5,6 +5,8 @@ import dev.jangada.api.format.Codec;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.internal.DynamicType;
+import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.api.internal.WritesRows;
 import dev.jangada.api.type.Type;
 import dev.jangada.tables.avro.AvroRowWriter;
 import dev.jangada.tables.csv.CsvRowWriter;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -37,18 +40,21 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Each component of a record, or each column of a {@link Row}, is a column. A data set of single values has one
- * column, named {@code value}. A value that the format cannot store exactly fails the job. An output is immutable and
- * thread-safe.
+ * column, named {@code value}. Null is a missing value. If the compiler has erased the class of the records, the
+ * columns are found while the job runs, and an output without records has none. A value that the format cannot store
+ * exactly fails the job. An output is immutable and thread-safe.
  */
+@WritesRows(RowType.class)
 public final class TableOutput implements WriteFormat<Object> {
-
-    static final TableOutput JSON_LINES = of(Kind.JSON_LINES, ',');
 
     private final Kind kind;
     private final char separator;
     private final Optional<Codec> codec;
     private final List<String> partitions;
     private final Map<String, Shape.Scalar> decimals;
+
+    /** It has the conversions of the job in which this output was created. */
+    private final RecordShapes shapes;
 
     /** The columns of all {@link Row}s of the output, which the planner provides. */
     private final @Nullable Supplier<RowSurvey.Summary> columns;
@@ -66,7 +72,9 @@ public final class TableOutput implements WriteFormat<Object> {
             Optional<Codec> codec,
             List<String> partitions,
             Map<String, Shape.Scalar> decimals,
-            @Nullable Supplier<RowSurvey.Summary> columns) {
+            @Nullable Supplier<RowSurvey.Summary> columns,
+            RecordShapes shapes) {
+        this.shapes = shapes;
         this.columns = columns;
         this.kind = kind;
         this.separator = separator;
@@ -76,7 +84,14 @@ public final class TableOutput implements WriteFormat<Object> {
     }
 
     static TableOutput of(Kind kind, char separator) {
-        return new TableOutput(kind, separator, Optional.empty(), List.of(), Map.of(), null);
+        return new TableOutput(
+                kind,
+                separator,
+                Optional.empty(),
+                List.of(),
+                Map.of(),
+                null,
+                new RecordShapes(EngineAccess.describer()));
     }
 
     /**
@@ -88,7 +103,7 @@ public final class TableOutput implements WriteFormat<Object> {
      * @return the changed output
      */
     public TableOutput partitionedBy(String... components) {
-        return new TableOutput(kind, separator, codec, List.of(components), decimals, columns);
+        return new TableOutput(kind, separator, codec, List.of(components), decimals, columns, shapes);
     }
 
     /**
@@ -103,7 +118,7 @@ public final class TableOutput implements WriteFormat<Object> {
     public TableOutput decimal(String column, int precision, int scale) {
         Map<String, Shape.Scalar> all = new TreeMap<>(decimals);
         all.put(column, RecordShapes.decimal("column " + column, precision, scale));
-        return new TableOutput(kind, separator, codec, partitions, all, columns);
+        return new TableOutput(kind, separator, codec, partitions, all, columns, shapes);
     }
 
     @Override
@@ -126,8 +141,13 @@ public final class TableOutput implements WriteFormat<Object> {
     @Override
     public void check(Type<Object> type) {
         if (!(type instanceof DynamicType)) {
-            stored(fileShape(RecordShapes.ofRows(type)), Map.of());
+            stored(fileShape(shapes.ofRows(type)), Map.of());
         }
+    }
+
+    /** Returns the function that turns values into {@link Row}s, or empty if their columns are known already. */
+    Optional<UnaryOperator<Object>> toRows(Type<?> values) {
+        return ObjectRows.of(values, shapes.describer());
     }
 
     Optional<DynamicType.Survey<Row>> survey() {
@@ -137,7 +157,7 @@ public final class TableOutput implements WriteFormat<Object> {
     }
 
     TableOutput withColumns(Supplier<RowSurvey.Summary> found) {
-        return new TableOutput(kind, separator, codec, partitions, decimals, found);
+        return new TableOutput(kind, separator, codec, partitions, decimals, found, shapes);
     }
 
     /** Returns the shape to write, or throws {@link JobDefinitionException} if the files cannot hold it. */
@@ -185,7 +205,7 @@ public final class TableOutput implements WriteFormat<Object> {
                     .map(column -> ((Row) row).directory(column))
                     .collect(Collectors.joining("/")));
         }
-        Shape.Struct shape = RecordShapes.ofRows(type);
+        Shape.Struct shape = shapes.ofRows(type);
         int[] fields = partitionFields(shape);
         return Optional.of(row -> {
             StringJoiner path = new StringJoiner("/");
@@ -212,14 +232,15 @@ public final class TableOutput implements WriteFormat<Object> {
     @Override
     public Optional<WriteFormat<Object>> withCodec(Codec wanted) {
         return kind == Kind.PARQUET || kind == Kind.AVRO
-                ? Optional.of(new TableOutput(kind, separator, Optional.of(wanted), partitions, decimals, columns))
+                ? Optional.of(
+                        new TableOutput(kind, separator, Optional.of(wanted), partitions, decimals, columns, shapes))
                 : Optional.empty();
     }
 
     @Override
     public Writer<Object> open(OutputStream part, Type<Object> type) throws IOException {
         if (!(type instanceof DynamicType)) {
-            return open(part, fileShape(RecordShapes.ofRows(type)), Map.of());
+            return open(part, fileShape(shapes.ofRows(type)), Map.of());
         } else if (kind == Kind.JSON_LINES) {
             JsonRowWriter out = new JsonRowWriter(part, Shape.Struct.ofArrays(List.of()));
             return new Writer<>() {

@@ -41,7 +41,7 @@ record TableSource(
         Optional<String> rejects,
         Optional<Pattern> files) {
 
-    static TableSource of(FileFormat format, Class<? extends Record> record) {
+    static TableSource of(FileFormat format, Class<?> record) {
         return of(format, RecordShapes.of(record));
     }
 

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -105,13 +104,9 @@ class ParquetWriterTest {
 
     @Test
     void valuesThatHaveNoEntryAreRefused() {
-        record Names(List<String> names) {}
         record Nothing() {}
         record Outer(long id, Optional<Nothing> inner) {}
 
-        assertThatThrownBy(() ->
-                        TableFiles.write(Parquet.output(), Names.class, List.of(new Names(Arrays.asList("a", null)))))
-                .hasMessageContaining("has a null (use an Optional)");
         assertThatThrownBy(() -> TableFiles.write(Parquet.output(), Outer.class, List.of()))
                 .hasMessageContaining("component");
     }

@@ -135,6 +135,6 @@ class RoundTripTest {
             }
             hashes.add(Long.toHexString(crc.getValue()));
         }
-        assertThat(hashes).containsExactly("f1e7fcbf", "b58cc14c", "b4ea6909", "b78b829");
+        assertThat(hashes).containsExactly("f1e7fcbf", "b58cc14c", "5214b99c", "a8e685b4");
     }
 }

@@ -1,5 +1,4 @@
 package dev.jangada.master.leader;
-import java.util.ArrayList;
 
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
@@ -10,6 +9,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.message.DirectiveBuilder;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

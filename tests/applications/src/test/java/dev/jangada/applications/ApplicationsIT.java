@@ -155,7 +155,7 @@ class ApplicationsIT {
                 "counts: [Word(text=oh, count=1), Word(text=raft, count=2)]",
                 "rows: [Word(text=oh, count=2), Word(text=raft, count=4)]",
                 "totals: [Word(text=oh, count=2), Word(text=raft, count=8)]",
-                "plain class names @JvmRecord: true");
+                "plain: [PlainWord(text=raft), PlainWord(text=raft oh)]");
     }
 
     @Test

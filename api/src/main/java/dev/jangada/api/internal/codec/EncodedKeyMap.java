@@ -26,6 +26,7 @@ public final class EncodedKeyMap<K, V> extends AbstractMap<K, V> {
     private final String keyType;
     private final BiConsumer<Object, ByteSink> encoder;
     private final Map<HashedBytes, Entry<K, V>> entries = new LinkedHashMap<>();
+    private final @Nullable V ofNull;
 
     /**
      * Creates a map with a copy of the given entries.
@@ -41,12 +42,15 @@ public final class EncodedKeyMap<K, V> extends AbstractMap<K, V> {
             Consumer<Utf8> onDuplicate) {
         this.keyType = keyType;
         this.encoder = encoder;
+        V missing = null;
         for (Entry<K, V> entry : given) {
+            missing = entry.getKey() == null ? entry.getValue() : missing;
             Utf8 key = encode(entry.getKey()).copy();
-            if (entries.putIfAbsent(new HashedBytes(key), Map.entry(entry.getKey(), entry.getValue())) != null) {
+            if (entries.putIfAbsent(new HashedBytes(key), new SimpleImmutableEntry<>(entry)) != null) {
                 onDuplicate.accept(key);
             }
         }
+        this.ofNull = missing;
     }
 
     private Utf8 encode(Object key) {
@@ -58,7 +62,7 @@ public final class EncodedKeyMap<K, V> extends AbstractMap<K, V> {
     @Override
     public @Nullable V get(@Nullable Object key) {
         if (key == null) {
-            return null;
+            return ofNull;
         }
         try {
             Entry<K, V> entry = entries.get(new HashedBytes(encode(key)));

@@ -4,12 +4,11 @@ import dev.jangada.api.text.ByteSink;
 
 /**
  * Encodes one component of a record, and converts it to and from text columns. Encodings compare as unsigned bytes in
- * the same way as the values compare. Implementations are thread-safe.
+ * the same way as the values compare. Only a {@link NullableCodec} or an {@link OptionalCodec} accepts and returns
+ * null, and only a record calls it so. Implementations are thread-safe.
  */
 public interface FieldCodec {
-    /**
-     * Marks an empty Optional or the end of a List. It is less than {@link #PRESENT}, so a shorter List sorts first.
-     */
+    /** Marks null or an empty Optional. It is less than {@link #PRESENT}, so these sort first. */
     byte ABSENT = 0;
     /** Marks that an element follows. */
     byte PRESENT = 1;

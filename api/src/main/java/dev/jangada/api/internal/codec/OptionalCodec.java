@@ -2,6 +2,7 @@ package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.text.ByteSink;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes an Optional as a marker, followed by its value if present.
@@ -9,6 +10,8 @@ import java.util.Optional;
  * @param element encodes the value
  */
 public record OptionalCodec(FieldCodec element) implements FieldCodec {
+    /** Marks a component that is null instead of an Optional. */
+    private static final byte NULL = 2;
 
     @Override
     public String typeName() {
@@ -16,9 +19,11 @@ public record OptionalCodec(FieldCodec element) implements FieldCodec {
     }
 
     @Override
-    public void encode(Object value, ByteSink out) {
+    public void encode(@Nullable Object value, ByteSink out) {
         Optional<?> optional = (Optional<?>) value;
-        if (optional.isEmpty()) {
+        if (optional == null) {
+            out.write(NULL);
+        } else if (optional.isEmpty()) {
             out.write(ABSENT);
         } else {
             out.write(PRESENT);
@@ -31,12 +36,14 @@ public record OptionalCodec(FieldCodec element) implements FieldCodec {
         if (at >= end) {
             return -1;
         }
-        return bytes[at] == ABSENT ? at + 1 : element.end(bytes, at + 1, end);
+        return bytes[at] != PRESENT ? at + 1 : element.end(bytes, at + 1, end);
     }
 
     @Override
+    @SuppressWarnings({"NullAway", "NullOptional"}) // A component comes back as it was.
     public Object decode(FieldReader in) {
-        return in.readMarker() == ABSENT ? Optional.empty() : Optional.of(element.decode(in));
+        byte marker = in.readMarker();
+        return marker == PRESENT ? Optional.ofNullable(element.decode(in)) : marker == NULL ? null : Optional.empty();
     }
 
     @Override
@@ -53,7 +60,7 @@ public record OptionalCodec(FieldCodec element) implements FieldCodec {
 
     @Override
     public void writeColumns(byte[] bytes, int from, int to, ColumnWriter out) {
-        if (bytes[from] == ABSENT) {
+        if (bytes[from] != PRESENT) {
             out.skip(columns());
             return;
         }

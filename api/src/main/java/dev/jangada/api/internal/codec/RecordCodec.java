@@ -1,15 +1,13 @@
 package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.text.ByteSink;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +23,7 @@ public final class RecordCodec implements FieldCodec {
 
     private final String typeName;
     private final List<RecordField> fields;
-    /** The canonical constructor. */
+    /** Takes all components. */
     private final MethodHandle constructor;
 
     private final MethodType boxedTypes;
@@ -36,7 +34,11 @@ public final class RecordCodec implements FieldCodec {
     /** Null until {@link #SPECIALIZE_AFTER_RECORDS} is reached. */
     private @Nullable RecordAccess access;
 
-    private RecordCodec(String typeName, List<RecordField> fields, MethodHandle constructor) {
+    /** The class of every record, if it could have subclasses; otherwise null. */
+    private final @Nullable Class<?> exact;
+
+    private RecordCodec(String typeName, List<RecordField> fields, MethodHandle constructor, @Nullable Class<?> exact) {
+        this.exact = exact;
         this.typeName = typeName;
         this.fields = List.copyOf(fields);
         this.constructor = constructor;
@@ -46,14 +48,15 @@ public final class RecordCodec implements FieldCodec {
                 fields.stream().mapToInt(field -> field.codec().columns()).sum();
     }
 
-    /** Returns the codec of a record class, given one codec for each component. */
-    public static RecordCodec of(Class<?> record, List<FieldCodec> codecs) {
-        RecordComponent[] components = components(record);
+    /** Returns the codec of a structure, given one codec for each component. */
+    public static RecordCodec of(Description.Structure structure, List<FieldCodec> codecs) {
         List<RecordField> fields = new ArrayList<>();
-        for (int i = 0; i < components.length; i++) {
-            fields.add(new RecordField(components[i].getName(), getter(record, components[i]), codecs.get(i)));
+        for (Description.Component component : structure.components()) {
+            fields.add(new RecordField(component.name(), component.getter(), codecs.get(fields.size())));
         }
-        return new RecordCodec(record.getSimpleName(), fields, constructor(record, components));
+        Class<?> type = structure.type();
+        boolean mayBeExtended = !Modifier.isFinal(type.getModifiers()) && !type.isInterface();
+        return new RecordCodec(type.getSimpleName(), fields, structure.constructor(), mayBeExtended ? type : null);
     }
 
     /** Returns a codec that represents a record as an array of its components, for use without the record's class. */
@@ -65,38 +68,10 @@ public final class RecordCodec implements FieldCodec {
                     names.get(i), getter.asType(MethodType.methodType(Object.class, Object.class)), codecs.get(i)));
         }
         return new RecordCodec(
-                "record", fields, MethodHandles.identity(Object[].class).asCollector(Object[].class, names.size()));
-    }
-
-    /** Returns the components of a record class, which must have at least one. */
-    public static RecordComponent[] components(Class<?> record) {
-        RecordComponent[] components = record.getRecordComponents();
-        if (components == null || components.length == 0) {
-            throw new JobDefinitionException(record.getName() + " must be a record with at least one component");
-        }
-        return components;
-    }
-
-    private static MethodHandle getter(Class<?> record, RecordComponent component) {
-        try {
-            Method accessor = component.getAccessor();
-            accessor.setAccessible(true);
-            return MethodHandles.lookup().unreflect(accessor).asType(MethodType.methodType(Object.class, Object.class));
-        } catch (IllegalAccessException | RuntimeException e) {
-            throw new JobDefinitionException("record " + record.getName() + " is not accessible: " + e, e);
-        }
-    }
-
-    private static MethodHandle constructor(Class<?> record, RecordComponent[] components) {
-        Class<?>[] types =
-                Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-        try {
-            Constructor<?> canonical = record.getDeclaredConstructor(types);
-            canonical.setAccessible(true);
-            return MethodHandles.lookup().unreflectConstructor(canonical);
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new JobDefinitionException("record " + record.getName() + " has no accessible constructor: " + e, e);
-        }
+                "record",
+                fields,
+                MethodHandles.identity(Object[].class).asCollector(Object[].class, names.size()),
+                null);
     }
 
     @Override
@@ -121,6 +96,11 @@ public final class RecordCodec implements FieldCodec {
 
     @Override
     public void encode(Object value, ByteSink out) {
+        if (exact != null && value.getClass() != exact && exact.isInstance(value)) {
+            throw new JobDefinitionException("a " + value.getClass().getName() + " would be stored as a " + typeName
+                    + " and lose its class: make " + typeName
+                    + " abstract or sealed, or declare the value as an Object");
+        }
         RecordAccess fast = access();
         if (fast != null) {
             fast.encode(value, out);
@@ -157,10 +137,9 @@ public final class RecordCodec implements FieldCodec {
         return record;
     }
 
-    /** Returns one component of a record, which must not be null. */
-    public Object component(Object record, int index) {
-        RecordField field = fields.get(index);
-        return field.requireValue(field.get(record), record);
+    /** Returns one component of a record. */
+    public @Nullable Object component(Object record, int index) {
+        return fields.get(index).get(record);
     }
 
     /** Calls the constructor with values from user code, after checking their number and classes. */
@@ -170,7 +149,9 @@ public final class RecordCodec implements FieldCodec {
                     declaration() + " has " + fields.size() + " components, not " + values.length);
         }
         for (int i = 0; i < values.length; i++) {
-            if (!boxedTypes.parameterType(i).isInstance(values[i])) {
+            if (values[i] == null
+                    ? constructor.type().parameterType(i).isPrimitive()
+                    : !boxedTypes.parameterType(i).isInstance(values[i])) {
                 throw new IllegalArgumentException(
                         "component " + fields.get(i).name() + " of " + declaration() + " cannot be "
                                 + (values[i] == null

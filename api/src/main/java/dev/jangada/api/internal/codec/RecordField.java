@@ -36,16 +36,16 @@ record RecordField(String name, MethodHandle getter, FieldCodec codec) {
      * @param actual the value that the accessor returns
      * @throws JobDefinitionException if the two values have different encodings
      */
-    void checkUnchanged(@Nullable Object actual, Object record, Object given) {
-        if (actual != given && !given.equals(actual)) {
+    void checkUnchanged(@Nullable Object actual, Object record, @Nullable Object given) {
+        if (actual != given && (given == null || !given.equals(actual))) {
             checkSameEncoding(actual, record, given);
         }
     }
 
-    private void checkSameEncoding(@Nullable Object actual, Object record, Object given) {
-        if (actual == null || !encoded(actual).equals(encoded(given))) {
+    private void checkSameEncoding(@Nullable Object actual, Object record, @Nullable Object given) {
+        if (actual == null || given == null || !encoded(actual).equals(encoded(given))) {
             throw new JobDefinitionException("record " + record.getClass().getSimpleName() + " changes its component "
-                    + name + " from " + PrintableText.quoted(given.toString()) + " to "
+                    + name + " from " + PrintableText.quoted(String.valueOf(given)) + " to "
                     + PrintableText.quoted(String.valueOf(actual))
                     + " when it is decoded, which calls its constructor and accessors again: move the conversion"
                     + " into a static"
@@ -60,14 +60,11 @@ record RecordField(String name, MethodHandle getter, FieldCodec codec) {
     }
 
     /** Appends the encoding of a component; {@code record} is used only in the error message. */
+    @SuppressWarnings("NullAway") // These two codecs accept null.
     void encode(@Nullable Object value, Object record, ByteSink out) {
-        codec.encode(requireValue(value, record), out);
-    }
-
-    Object requireValue(@Nullable Object value, Object record) {
-        if (value == null) {
+        if (value == null && !(codec instanceof NullableCodec) && !(codec instanceof OptionalCodec)) {
             throw new IllegalArgumentException("component " + name + " of " + record + " is null");
         }
-        return value;
+        codec.encode(value, out);
     }
 }

@@ -31,7 +31,7 @@ public interface BuiltInFormats {
 
     ReadFormat<Utf8> utf8(boolean isNumbered);
 
-    <R extends Record> ReadFormat<R> tsv(Class<R> record);
+    <R> ReadFormat<R> tsv(Class<R> record);
 
     ReadFormat<Utf8> fixedLength(int recordBytes, Optional<Newline> newline);
 

@@ -1,6 +1,7 @@
 package dev.jangada.engine.user;
 
 import dev.jangada.api.error.JobDefinitionException;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that a key type agrees with {@code equals}. The engine groups keys by their encoded bytes. */
 public final class KeyContract {
@@ -13,8 +14,8 @@ public final class KeyContract {
      *
      * @throws JobDefinitionException if the keys are equal
      */
-    public static void checkDiffers(Object key, Object previous) {
-        if (key.equals(previous)) {
+    public static void checkDiffers(@Nullable Object key, @Nullable Object previous) {
+        if (key != null && key.equals(previous)) {
             throw new JobDefinitionException(
                     "the key equals the previous key but has a different encoding: equal keys must"
                             + " encode to the same bytes, so equals() must compare every encoded field");

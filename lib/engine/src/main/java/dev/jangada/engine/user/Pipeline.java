@@ -11,6 +11,7 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.planner.join.BatchingOperator;
 import dev.jangada.planner.join.InputTracker;
+import dev.jangada.planner.transform.RequireValueStage;
 import dev.jangada.planner.transform.TaskOperators;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.planner.transform.Transform;
@@ -64,7 +65,7 @@ public final class Pipeline implements AutoCloseable {
         int lastLocated =
                 (int) transforms.stream().takeWhile(Transform::keepsLocation).count();
         TaskContext unlocated = new UnlocatedTaskContext(context);
-        Operator<Object, Object> next = sink;
+        Operator<Object, Object> next = transforms.isEmpty() ? sink : RequireValueStage.before(sink);
         for (int i = transforms.size() - 1; i >= 0; i--) {
             TaskContext own = i <= lastLocated ? context : unlocated;
             Operator<Object, Object> operator = operators.create(transforms.get(i), next);

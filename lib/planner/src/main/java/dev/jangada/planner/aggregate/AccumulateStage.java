@@ -32,9 +32,12 @@ final class AccumulateStage implements AccumulatorInput {
 
     @Override
     public void stage(Object record, int row) throws Exception {
-        Object input = condition.test(record) ? FunctionResults.requireNonNull("aggregate", value.map(record)) : null;
+        boolean isIncluded = condition.test(record);
+        Object input = isIncluded ? value.map(record) : null;
         if (input instanceof Optional<?> maybe && skipsMissing) {
             input = maybe.orElse(null);
+        } else if (isIncluded && !skipsMissing) {
+            FunctionResults.requireNonNull("aggregate", input);
         }
         accumulator.stage(row, input);
         count.stage(row, input);

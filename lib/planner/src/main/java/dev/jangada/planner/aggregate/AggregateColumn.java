@@ -4,7 +4,9 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.AggregateFunction;
 import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.MapFunction;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.ErasedType;
+import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Schema;
@@ -127,9 +129,10 @@ public record AggregateColumn(
     /** Returns whether the values of a type are certain to be neither views nor mutable. */
     static boolean isImmutable(Type<?> type) {
         if (type instanceof RecordType<?> records) {
-            return records.schema().fields().stream()
-                    .allMatch(field ->
-                            field.schema() instanceof Schema.Primitive primitive && isImmutable(primitive.type()));
+            return records.recordClass().isRecord()
+                    && EngineAccess.describe(records).parts().stream()
+                            .allMatch(part -> part instanceof Description.Scalar
+                                    && (part.type().isEnum() || isImmutable(Type.of(part.type()))));
         }
         return !Set.of(Object.class, Utf8.class, byte[].class).contains(classOf(type));
     }
@@ -184,7 +187,9 @@ public record AggregateColumn(
         return kind == Kind.REDUCE || kind == Kind.USER_DEFINED;
     }
 
-    /** Returns whether the aggregate leaves out an empty {@code Optional}, and takes the content of any other. */
+    /**
+     * Returns whether the aggregate leaves out an empty {@code Optional} like null, and takes the content of any other.
+     */
     boolean skipsMissing() {
         return custom == null && kind != Kind.FIRST;
     }

@@ -8,6 +8,7 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.types.Signatures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -33,7 +34,9 @@ public record AggregateList<T>(List<AggregateColumn> columns, BooleanSupplier is
     }
 
     private AggregateList<T> with(AggregateColumn.Kind kind, MapFunction<?, ?> value, LazyType type) {
-        return with(AggregateColumn.of(kind, Erasure.erase(value), type.type()));
+        AggregateColumn column = AggregateColumn.of(kind, Erasure.erase(value), type.type());
+        boolean isExtreme = kind == AggregateColumn.Kind.MIN || kind == AggregateColumn.Kind.MAX;
+        return with(isExtreme && !Signatures.returnsPrimitive(value) ? column.where(record -> true) : column);
     }
 
     private AggregateList<T> with(AggregateColumn column) {

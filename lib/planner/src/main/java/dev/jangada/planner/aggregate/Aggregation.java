@@ -6,21 +6,22 @@ import dev.jangada.api.function.CombineFunction;
 import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.Values;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.ErasedType;
+import dev.jangada.api.internal.model.Description;
+import dev.jangada.api.internal.model.Description.Component;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.RecordType;
-import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.check.CheckedMerge;
 import dev.jangada.planner.transform.Erasure;
+import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.planner.transform.TypeSignature;
 import dev.jangada.planner.types.Signatures;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -103,7 +104,7 @@ public final class Aggregation implements Type<Object> {
 
     /** Returns an aggregation of plain values whose result has their class. An average is a {@code Double}. */
     public static Aggregation ofValues(AggregateColumn.Kind kind, Type<Object> type) {
-        AggregateColumn column = AggregateColumn.of(kind, value -> value, type);
+        AggregateColumn column = AggregateColumn.of(kind, FunctionResults::requireRecord, type);
         if (kind == AggregateColumn.Kind.AVERAGE) {
             Finisher average = (key, all) -> Optional.ofNullable(all.result(0, Double.class))
                     .orElseThrow(() -> new JobDefinitionException("all values are missing, so there is no average:"
@@ -160,8 +161,9 @@ public final class Aggregation implements Type<Object> {
     public Aggregation keepingKeyForms(Type<Object> keys) {
         List<AggregateColumn> longer = new ArrayList<>();
         columns.forEach(column -> longer.add(column.ofPairs()));
-        // The key of a marker has lost its form.
-        FilterFunction<Object> hasForm = pair -> !(((Pair) pair).value() instanceof DistinctMarker);
+        // The key of a marker has lost its form, and null has none.
+        FilterFunction<Object> hasForm =
+                pair -> ((Pair) pair).key() != null && !(((Pair) pair).value() instanceof DistinctMarker);
         longer.add(new AggregateColumn(
                 AggregateColumn.Kind.FIRST, pair -> ((Pair) pair).key(), keys, hasForm, false, null));
         return new Aggregation(longer, finisher, false, true);
@@ -187,20 +189,18 @@ public final class Aggregation implements Type<Object> {
     }
 
     /** Returns an aggregation that adds records of numbers, component by component. */
-    public static Aggregation ofComponentSums(RecordType<Record> type) {
+    @SuppressWarnings("NullAway") // A sum skips a component that is null.
+    public static Aggregation ofComponentSums(RecordType<Object> type) {
         List<AggregateColumn> columns = new ArrayList<>();
-        for (Schema.Field field : type.schema().fields()) {
-            if (!(field.schema() instanceof Schema.Primitive primitive)
-                    || !AggregateColumn.isNumeric(primitive.type())) {
+        for (Component component : EngineAccess.describe(type).components()) {
+            Description part = component.description();
+            if (!(part instanceof Description.Scalar) || !AggregateColumn.isNumeric(Type.of(part.type()))) {
                 throw new JobDefinitionException(
-                        "sum() adds numbers, and component " + field.name() + " of " + type.name()
+                        "sum() adds numbers, and component " + component.name() + " of " + type.name()
                                 + " is not a number: use reduce(...), or select the numbers with mapValues first");
             }
-            int index = columns.size();
-            columns.add(AggregateColumn.of(
-                    AggregateColumn.Kind.SUM,
-                    record -> type.component((Record) record, index),
-                    Erasure.erase(primitive.type())));
+            columns.add(
+                    AggregateColumn.of(AggregateColumn.Kind.SUM, component::get, Erasure.erase(Type.of(part.type()))));
         }
         return ofRecords(Optional.empty(), columns, type);
     }
@@ -211,18 +211,21 @@ public final class Aggregation implements Type<Object> {
      *
      * @throws JobDefinitionException if the components do not match
      */
-    public static Aggregation ofRecords(
-            Optional<Type<Object>> key, List<AggregateColumn> columns, RecordType<?> result) {
-        RecordComponent[] components = result.recordClass().getRecordComponents();
-        int keys = components.length - columns.size();
+    public static Aggregation ofRecords(Optional<Type<Object>> key, List<AggregateColumn> given, RecordType<?> result) {
+        Component[] components = components(result);
+        int keys = components.length - given.size();
+        List<AggregateColumn> columns = new ArrayList<>(given);
         Function<Object, Object[]> keyValues = keyValues(key, result, keys, columns.size());
         Class<?>[] classes = new Class<?>[columns.size()];
         for (int i = 0; i < classes.length; i++) {
             classes[i] = valueClass(components[keys + i]);
+            if (components[keys + i].description() instanceof Description.Maybe || isBoxed(components[keys + i])) {
+                columns.set(i, columns.get(i).where(record -> true)); // All values may be null.
+            }
             if (!columns.get(i).fits(classes[i])) {
                 throw new JobDefinitionException("aggregate " + (i + 1) + " is the "
                         + columns.get(i).kind()
-                        + ", which does not fit the component " + components[keys + i].getName() + " of "
+                        + ", which does not fit the component " + components[keys + i].name() + " of "
                         + result.name()
                         + ": declare it as " + columns.get(i).resultName() + ", or change the order of the aggregates");
             }
@@ -239,59 +242,71 @@ public final class Aggregation implements Type<Object> {
         return new Aggregation(columns, finisher, false, false);
     }
 
-    private static Object stored(
-            OneGroup all, int column, Class<?> content, RecordComponent component, OptionalInt scale) throws Exception {
+    private static Component[] components(RecordType<?> type) {
+        return EngineAccess.describe(type).components().toArray(Component[]::new);
+    }
+
+    private static boolean isBoxed(Component component) {
+        return MethodType.methodType(component.description().type()).hasWrappers();
+    }
+
+    private static @Nullable Object stored(
+            OneGroup all, int column, Class<?> content, Component component, OptionalInt scale) throws Exception {
         Object value = scale.isPresent()
                 ? all.states.average(all.state, column, scale.getAsInt())
                 : all.result(column, content);
-        if (component.getType() == Optional.class) {
+        if (component.description() instanceof Description.Maybe) {
             return value instanceof Optional<?>
                     ? value
                     : Optional.ofNullable(all.states.hasValues(all.state, column) ? value : null);
-        } else if (value == null) {
-            throw new JobDefinitionException("there are no values to compute " + component.getName()
-                    + " from: declare that component as an Optional");
+        } else if (value == null && component.description().type().isPrimitive()) {
+            throw new JobDefinitionException("there are no values to compute " + component.name()
+                    + " from: declare that component with a boxed class, or as an Optional");
         }
-        return value;
+        return isBoxed(component) && !all.states.hasValues(all.state, column) ? null : value;
     }
 
     /** Returns the boxed class of a component, or of its content if it is an {@code Optional}. */
-    static Class<?> valueClass(RecordComponent component) {
-        return component.getType() == Optional.class
-                        && ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0]
-                                instanceof Class<?> content
-                ? content
-                : MethodType.methodType(component.getType()).wrap().returnType();
+    static Class<?> valueClass(Component component) {
+        Description values = component.description();
+        return (values instanceof Description.Maybe maybe ? maybe.content() : values).boxed();
     }
 
     /** Returns a function that converts a key into the first {@code count} components of the result. */
     private static Function<Object, Object[]> keyValues(
             Optional<Type<Object>> key, RecordType<?> result, int count, int aggregates) {
-        RecordComponent[] components = result.recordClass().getRecordComponents();
+        Component[] components = components(result);
         if (key.isEmpty() && count == 0) {
             return group -> new Object[0];
-        } else if (key.isPresent() && count == 1 && mayHold(components[0].getType(), key.get())) {
+        } else if (key.isPresent()
+                && count == 1
+                && mayHold(components[0].description().type(), key.get())) {
             return group -> new Object[] {group};
-        } else if ((Object) key.orElse(null) instanceof RecordType<?> record
-                && count == record.recordClass().getRecordComponents().length) {
-            RecordComponent[] parts = record.recordClass().getRecordComponents();
+        } else if ((Object) key.orElse(null) instanceof RecordType<?> record && count == components(record).length) {
+            Component[] parts = components(record);
             int[] sources = ComponentNames.sources(parts, components, result);
-            RecordType<Record> keyType = Erasure.erase(record);
             if (IntStream.range(0, count)
-                    .allMatch(i -> parts[sources[i]].getGenericType().equals(components[i].getGenericType()))) {
+                    .allMatch(i ->
+                            ComponentNames.typeOf(parts[sources[i]]).equals(ComponentNames.typeOf(components[i])))) {
                 return group -> {
                     Object[] values = new Object[count];
                     for (int i = 0; i < count; i++) {
-                        values[i] = keyType.component((Record) group, sources[i]);
+                        values[i] = parts[sources[i]].get(group);
                     }
                     return values;
                 };
             }
         }
         throw new JobDefinitionException("the result " + result.name() + " must have "
-                + key.map(type -> "the key " + type.name() + " first, and then ")
+                + key.map(type -> "the key " + nameOf(type) + " first, and then ")
                         .orElse("")
                 + "one component for each of the " + aggregates + " aggregates");
+    }
+
+    private static String nameOf(Type<?> key) {
+        return key instanceof ErasedType erased
+                ? Signatures.raw(erased.declared()).getSimpleName()
+                : key.name();
     }
 
     private static boolean mayHold(Class<?> component, Type<Object> key) {
@@ -387,7 +402,8 @@ public final class Aggregation implements Type<Object> {
     public ReduceFunction<Object, Object, Object, Object> reduce() {
         return (key, partials, out) -> {
             OneGroup all = merged(partials);
-            Object form = keepsKeyForms ? Objects.requireNonNull(all.result(size() - 1, Object.class)) : key;
+            Object form =
+                    keepsKeyForms && key != null ? Objects.requireNonNull(all.result(size() - 1, Object.class)) : key;
             Object result = finisher.finish(form, all);
             if (columns.get(0).kind() == AggregateColumn.Kind.TOP) {
                 ((List<?>) result).forEach(value -> out.emit(form, value));

@@ -1,9 +1,10 @@
 package dev.jangada.planner.aggregate;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.model.Description;
+import dev.jangada.api.internal.model.Description.Component;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.planner.types.Signatures;
-import java.lang.reflect.RecordComponent;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -21,11 +22,11 @@ final class ComponentNames {
      * Rejects a component whose name fits another aggregate better than its own, if that one fits its component no
      * better.
      */
-    static void rejectSwapped(List<AggregateColumn> columns, List<RecordComponent> components) {
+    static void rejectSwapped(List<AggregateColumn> columns, List<Component> components) {
         for (int i = 0; i < columns.size(); i++) {
             for (int k = 0; k < i; k++) {
-                String first = components.get(k).getName();
-                String second = components.get(i).getName();
+                String first = components.get(k).name();
+                String second = components.get(i).name();
                 int gainOfFirst = fit(first, columns.get(i)) - fit(first, columns.get(k));
                 int gainOfSecond = fit(second, columns.get(k)) - fit(second, columns.get(i));
                 int gainOfOne = fit(second, columns.get(k)) - fit(first, columns.get(k));
@@ -91,22 +92,32 @@ final class ComponentNames {
      *
      * @throws JobDefinitionException if a part would be used twice, or two parts without a namesake could be exchanged
      */
-    static int[] sources(RecordComponent[] parts, RecordComponent[] components, RecordType<?> result) {
-        List<String> names = Stream.of(parts).map(RecordComponent::getName).toList();
+    static int[] sources(Component[] parts, Component[] components, RecordType<?> result) {
+        List<String> names = Stream.of(parts).map(Component::name).toList();
         int[] sources = new int[parts.length];
         Set<Object> unnamed = new HashSet<>();
         boolean isAmbiguous = false;
         for (int i = 0; i < parts.length; i++) {
-            int named = names.indexOf(components[i].getName());
+            int named = names.indexOf(components[i].name());
             sources[i] = named < 0 ? i : named;
-            isAmbiguous |= named < 0
-                    && !areSimilar(components[i].getName(), names.get(i))
-                    && !unnamed.add(components[i].getGenericType());
+            isAmbiguous |=
+                    named < 0 && !areSimilar(components[i].name(), names.get(i)) && !unnamed.add(typeOf(components[i]));
         }
         if (isAmbiguous || IntStream.of(sources).distinct().count() < parts.length) {
             throw new JobDefinitionException("the first components of " + result.name()
                     + " do not match those of the key: name them " + String.join(", ", names));
         }
         return sources;
+    }
+
+    /** Returns the classes of a component and of its parts. They are equal for a {@code long} and a {@code Long}. */
+    static List<Object> typeOf(Component component) {
+        return typeOf(component.description());
+    }
+
+    private static List<Object> typeOf(Description values) {
+        return List.of(
+                values.boxed(),
+                values.parts().stream().map(ComponentNames::typeOf).toList());
     }
 }

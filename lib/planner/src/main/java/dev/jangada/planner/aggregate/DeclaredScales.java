@@ -1,7 +1,7 @@
 package dev.jangada.planner.aggregate;
 
+import dev.jangada.api.internal.model.Description.Component;
 import java.lang.annotation.Annotation;
-import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,10 +15,10 @@ final class DeclaredScales {
     private DeclaredScales() {}
 
     /** Returns the scale to which each aggregate is rounded, if any. The aggregates fill the last components. */
-    static List<OptionalInt> ofAverages(List<AggregateColumn> columns, RecordComponent[] components) {
+    static List<OptionalInt> ofAverages(List<AggregateColumn> columns, Component[] components) {
         List<OptionalInt> scales = new ArrayList<>();
         for (int i = 0; i < columns.size(); i++) {
-            RecordComponent component = components[components.length - columns.size() + i];
+            Component component = components[components.length - columns.size() + i];
             boolean isRounded = columns.get(i).kind() == AggregateColumn.Kind.AVERAGE
                     && Aggregation.valueClass(component) == BigDecimal.class;
             scales.add(isRounded ? scale(component) : OptionalInt.empty());
@@ -26,8 +26,8 @@ final class DeclaredScales {
         return scales;
     }
 
-    private static OptionalInt scale(RecordComponent component) {
-        for (Annotation annotation : component.getAnnotations()) {
+    private static OptionalInt scale(Component component) {
+        for (Annotation annotation : component.annotations()) {
             if (annotation.annotationType().getName().equals(DECIMAL)) {
                 try {
                     return OptionalInt.of((Integer)

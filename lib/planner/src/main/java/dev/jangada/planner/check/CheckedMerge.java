@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the values of a key, and checks on a few of them that the merge function is associative. Owned by the task's
@@ -113,7 +114,7 @@ public final class CheckedMerge {
         for (Object value : values) {
             if (value instanceof Number number) {
                 numbers.add(number);
-            } else if (value instanceof Record || value instanceof Optional<?>) {
+            } else if (value instanceof Record || value instanceof Optional<?> || isPlain(value)) {
                 numbers.addAll(numbers(Copies.fields(value)));
             }
         }
@@ -138,5 +139,17 @@ public final class CheckedMerge {
 
     static boolean isFractional(Number number) {
         return number instanceof Double || number instanceof Float || number instanceof BigDecimal;
+    }
+
+    /** Returns whether a value has only fields of primitive classes or of the JDK, so that it cannot contain itself. */
+    private static boolean isPlain(@Nullable Object value) {
+        return value != null
+                && value.getClass().getClassLoader() != null
+                && value.getClass().getSuperclass() == Object.class
+                && !value.getClass().getModule().isNamed()
+                && Copies.declared(value.getClass()).stream()
+                        .allMatch(field -> field.getType().getClassLoader() == null
+                                && field.getType() != Object.class
+                                && field.getType() != Optional.class);
     }
 }

@@ -4,7 +4,9 @@ import dev.jangada.api.Resources;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.NullableKeyType;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
@@ -177,6 +179,14 @@ public final class NodeTable {
     /** Returns the API call that created a node. */
     public CallSite callSite(Node node) {
         return entry(node).callSite();
+    }
+
+    /** Returns the types of a node of pairs without null, which its keys can then no longer be. */
+    public ElementTypes typesWithoutNull(Node pairs) {
+        LazyType keys = entry(pairs).keyType().orElseThrow();
+        Type<Object> plain = NullableKeyType.plain(keys.type());
+        keys.passesTo(LazyType.of(plain));
+        return new ElementTypes(Optional.of(plain), types(pairs).valueType());
     }
 
     /** Returns the types with which the elements of a node are encoded between steps. */

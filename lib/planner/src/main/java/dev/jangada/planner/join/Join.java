@@ -6,6 +6,7 @@ import dev.jangada.api.function.Emitter;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.Values;
+import dev.jangada.api.internal.NullableKeyType;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.Node;
@@ -46,12 +47,19 @@ public final class Join {
     /** Produces the join results for one key from the values of both sides. */
     public interface GroupMatcher {
         void match(Values<Object> probe, List<Object> build, Consumer<Object> out) throws Exception;
+
+        /** Produces the results for the values whose key is null. By default, they form a group like any other. */
+        default void matchNull(Values<Object> probe, List<Object> build, Consumer<Object> out) throws Exception {
+            match(probe, build, out);
+        }
     }
 
     /** Creates a join from the key and value types of the probe side and of the build side. */
     public Join(Type<Object> keys, Type<Object> probe, Type<Object> buildKeys, Type<Object> build) {
-        boolean isSame = keys == buildKeys
-                || (keys.getClass() == buildKeys.getClass() && keys.name().equals(buildKeys.name()));
+        Type<Object> left = NullableKeyType.plain(keys);
+        Type<Object> right = NullableKeyType.plain(buildKeys);
+        boolean isSame = left == right
+                || (left.getClass() == right.getClass() && left.name().equals(right.name()));
         if (!isSame) {
             throw new JobDefinitionException("both sides of a join need the same key type, but the left side has "
                     + keys.name() + " and the right side has " + buildKeys.name() + ": convert the keys of one side");
@@ -67,19 +75,30 @@ public final class Join {
     }
 
     public Node group(Node probe, Node build, Reduction reduction) {
-        return new Node.Grouping(List.of(side(probe, false), side(build, true)), spec, reduction);
+        return new Node.Grouping(
+                List.of(side(probe, JoinSide.LEFT, reduction), side(build, JoinSide.RIGHT, reduction)),
+                spec,
+                reduction);
     }
 
-    private static Node.GroupingInput side(Node pairs, boolean isBuildSide) {
-        return new Node.GroupingInput(pairs, new Side(isBuildSide));
+    private static Node.GroupingInput side(Node pairs, JoinSide side, Reduction reduction) {
+        boolean dropsNull = valueJoin(reduction)
+                .filter(join -> join.kind().ignoresUnmatched(side))
+                .isPresent();
+        return new Node.GroupingInput(pairs, new Side(side == JoinSide.RIGHT, dropsNull));
     }
 
-    /** Emits the pairs of one side into the shuffle. */
-    private record Side(boolean isBuildSide) implements PairFlatMapFunction<Object, Object, Object> {
+    /**
+     * Emits the pairs of one side into the shuffle. A null key matches nothing, so it is dropped from every side that
+     * can become a hash table.
+     */
+    private record Side(boolean isBuildSide, boolean dropsNull) implements PairFlatMapFunction<Object, Object, Object> {
         @Override
         public void map(Object element, Emitter<Object, Object> out) {
             Pair pair = (Pair) element;
-            out.emit(new Pair(pair.key(), !isBuildSide), new JoinValue(isBuildSide, pair.value(), 0));
+            if (pair.key() != null || !dropsNull) {
+                out.emit(new Pair(pair.key(), !isBuildSide), new JoinValue(isBuildSide, pair.value(), 0));
+            }
         }
     }
 
@@ -99,10 +118,12 @@ public final class Join {
         public void reduce(Object key, Values<Object> values, Emitter<Object, Object> out) throws Exception {
             Sides sides = new Sides(values.iterator());
             List<Object> build = sides.takeBuildValues(new BuildValues());
-            matcher.match(
-                    sides.values(JoinSide.LEFT),
-                    build,
-                    result -> out.emit(key, FunctionResults.requireNonNull("join", result)));
+            Consumer<Object> results = result -> out.emit(key, FunctionResults.requireNonNull("join", result));
+            if (key == null) {
+                matcher.matchNull(sides.values(JoinSide.LEFT), build, results);
+            } else {
+                matcher.match(sides.values(JoinSide.LEFT), build, results);
+            }
         }
     }
 
@@ -112,8 +133,12 @@ public final class Join {
      * @param isFlat whether the function returns any number of results as an {@code Iterable}
      */
     public static GroupMatcher full(BiMapFunction<Object, Object, Object> function, boolean isFlat) {
-        ValueJoin left = new ValueJoin(ValueJoin.Kind.LEFT, function, isFlat, false);
-        return (probe, build, out) -> {
+        return new Full(new ValueJoin(ValueJoin.Kind.LEFT, function, isFlat, false));
+    }
+
+    private record Full(ValueJoin left) implements GroupMatcher {
+        @Override
+        public void match(Values<Object> probe, List<Object> build, Consumer<Object> out) throws Exception {
             JoinMatcher matcher = left.matcher(out);
             boolean isMatched = false;
             for (Object value : probe) {
@@ -123,7 +148,18 @@ public final class Join {
             if (!isMatched) {
                 matcher.match(left, Optional.empty(), build);
             }
-        };
+        }
+
+        @Override
+        public void matchNull(Values<Object> probe, List<Object> build, Consumer<Object> out) throws Exception {
+            JoinMatcher matcher = left.matcher(out);
+            for (Object value : probe) {
+                matcher.match(left, Optional.of(value), List.of());
+            }
+            if (!build.isEmpty()) {
+                matcher.match(left, Optional.empty(), build);
+            }
+        }
     }
 
     /** Returns whether a grouping is a join of any kind. */

@@ -1,19 +1,15 @@
 package dev.jangada.planner.join;
 
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.ExactSum;
 import dev.jangada.api.type.JsonValue;
-import dev.jangada.api.type.RecordType;
-import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.transform.Pair;
-import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,41 +36,36 @@ public interface TextLength {
     }
 
     private static Optional<TextLength> ofType(Type<?> type) {
-        if (type instanceof RecordType<?> record) {
-            return ofDeclared(record.recordClass());
-        }
-        return Stream.of(Schema.Primitive.values())
-                .filter(primitive ->
-                        primitive.type() == type || primitive.type().asKey() == type)
-                .findFirst()
-                .flatMap(primitive -> ofDeclared(primitive.valueClass()));
+        return EngineAccess.describe(type).flatMap(TextLength::ofDescribed);
     }
 
-    /** Takes the type of a record component, which {@link RecordType} has checked. */
-    private static Optional<TextLength> ofDeclared(java.lang.reflect.Type type) {
-        if (type instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
-            return ofDeclared(generic.getActualTypeArguments()[0])
+    private static Optional<TextLength> ofDescribed(Description values) {
+        Class<?> plain = values.type();
+        if (values instanceof Description.Maybe optional) {
+            return ofDescribed(optional.content())
                     .map(content -> value -> value instanceof Optional<?> maybe ? content.of(maybe.orElse(null)) : 0);
-        }
-        if (!(type instanceof Class<?> plain)
+        } else if (values instanceof Description.Structure structure && plain.isRecord()) {
+            return ofRecord(structure);
+        } else if (!(values instanceof Description.Scalar)
                 || Set.of(Utf8.class, byte[].class, ExactSum.class).contains(plain)) {
             return Optional.empty();
         } else if (plain == String.class || plain == JsonValue.class) {
             return Optional.of(value -> value == null ? 0 : value.toString().length());
         }
-        return plain.isRecord() ? ofRecord(plain) : Optional.of(ZERO);
+        return Optional.of(ZERO);
     }
 
-    private static Optional<TextLength> ofRecord(Class<?> record) {
+    private static Optional<TextLength> ofRecord(Description.Structure record) {
         TextLength sum = ZERO;
-        for (RecordComponent component : record.getRecordComponents()) {
-            TextLength own = ofDeclared(component.getGenericType()).orElse(null);
-            Method accessor = component.getAccessor();
-            if (own == null || !accessor.trySetAccessible()) {
+        for (Description.Component component : record.components()) {
+            TextLength own = ofDescribed(component.description()).orElse(null);
+            if (own == null) {
                 return Optional.empty();
             } else if (own != ZERO) {
                 TextLength before = sum;
-                sum = value -> record.isInstance(value) ? before.of(value) + own.of(accessor.invoke(value)) : 0;
+                sum = value -> value != null && record.type().isInstance(value)
+                        ? before.of(value) + own.of(component.get(value))
+                        : 0;
             }
         }
         return Optional.of(sum);

@@ -85,8 +85,14 @@ public record ValueJoin(Kind kind, BiMapFunction<Object, Object, Object> functio
         match(this, probe, build, matcher(out)); // The matcher drops the key, so any object will do.
     }
 
-    /** Produces the results for all values of a key. */
-    void match(Object key, Values<Object> probe, List<Object> build, JoinMatcher matcher) throws Exception {
+    @Override
+    public void matchNull(Values<Object> probe, List<Object> build, Consumer<Object> out) throws Exception {
+        match(probe, List.of(), out);
+    }
+
+    /** Produces the results for all values of a key. A null key matches nothing. */
+    void match(Object key, Values<Object> probe, List<Object> found, JoinMatcher matcher) throws Exception {
+        List<Object> build = key == null ? List.of() : found;
         if (build.isEmpty() ? kind.ignoresUnmatched(JoinSide.LEFT) : kind == Kind.ANTI) {
             return; // The left values are not even decoded.
         }

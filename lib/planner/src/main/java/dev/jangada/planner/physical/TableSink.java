@@ -46,7 +46,7 @@ public final class TableSink {
                     + " set: write to a directory, or end the job with save(name)");
         }
         Node pairs = sink.types().orElseThrow().keyType().isPresent() ? sink.input() : byFirstColumn(nodes, sink);
-        ElementTypes types = nodes.types(pairs);
+        ElementTypes types = nodes.typesWithoutNull(pairs);
         Type<Object> keyType = types.keyType().orElseThrow();
         List.of(keyType, types.valueType()).forEach(SchemaCodec::of);
         if (!isInPlace(nodes, pairs, 0, values)) {

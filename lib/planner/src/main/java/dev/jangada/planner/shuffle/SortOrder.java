@@ -9,11 +9,11 @@ import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.transform.Erasure;
-import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.TypeSignature;
 import dev.jangada.planner.types.FixedLengths;
+import dev.jangada.planner.types.Signatures;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -23,20 +23,22 @@ import java.util.stream.Stream;
 
 /**
  * Implements {@link Order} as an immutable list of sort keys. The keys of a record are encoded into one byte string,
- * the
- * <i>tag</i>. No tag is a prefix of another, so inverting the bytes of a key reverses its order.
+ * the <i>tag</i>. No tag is a prefix of another, so inverting the bytes of a key reverses its order.
+ *
+ * <p>Null has the smallest bytes of its type. A byte after the key tells it from the value that has those bytes.
  *
  * @param <T> the record type
  * @param keys the sort keys, the most significant first
  */
 public record SortOrder<T>(List<Key> keys) implements Order<T> {
 
-    /** One sort key. */
+    /** One sort key. Its {@code length} is that of every encoding, or {@link FixedLengths#VARIABLE}. */
     public record Key(
             MapFunction<Object, Object> function,
             BiConsumer<Object, ByteSink> encoder,
             boolean isDescending,
-            boolean isEscaped,
+            int length,
+            boolean mayBeNull,
             String type) {}
 
     /** Describes the types and directions of the keys. */
@@ -71,7 +73,8 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
                 Erasure.erase(function),
                 type.asKey()::encode,
                 isDescending,
-                FixedLengths.of(type) == FixedLengths.VARIABLE,
+                FixedLengths.of(type),
+                !Signatures.returnsPrimitive(function),
                 TypeSignature.of(type));
         return new SortOrder<>(Stream.concat(keys.stream(), Stream.of(key)).toList());
     }
@@ -81,13 +84,17 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
         ByteSink tag = new ByteSink(32);
         for (Key key : keys) {
             int start = tag.length();
-            key.encoder()
-                    .accept(
-                            FunctionResults.requireNonNull(
-                                    "order", key.function().map(record)),
-                            tag);
-            if (key.isEscaped()) {
+            Object value = key.function().map(record);
+            if (value != null) {
+                key.encoder().accept(value, tag);
+            } else if (key.length() != FixedLengths.VARIABLE) {
+                tag.write(new byte[key.length()], 0, key.length());
+            }
+            if (key.length() == FixedLengths.VARIABLE) {
                 EscapedBytes.escape(tag, start);
+            }
+            if (key.mayBeNull()) {
+                tag.write((byte) (value == null ? 0 : 1));
             }
             if (key.isDescending()) {
                 invert(tag.bytes(), start, tag.length());

@@ -16,7 +16,7 @@ final class ExpandStage implements Operator<Object, Object> {
     @Override
     public void accept(Object record) throws Exception {
         for (Object result : FunctionResults.requireNonNull("flatMap", function.map(record))) {
-            next.accept(FunctionResults.requireNonNull("flatMap", result));
+            next.accept(result);
         }
     }
 }

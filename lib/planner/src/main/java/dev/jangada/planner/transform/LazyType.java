@@ -4,13 +4,20 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.ErasedType;
+import dev.jangada.api.internal.NullableKeyType;
 import dev.jangada.api.internal.RecordComparisons;
+import dev.jangada.api.internal.model.Description;
+import dev.jangada.api.internal.model.JobTypes;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.types.Signatures;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +34,15 @@ public final class LazyType {
     private boolean isOpen;
 
     private @Nullable Type<Object> found;
+
+    /** The conversions of the job, which also apply if the type is resolved after {@code define} has returned. */
+    private final JobTypes job = JobTypes.current();
+
+    /** The type of the same elements as values, if this is a type of keys. */
+    private @Nullable LazyType asValues;
+
+    /** The types with which later operators encode these keys. */
+    private final List<LazyType> successors = new ArrayList<>();
 
     private LazyType(Supplier<Type<?>> finder) {
         this.finder = finder;
@@ -119,14 +135,70 @@ public final class LazyType {
 
     /** Returns the type of the same values as keys; see {@link Type#asKey}. */
     public LazyType asKey() {
-        return new LazyType(() -> type().asKey());
+        return keys(() -> type().asKey());
     }
 
-    /** Returns the type in which keys are stored and written. A decimal keeps its scale there, or is refused. */
+    private LazyType keys(Supplier<Type<?>> keyType) {
+        LazyType keys = new LazyType(keyType);
+        keys.asValues = asValue();
+        return keys;
+    }
+
+    /** Returns the type of these keys when they become records, which must come back from a shuffle as they were. */
+    public LazyType asValue() {
+        return asValues == null ? this : asValues;
+    }
+
+    /** Returns the type in which keys are stored and written. A decimal, set or map keeps its form, or is refused. */
     public LazyType asStoredKey() {
-        return new LazyType(() -> type() instanceof ErasedType erased
+        return keys(() -> type() instanceof ErasedType erased
                 ? erased.asStoredKey()
-                : Encoding.lacksDecimals(type()) ? type().asKey() : type());
+                : Encoding.lacksKeyForms(type()) ? type().asKey() : type());
+    }
+
+    /**
+     * Returns the type of these keys if a function creates them, which may return null. A {@code Long} would lose its
+     * fixed length, so it has null only if the function is declared to return one.
+     */
+    public LazyType orNullFrom(Object... functions) {
+        if (Stream.of(functions).allMatch(Signatures::returnsPrimitive)) {
+            return this;
+        }
+        boolean isDeclared = Stream.of(functions).anyMatch(Signatures::mayReturnNull);
+        return keys(() -> (Object) type() == Type.LONG && !isDeclared ? type() : NullableKeyType.of(type()));
+    }
+
+    /** Notes that these keys are later encoded with another type. They can then be null only if that type allows it. */
+    public void passesTo(LazyType later) {
+        successors.add(later);
+    }
+
+    /** Returns whether a key may be null. */
+    public boolean acceptsNull() {
+        return acceptsNull(new HashSet<>());
+    }
+
+    private boolean acceptsNull(Set<LazyType> seen) {
+        return !seen.add(this)
+                || (type() instanceof NullableKeyType
+                        && successors.stream().allMatch(later -> later.acceptsNull(seen)));
+    }
+
+    /** Returns a type for the elements of two data sets, which may have different subclasses of one class. */
+    public LazyType unitedWith(LazyType other) {
+        if (other == this || isOpen || other.isOpen) {
+            return this;
+        }
+        LazyType any = declared(Object.class, this);
+        return from(() -> areSiblings(other) ? any.type() : type());
+    }
+
+    private boolean areSiblings(LazyType other) {
+        Optional<Class<?>> mine = EngineAccess.describe(type()).map(Description::boxed);
+        Optional<Class<?>> theirs = other.type() instanceof ErasedType erased
+                ? Optional.of(Signatures.raw(erased.declared()))
+                : EngineAccess.describe(other.type()).map(Description::boxed);
+        return mine.isPresent() && theirs.isPresent() && !mine.get().isAssignableFrom(theirs.get());
     }
 
     /**
@@ -136,7 +208,7 @@ public final class LazyType {
      */
     public Type<Object> type() {
         if (found == null) {
-            Type<?> type = finder.get();
+            Type<?> type = job.call(finder);
             if (type == null) {
                 throw new JobDefinitionException("the job groups or writes records whose type is null: pass a Type to"
                         + " the operator that creates them, or return one from the format's type()");

@@ -15,10 +15,6 @@ final class MapRecordsStage implements Operator<Object, Object> {
 
     @Override
     public void accept(Object record) throws Exception {
-        Object result = function.map(record);
-        if (result == null) {
-            throw new IllegalArgumentException("a function returned null: to drop a record, use filter or flatMap");
-        }
-        next.accept(result);
+        next.accept(function.map(record));
     }
 }

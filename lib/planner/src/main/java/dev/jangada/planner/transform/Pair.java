@@ -5,8 +5,8 @@ import dev.jangada.api.function.PairFlatMapFunction;
 /**
  * A key and a value, as they are passed between transforms.
  *
- * @param key the key
- * @param value the value
+ * @param key the key, which is null only if its type allows that
+ * @param value the value. Null may pass from one function to the next; see {@link RequireValueStage}
  */
 public record Pair(Object key, Object value) {
 
@@ -20,12 +20,4 @@ public record Pair(Object key, Object value) {
         Pair pair = (Pair) element;
         out.emit(pair.key(), pair.value());
     };
-
-    /** Rejects null, which no type can encode. */
-    public Pair {
-        if (key == null || value == null) {
-            throw new IllegalArgumentException("a function returned null for a " + (key == null ? "key" : "value")
-                    + ": use filter or flatMap to drop the record, or return an Optional");
-        }
-    }
 }

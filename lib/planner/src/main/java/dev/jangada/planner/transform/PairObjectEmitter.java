@@ -23,7 +23,7 @@ public final class PairObjectEmitter implements Emitter<Object, Object> {
 
     @Override
     public void emit(Object key, Object value) {
-        out.emit(new Pair(key, value));
+        out.emit(new Pair(checked(key), value));
     }
 
     @Override
@@ -39,12 +39,19 @@ public final class PairObjectEmitter implements Emitter<Object, Object> {
 
     @Override
     public void emit(Object key, int value) {
-        out.emit(new Pair(key, number(value, valueType.type())));
+        out.emit(new Pair(checked(key), number(value, valueType.type())));
     }
 
     @Override
     public void emit(long key, long value) {
         out.emit(new Pair(number(key, keyType.type()), number(value, valueType.type())));
+    }
+
+    private Object checked(Object key) {
+        if (key == null && !keyType.acceptsNull()) {
+            throw FunctionResults.nullKey();
+        }
+        return key;
     }
 
     /** Converts a string to the declared key type. */

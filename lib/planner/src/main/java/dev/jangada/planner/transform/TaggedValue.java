@@ -1,7 +1,6 @@
 package dev.jangada.planner.transform;
 
 import dev.jangada.api.function.MapFunction;
-import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -16,6 +15,11 @@ import java.nio.ByteBuffer;
  */
 public record TaggedValue(Utf8 tag, Object value) {
 
+    /** Rejects null, because a tagged value is about to be stored. */
+    public TaggedValue {
+        FunctionResults.requireRecord(value);
+    }
+
     /**
      * Returns a transform that tags a record or the value of a {@link Pair}. The function receives the record or the
      * whole pair.
@@ -24,18 +28,6 @@ public record TaggedValue(Utf8 tag, Object value) {
         return new Transform.Map(element -> element instanceof Pair pair
                 ? new Pair(pair.key(), new TaggedValue(function.map(pair), pair.value()))
                 : new TaggedValue(function.map(element), element));
-    }
-
-    /** Returns a function that computes and encodes the sort key of the value of a {@link Pair}. */
-    public static MapFunction<Object, Utf8> order(MapFunction<Object, Object> order, Type<Object> type) {
-        return pair -> {
-            Object result = order.map(((Pair) pair).value());
-            if (result == null) {
-                throw new IllegalArgumentException("the order function returned null: return a sort key,"
-                        + " or remove the record with filter first");
-            }
-            return Encoding.encode(type, result);
-        };
     }
 
     /** Encodes the tag's length in four bytes, then the tag, then the value. Messages show only the value. */

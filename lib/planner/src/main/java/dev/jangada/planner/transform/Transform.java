@@ -88,10 +88,10 @@ public sealed interface Transform {
     }
 
     /** Turns each record into a {@link Pair} of its key and itself. */
-    record KeyBy(MapFunction<Object, Object> function) implements Transform {
+    record KeyBy(MapFunction<Object, Object> function, LazyType keyType) implements Transform {
         @Override
         public Operator<Object, Object> createOperator(Operator<Object, Object> next) {
-            return StageClasses.create(KeyByStage.class, function, next);
+            return StageClasses.create(KeyByStage.class, function, keyType, next);
         }
 
         @Override

@@ -1,7 +1,9 @@
 package dev.jangada.planner.types;
 
+import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.api.internal.NullableKeyType;
+import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.type.RecordType;
-import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
 import java.time.LocalDate;
 import java.util.List;
@@ -23,11 +25,16 @@ public final class FixedLengths {
 
     /** Returns the length of each encoding in bytes, or {@link #VARIABLE}. */
     public static int of(Type<?> type) {
-        if (type instanceof RecordType<?> record
-                && record.schema().fields().stream()
-                        .allMatch(field ->
-                                field.schema() instanceof Schema.Primitive primitive && isOneWord(primitive.type()))) {
-            return record.schema().fields().size() * Long.BYTES;
+        if (type instanceof RecordType<?> record) {
+            List<Description> parts = EngineAccess.describe(record).parts();
+            boolean isFixed = parts.stream()
+                    .allMatch(part -> part instanceof Description.Scalar
+                            && part.type().isPrimitive()
+                            && isOneWord(Type.of(part.type())));
+            return isFixed && !parts.isEmpty() ? parts.size() * Long.BYTES : VARIABLE;
+        }
+        if ((Object) type instanceof NullableKeyType nullable) {
+            return nullable.hasNullWord() ? of(NullableKeyType.plain(type)) : VARIABLE;
         }
         return isOneWord(type) ? Long.BYTES : VARIABLE;
     }

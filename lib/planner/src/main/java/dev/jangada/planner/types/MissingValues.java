@@ -1,30 +1,36 @@
 package dev.jangada.planner.types;
 
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.ErasedType;
+import dev.jangada.api.internal.model.Description;
+import dev.jangada.api.internal.model.Description.Component;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Applies SQL's rules for missing values, which are empty {@code Optional}s. */
+/** Applies SQL's rules for missing values, which are null or empty {@code Optional}s. */
 public final class MissingValues {
-    /** The accessors of the components of a record class that may be missing or contain a missing value. */
-    private static final ClassValue<List<Method>> OPTIONAL_PARTS = new ClassValue<>() {
+    /** The components of a class that may be missing or contain a missing value. */
+    private static final ClassValue<List<Component>> NULLABLE_PARTS = new ClassValue<>() {
         @Override
-        protected List<Method> computeValue(Class<?> type) {
-            return Stream.of(type.isRecord() ? type.getRecordComponents() : new RecordComponent[0])
-                    .map(RecordComponent::getAccessor)
-                    .filter(accessor -> mayBeMissing(accessor.getReturnType()) && accessor.trySetAccessible())
-                    .toList();
-        }
-
-        private boolean mayBeMissing(Class<?> part) {
-            return part.isAssignableFrom(Optional.class) || !get(part).isEmpty();
+        protected List<Component> computeValue(Class<?> type) {
+            try {
+                return EngineAccess.describer().exact(type) instanceof Description.Structure structure
+                        ? structure.components().stream()
+                                .filter(component ->
+                                        !component.description().type().isPrimitive())
+                                .toList()
+                        : List.of();
+            } catch (JobDefinitionException isConverted) {
+                return List.of(); // The job has registered the class, or a part of it. It is one value.
+            }
         }
     };
 
@@ -33,13 +39,15 @@ public final class MissingValues {
     /** Returns whether some keys of a type may match nothing. */
     public static boolean mayOccur(Type<?> keys) {
         return keys instanceof RecordType<?> record
-                ? !OPTIONAL_PARTS.get(record.recordClass()).isEmpty()
+                ? !NULLABLE_PARTS.get(record.recordClass()).isEmpty()
                 : keys instanceof ErasedType;
     }
 
     /** Returns whether a join key is missing or has a missing component. */
-    public static boolean isIn(@Nullable Object key) throws ReflectiveOperationException {
-        if (key instanceof Optional<?> maybe) {
+    public static boolean isIn(@Nullable Object key) {
+        if (key == null || key instanceof String || key instanceof Number) {
+            return key == null;
+        } else if (key instanceof Optional<?> maybe) {
             return maybe.isEmpty() || isIn(maybe.get());
         } else if (key instanceof Map.Entry<?, ?> entry) {
             return isIn(entry.getKey()) || isIn(entry.getValue());
@@ -49,9 +57,9 @@ public final class MissingValues {
                     return true;
                 }
             }
-        } else if (key instanceof Record) {
-            for (Method part : OPTIONAL_PARTS.get(key.getClass())) {
-                if (isIn(part.invoke(key))) {
+        } else {
+            for (Component part : NULLABLE_PARTS.get(key.getClass())) {
+                if (isIn(part.get(key))) {
                     return true;
                 }
             }
@@ -61,6 +69,13 @@ public final class MissingValues {
 
     /** Returns the content of an {@code Optional} that has one, and any other value itself. */
     public static Object unwrap(Object value) {
+        if (value instanceof OptionalInt number) {
+            return number.isPresent() ? (Object) number.getAsInt() : Optional.empty();
+        } else if (value instanceof OptionalLong number) {
+            return number.isPresent() ? (Object) number.getAsLong() : Optional.empty();
+        } else if (value instanceof OptionalDouble number) {
+            return number.isPresent() ? (Object) number.getAsDouble() : Optional.empty();
+        }
         return value instanceof Optional<?> maybe && maybe.isPresent() ? maybe.get() : value;
     }
 }

@@ -9,9 +9,6 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,6 +37,35 @@ public final class Signatures {
                 methodType(function, lambda.getInstantiatedMethodType()).returnType();
         Type declared = referencedResult(function, lambda);
         return inferred.isAssignableFrom(raw(declared)) ? declared : inferred;
+    }
+
+    /** Returns whether a function refers to a method with a primitive result, which cannot be null. */
+    public static boolean returnsPrimitive(Object function) {
+        SerializedLambda lambda = describe(function);
+        return lambda != null
+                && lambda.getImplMethodKind() != MethodHandleInfo.REF_newInvokeSpecial
+                && methodType(function, lambda.getImplMethodSignature())
+                        .returnType()
+                        .isPrimitive();
+    }
+
+    /** Returns whether a function refers to a method whose result is boxed, such as an {@code Integer}, or nullable. */
+    public static boolean mayReturnNull(Object function) {
+        SerializedLambda lambda = describe(function);
+        return methodName(function).isPresent()
+                && lambda != null
+                && referencedMethod(function, lambda)
+                        .filter(method -> method.getDeclaringClass().getClassLoader() != null)
+                        .filter(method -> MethodType.methodType(method.getReturnType())
+                                        .hasWrappers()
+                                || Stream.of(
+                                                method.getAnnotations(),
+                                                method.getAnnotatedReturnType().getAnnotations())
+                                        .flatMap(Stream::of)
+                                        .anyMatch(mark -> mark.annotationType()
+                                                .getSimpleName()
+                                                .equals("Nullable")))
+                        .isPresent();
     }
 
     /** Returns the class of the only argument of a lambda or method reference. */
@@ -90,18 +116,30 @@ public final class Signatures {
 
     private static Type referencedResult(Object function, SerializedLambda lambda) {
         try {
-            Class<?> owner = Class.forName(
-                    lambda.getImplClass().replace('/', '.'),
-                    false,
-                    function.getClass().getClassLoader());
-            if (lambda.getImplMethodKind() == MethodHandleInfo.REF_newInvokeSpecial) {
-                return owner;
-            }
+            return lambda.getImplMethodKind() == MethodHandleInfo.REF_newInvokeSpecial
+                    ? owner(function, lambda)
+                    : known(referencedMethod(function, lambda)
+                            .map(Method::getGenericReturnType)
+                            .orElse(Object.class));
+        } catch (ClassNotFoundException | LinkageError unknown) {
+            return Object.class;
+        }
+    }
+
+    private static Class<?> owner(Object function, SerializedLambda lambda) throws ClassNotFoundException {
+        return Class.forName(
+                lambda.getImplClass().replace('/', '.'),
+                false,
+                function.getClass().getClassLoader());
+    }
+
+    private static Optional<Method> referencedMethod(Object function, SerializedLambda lambda) {
+        try {
             MethodType type = methodType(function, lambda.getImplMethodSignature());
-            return known(owner.getDeclaredMethod(lambda.getImplMethodName(), type.parameterArray())
-                    .getGenericReturnType());
+            return Optional.of(
+                    owner(function, lambda).getDeclaredMethod(lambda.getImplMethodName(), type.parameterArray()));
         } catch (ReflectiveOperationException | LinkageError unknown) {
-            return Object.class; // Another method of that class may name a class that the job does not have.
+            return Optional.empty(); // Another method of that class may name a class that the job does not have.
         }
     }
 
@@ -139,9 +177,7 @@ public final class Signatures {
     /** Returns whether the values of a class must be encoded together with their own classes. */
     public static boolean isErased(Class<?> type) {
         return type == Object.class
-                || (type.getTypeParameters().length > 0 && type.isRecord())
-                || (Modifier.isAbstract(type.getModifiers()) && !type.isArray() && !type.isEnum())
-                || Stream.of(Optional.class, ArrayList.class, LinkedHashSet.class, LinkedHashMap.class)
-                        .anyMatch(type::isAssignableFrom);
+                || type.getTypeParameters().length > 0
+                || (Modifier.isAbstract(type.getModifiers()) && !type.isArray() && !type.isEnum());
     }
 }

@@ -120,7 +120,7 @@ final class ColumnConverter {
         if (isQuoted && scalar.isText()) {
             return false;
         } else if (text.isEmpty()) {
-            return !scalar.isText() || isOptional;
+            return !scalar.isText() || (field.shape() instanceof Shape.Maybe maybe && !maybe.keepsEmptyText());
         }
         for (Utf8 marker : nulls) {
             if (marker.equals(text)) {

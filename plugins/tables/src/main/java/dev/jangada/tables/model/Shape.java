@@ -97,8 +97,16 @@ public sealed interface Shape {
         }
     }
 
-    /** An {@code Optional}. */
-    record Maybe(Shape content) implements Shape {
+    /**
+     * An {@code Optional}. It also stands for a reference that may be null.
+     *
+     * @param keepsEmptyText whether an empty field of a CSV file is the empty text, and not a missing value
+     */
+    record Maybe(Shape content, boolean keepsEmptyText) implements Shape {
+
+        public Maybe(Shape content) {
+            this(content, false);
+        }
 
         @Override
         public boolean isOptional() {
@@ -158,7 +166,7 @@ public sealed interface Shape {
         }
     }
 
-    /** The constructor of a {@link Struct} whose fields are the components of a record class. */
+    /** The constructor of a {@link Struct} whose fields are the components of a record class, and are single values. */
     record Constructor(Class<?> record, Function<Object[], Object> function) implements Function<Object[], Object> {
 
         @Override

@@ -47,4 +47,11 @@ public final class ValueOrder {
         }
         return entries;
     }
+
+    /** Compares two elements of a set, or keys of a map, by a type that encodes any class. */
+    public static int compareAny(Object left, Object right, Type<Object> keys) {
+        return left instanceof String first && right instanceof String second
+                ? compareCodePoints(first, second)
+                : Encoding.encode(keys, left).compareTo(Encoding.encode(keys, right));
+    }
 }

@@ -87,6 +87,9 @@ final class RecordBatch {
         RecordComponent[] components = record != null && builds ? record.getRecordComponents() : new RecordComponent[0];
         for (int i = 0; i < components.length; i++) {
             fields[i].type = components[i].getType();
+            if (fields[i].type != Optional.class && fields[i].objects[0] instanceof Optional<?> constant) {
+                Arrays.fill(fields[i].objects, constant.orElse(null));
+            }
         }
     }
 
@@ -162,6 +165,7 @@ final class RecordBatch {
         return Double.longBitsToDouble(getLong(field));
     }
 
+    @Nullable
     Object getObject(int field) {
         return fields[field].objects[current];
     }
@@ -183,7 +187,7 @@ final class RecordBatch {
         private final boolean isOptional;
         private final List<ColumnFilter> filters;
         private final long[] words = new long[selected.length];
-        private final Object[] objects = new Object[selected.length];
+        private final @Nullable Object[] objects = new Object[selected.length];
         private Class<?> type = Object.class;
 
         /** The result of the filters for each entry of the dictionary, or 0 if it is not known yet. */
@@ -261,9 +265,9 @@ final class RecordBatch {
                 Object value = from.hasValue(row) ? from.value(row) : isOptional ? null : RowReader.INVALID;
                 if (value == RowReader.INVALID) {
                     isBad[row] = true;
-                } else if (value == null || isOptional) {
+                } else if (type == Optional.class) {
                     objects[row] = Optional.ofNullable(value);
-                } else if (type.isPrimitive()) {
+                } else if (value != null && type.isPrimitive()) {
                     words[row] = word(value);
                 } else {
                     objects[row] = value;

@@ -66,10 +66,5 @@ fun runJobs(jangada: Jangada, words: Path) {
     println("> counts: " + collect(Counts::class.java, Word::class.java).sortedBy { it.text })
     println("> rows: " + collect(Rows::class.java, Word::class.java).sortedBy { it.text })
     println("> totals: " + collect(Totals::class.java, Word::class.java).sortedBy { it.text })
-    try {
-        jangada.run(Job.of(PlainRows::class.java).input(words).output(words.resolveSibling("plain")).attempts(1))
-    } catch (e: JangadaException) {
-        println(e.message)
-        println("> plain class names @JvmRecord: " + e.message!!.contains("@JvmRecord"))
-    }
+    println("> plain: " + collect(PlainRows::class.java, PlainWord::class.java).sortedBy { it.text })
 }

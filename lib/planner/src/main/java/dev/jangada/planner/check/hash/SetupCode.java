@@ -36,7 +36,8 @@ final class SetupCode {
             "dev/jangada/api/KeyedJoined");
 
     /** These methods of builders add no operator. The functions that they take belong to the next grouping. */
-    private static final Set<String> OPTIONS = Set.of("arguments", "partitionBy", "combine", "partitionByRange");
+    private static final Set<String> OPTIONS =
+            Set.of("arguments", "type", "partitionBy", "combine", "partitionByRange");
 
     /** The methods that only compute an immutable value, as {@code owner.name}. */
     private static final Pattern PURE =
