@@ -94,7 +94,7 @@ class GeneratedClassesSimTest {
         }
         return name.contains("Unmodifiable") || name.contains("Immutable")
                 ? "read-only"
-                : name.replace("LinkedHash", "Hash");
+                : name.replaceAll(".*(LinkedHash|Unordered)", "java.util.Hash");
     }
 
     private static void assertUnchanged(UnaryOperator<DataSet<Object>> operation, boolean isErased) {

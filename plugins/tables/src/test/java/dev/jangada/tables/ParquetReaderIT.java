@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.NonNull;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,7 +142,7 @@ class ParquetReaderIT {
                 .containsExactly(nested(flat(9_000)));
     }
 
-    record Strict(long id, String shop, String url, int large, int year, Optional<String> absent) {
+    record Strict(long id, String shop, @NonNull String url, int large, int year, Optional<String> absent) {
         Strict {
             if (id % 100 == 99) {
                 throw new IllegalStateException("refused");
