@@ -100,6 +100,8 @@ def section():
             "```text\n" + "\n".join(lines) + "\n```",
             "These are from a sort of 100 TB with real masters and simulated workers:",
             "```text\n" + _output_of(run, "scale") + "\n```",
+            "These are from the leader's scheduler alone, with simulated workers on a virtual clock:",
+            "```text\n" + _output_of(run, "scheduler") + "\n```",
         ]
     )
 
