@@ -233,6 +233,20 @@ class NullKeysTest {
     }
 
     @Test
+    void emittedTextsShareAShuffleWithNullableKeys() throws Exception {
+        assertOutput(
+                job -> lines(job, Item::text)
+                        .mapValues(line -> 1L)
+                        .union(job.readText().flatMapToPairs(Type.STRING, Type.LONG, (line, out) -> out.emit("c", 1L)))
+                        .sum()
+                        .map((key, n) -> key + n)
+                        .writeText(),
+                "null2",
+                "1",
+                "c5");
+    }
+
+    @Test
     void nullIsWrittenAsAnEmptyColumn() throws Exception {
         assertOutput(job -> lines(job, Item::kind).count().writeText(), "\t2", "B\t1", "C\t1");
     }

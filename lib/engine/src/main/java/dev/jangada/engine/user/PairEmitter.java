@@ -2,6 +2,7 @@ package dev.jangada.engine.user;
 
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.internal.NullableKeyType;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -108,7 +109,7 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         this.declared = form.valueType();
         this.valueType = form.mode() == ValueMode.ENCODED ? declared.type() : Erasure.erase(Type.LONG);
         this.mode = form.mode();
-        Object key = keyType;
+        Object key = NullableKeyType.plain(keyType);
         Object value = valueType;
         this.viewKey = key == Type.TEXT;
         this.viewValue = value == Type.TEXT;

@@ -1,6 +1,7 @@
 package dev.jangada.engine.user;
 
 import dev.jangada.api.function.Values;
+import dev.jangada.api.internal.NullableKeyType;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.run.GroupCursor;
@@ -58,7 +59,9 @@ public final class TypedValues {
     /** Returns a decoder whose results stay valid when the input array is overwritten. */
     public static Type.Decoder<Object> copyingDecoder(Type<Object> type) {
         Type.Decoder<Object> decoder = type.decoder();
-        return COPIED.contains(type) || (Object) type instanceof RecordType<?> || (Object) type instanceof Aggregation
+        return COPIED.contains(NullableKeyType.plain(type))
+                        || (Object) type instanceof RecordType<?>
+                        || (Object) type instanceof Aggregation
                 ? decoder
                 : (bytes, offset, length) ->
                         decoder.decode(Arrays.copyOfRange(bytes, offset, offset + length), 0, length);
