@@ -115,9 +115,25 @@ public final class RecordComparisons {
             @Override
             public @Nullable Consumer<Object> inspect(Description found) {
                 check(describer, found, false);
+                if (found instanceof Description.Structure) {
+                    requireOwnEquals(found.type());
+                }
                 return null;
             }
         };
+    }
+
+    /** Objects of different classes are different keys, which an inherited {@code equals} may not think. */
+    private static void requireOwnEquals(Class<?> type) {
+        boolean isInherited = Structures.hasOwnEquals(type)
+                && Stream.of(type.getDeclaredMethods())
+                        .noneMatch(method -> method.getName().equals("equals"));
+        if (isInherited && !type.isInterface() && !Checks.suppressedBy(type).contains(Check.RECORD_COMPARISON)) {
+            throw Checks.refusal(
+                    Check.RECORD_COMPARISON,
+                    "class " + type.getName() + " inherits its equals, but Jangada takes objects of different classes"
+                            + " for different keys: use what equals compares as the key, as in keyBy(User::id)");
+        }
     }
 
     /** Values of different classes sort by their class first, so an order among subclasses would be ignored. */

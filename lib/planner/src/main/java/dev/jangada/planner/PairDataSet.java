@@ -576,6 +576,11 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         return valueType;
     }
 
+    boolean hasErasedKeys() {
+        options.requireDefault();
+        return keyType.isErased();
+    }
+
     boolean mayHaveMissingKeys() {
         return MissingValues.mayOccur(keyType.type());
     }

@@ -47,14 +47,21 @@ record PairJoin<K, A, B>(
         COGROUP
     }
 
-    /** Creates the join of the API call that is in progress. */
+    /** Creates the join of the API call that is in progress. A join of records has checked its keys already. */
     PairJoin(PairDataSet<K, ?> left, PairDataSet<K, ?> right, Kind kind, boolean isSorted) {
-        this(left, right, kind, isSorted, CallSite.current(), List.of());
+        this(
+                isSorted ? KeyClasses.checked(left, right, CallSite.current()) : left,
+                right,
+                kind,
+                isSorted,
+                CallSite.current(),
+                List.of());
     }
 
     /** Returns a semi join or an anti join. */
     static <K, V> KeyedDataSet<K, V> filtered(
-            PairDataSet<K, V> left, PairDataSet<K, ?> right, ValueJoin.Kind kind, boolean isSorted) {
+            PairDataSet<K, V> given, PairDataSet<K, ?> right, ValueJoin.Kind kind, boolean isSorted) {
+        PairDataSet<K, V> left = isSorted ? KeyClasses.checked(given, right, CallSite.current()) : given;
         return (kind == ValueJoin.Kind.SEMI ? left.withoutMissingKeys() : left)
                 .joined(
                         right.withoutMissingKeys(),

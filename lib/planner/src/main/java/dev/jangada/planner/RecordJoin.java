@@ -2,10 +2,8 @@ package dev.jangada.planner;
 
 import static dev.jangada.planner.transform.Erasure.erase;
 
-import dev.jangada.api.Broadcast;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.Joined;
-import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.BiMapFunction;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.type.Type;
@@ -15,10 +13,6 @@ import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.types.MissingValues;
 import dev.jangada.planner.types.Signatures;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -26,9 +20,6 @@ import java.util.OptionalLong;
 
 /** Expresses a join of records as a join of pairs. It finds one key type for both key functions. */
 final class RecordJoin {
-    /** The number of parts of a key whose classes are compared. */
-    private static final int MAX_PARTS = 16;
-
     private final RecordDataSet<?> left;
     private final RecordDataSet<?> right;
     private final LazyType keyType;
@@ -66,7 +57,7 @@ final class RecordJoin {
         if (isOpen(one) || isOpen(other)) {
             compareClassesAtRunTime();
         } else if (one != other && !areWhole) {
-            throw differentClasses(CallSite.current(), "");
+            throw KeyClasses.differ(CallSite.current(), "");
         }
     }
 
@@ -88,66 +79,10 @@ final class RecordJoin {
         };
     }
 
-    private static JobDefinitionException differentClasses(CallSite call, String found) {
-        return new JobDefinitionException(call + " needs two key functions that return the same class" + found
-                + ": convert one key, as in row -> String.valueOf(row.id())");
-    }
-
-    /** Keys of different classes would silently match nothing, and the compiler accepts them. This costs a step. */
     private void compareClassesAtRunTime() {
-        CallSite call = CallSite.current();
         MapFunction<Object, Object> key = leftKey;
-        MapFunction<Object, Object> otherKey = rightKey;
-        Broadcast<List<String>> expected = right.<String, Long>pairs(
-                        (record, out) -> classes(otherKey.map(record)).forEach(each -> out.emit(each, 1L)),
-                        LazyType.of(Type.STRING),
-                        LazyType.of(Type.LONG))
-                .count()
-                .keys()
-                .broadcastList();
-        leftKey = record -> {
-            Object found = key.map(record);
-            for (String part : classes(found)) {
-                if (!expected.get().contains(part)) {
-                    String place = part.substring(0, part.indexOf('=') + 1);
-                    expected.get().stream()
-                            .filter(other -> other.startsWith(place))
-                            .findFirst()
-                            .ifPresent(other -> {
-                                throw differentClasses(
-                                        call,
-                                        ", but they return " + part.substring(place.length()) + " and "
-                                                + other.substring(place.length()));
-                            });
-                }
-            }
-            return found;
-        };
-    }
-
-    /** Lists the class of a key and those of its first parts, each as {@code place=class}. A missing value has none. */
-    private static List<String> classes(Object key) {
-        List<String> classes = new ArrayList<>();
-        addClasses(key, "", classes);
-        return classes;
-    }
-
-    private static void addClasses(Object key, String place, List<String> classes) {
-        Object value = MissingValues.unwrap(key);
-        if (value == null || value instanceof Optional || classes.size() >= MAX_PARTS) {
-            return;
-        }
-        List<?> parts = JoinKeys.genericParts(value);
-        Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
-        if (value instanceof Collection || value instanceof Map || value instanceof Map.Entry) {
-            type = Collection.class;
-        } else if (type.isRecord() && type.getInterfaces().length > 0) {
-            type = type.getInterfaces()[0]; // It may be one of several alternatives.
-        }
-        classes.add(place + "=" + (type == Long.class ? "a whole number" : type.getName()));
-        for (int i = 0; i < parts.size(); i++) {
-            addClasses(parts.get(i), place + "/" + i, classes);
-        }
+        KeyClasses expected = KeyClasses.of(right, rightKey, CallSite.current());
+        leftKey = record -> expected.check(key.map(record));
     }
 
     <A, B> Joined<A, B> joined(PairJoin.Kind kind) {

@@ -214,6 +214,44 @@ class UnusualValuesTest {
     }
 
     @Test
+    void joinOfPairsRefusesKeysOfDifferentClasses() {
+        assertThatThrownBy(() -> run(
+                        NUMBERS,
+                        job -> job.readText()
+                                .keyBy(line -> List.<Object>of("a", Integer.valueOf(line)))
+                                .join(job.readText().keyBy(line -> List.<Object>of("a", Long.valueOf(line))))
+                                .map(String::concat)
+                                .writeText()))
+                .hasMessageContainingAll("the same class", "java.lang.Integer");
+    }
+
+    static class Base {
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Base;
+        }
+    }
+
+    static final class Derived extends Base {}
+
+    @Test
+    void keyThatEqualsOneOfAnotherClassIsRefused() {
+        assertThatThrownBy(() -> run(
+                        NUMBERS,
+                        job -> job.readText()
+                                .map(line -> line.equals("1") ? new Base() : new Derived())
+                                .distinct()
+                                .count()
+                                .writeText()))
+                .hasMessageContaining("inherits its equals");
+    }
+
+    @Test
     void emptyOptionalIntMatchesNothing() {
         assertThat(run(
                         NUMBERS,
