@@ -7,6 +7,7 @@ import dev.jangada.api.internal.codec.ClassInspector;
 import dev.jangada.api.internal.codec.ColumnLayout;
 import dev.jangada.api.internal.codec.ColumnWriter;
 import dev.jangada.api.internal.codec.FieldCodec;
+import dev.jangada.api.internal.codec.KeyInspector;
 import dev.jangada.api.internal.codec.RecordCodec;
 import dev.jangada.api.internal.model.Describer;
 import dev.jangada.api.internal.model.Description;
@@ -47,6 +48,10 @@ public final class EngineAccess {
     private static final MethodHandle SCHEMA_CODEC = find(TYPES, "schemaCodec", Schema.class, boolean.class);
     private static final MethodHandle CODEC =
             find(TYPES, "codec", Describer.class, Description.class, boolean.class, List.class, ClassInspector.class);
+
+    static {
+        KeyInspector.install(RecordComparisons::checkSubclass);
+    }
 
     private EngineAccess() {}
 
@@ -163,7 +168,7 @@ public final class EngineAccess {
     /** Returns the description of a type that {@link Type#of} has returned. Any other type has none. */
     public static Optional<Description> describe(Type<?> type) {
         try {
-            return Optional.ofNullable((Description) DESCRIPTION.invokeExact(type));
+            return Optional.ofNullable((Description) DESCRIPTION.invokeExact(NullableKeyType.plain(type)));
         } catch (Throwable e) {
             throw unchecked(e);
         }

@@ -30,10 +30,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a record whose own {@code equals} or {@code compareTo} disagrees with its encoding, which is all that the
@@ -109,18 +107,12 @@ public final class RecordComparisons {
         }
     }
 
-    /** Returns the inspector that checks the {@code equals} of each class that a key turns out to contain. */
-    public static ClassInspector ofKeys(Describer describer) {
-        return new ClassInspector() {
-            @Override
-            public @Nullable Consumer<Object> inspect(Description found) {
-                check(describer, found, false);
-                if (found instanceof Description.Structure) {
-                    requireOwnEquals(found.type());
-                }
-                return null;
-            }
-        };
+    /** Checks the {@code equals} of a subclass that a key turns out to contain. */
+    static void checkSubclass(Describer describer, Description found) {
+        check(describer, found, false);
+        if (found instanceof Description.Structure) {
+            requireOwnEquals(found.type());
+        }
     }
 
     /** Objects of different classes are different keys, which an inherited {@code equals} may not think. */

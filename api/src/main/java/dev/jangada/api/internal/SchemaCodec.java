@@ -43,7 +43,8 @@ public final class SchemaCodec {
         if (type instanceof SchemaType classless) {
             return new SchemaCodec(classless.schema());
         }
-        return type == Type.STRING ? TEXT : new SchemaCodec(Schema.of(type));
+        Type<?> plain = NullableKeyType.plain(type);
+        return plain == Type.STRING ? TEXT : new SchemaCodec(Schema.of(plain));
     }
 
     /**

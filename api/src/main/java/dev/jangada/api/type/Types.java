@@ -1,11 +1,10 @@
 package dev.jangada.api.type;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.NullableKeyType;
-import dev.jangada.api.internal.RecordComparisons;
 import dev.jangada.api.internal.codec.ClassInspector;
 import dev.jangada.api.internal.codec.EncodedBy;
 import dev.jangada.api.internal.codec.FieldCodec;
+import dev.jangada.api.internal.codec.KeyInspector;
 import dev.jangada.api.internal.model.Describer;
 import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.internal.model.JobTypes;
@@ -56,7 +55,7 @@ final class Types {
         List<ClassLoader> loaders = Stream.ofNullable(values.getClassLoader()).toList();
         FieldCodec codec = codec(describer, description, false, loaders, ClassInspector.NONE);
         FieldCodec keys = description.contains(Types::differsAsKey)
-                ? codec(describer, description, true, loaders, RecordComparisons.ofKeys(describer))
+                ? codec(describer, description, true, loaders, new KeyInspector(describer))
                 : null;
         return description instanceof Description.Structure structure
                 ? new RecordType<>(structure, codec, keys)
@@ -94,8 +93,7 @@ final class Types {
     }
 
     /** Returns the description of a built-in type, or null. Called through {@code EngineAccess}. */
-    static @Nullable Description description(Type<?> given) {
-        Type<?> type = NullableKeyType.plain(given);
+    static @Nullable Description description(Type<?> type) {
         if (type instanceof RecordType<?> record) {
             return record.description();
         } else if (type instanceof EnumType<?> constants) {

@@ -1,6 +1,7 @@
 package dev.jangada.planner.transform;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.NullableKeyType;
 import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
 
@@ -14,7 +15,7 @@ public final class TypeSignature {
             return "tagged " + of(tagged.values());
         }
         try {
-            return Schema.of(type).toString();
+            return Schema.of(NullableKeyType.plain(type)).toString();
         } catch (JobDefinitionException custom) {
             return type.name();
         }
