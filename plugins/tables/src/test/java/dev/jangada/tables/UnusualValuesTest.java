@@ -281,6 +281,18 @@ class UnusualValuesTest {
                 .containsExactly("AX[]");
     }
 
+    public static class Member {
+        public String name;
+        public Integer age = 18;
+    }
+
+    @Test
+    void missingValueDoesNotBecomeTheDefaultOfABean() {
+        assertThatThrownBy(() -> run(
+                        "name,age\nb,\n", job -> job.read(Csv.of(Member.class)).write(Csv.output())))
+                .hasMessageContaining("remove the default");
+    }
+
     record Customer(String country, Integer age) {}
 
     @Test

@@ -16,6 +16,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.AbstractMap;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -180,7 +181,7 @@ public final class Structures {
 
     /**
      * Returns the function that creates a bean from the values of a file: it calls the constructor without parameters,
-     * and then the setters. A missing value leaves its field as the constructor has set it. The result is empty for a
+     * and then the setters. A missing value is refused if its field has a default. The result is empty for a
      * record, and for a class without that constructor.
      */
     public static Optional<Function<Object[], Object>> beanConstructor(Structure structure) {
@@ -216,9 +217,11 @@ public final class Structures {
         try {
             Object bean = constructor.newInstance();
             for (int i = 0; i < values.length; i++) {
-                if (values[i] != null && setters[i] == null) {
+                if (values[i] == null) {
+                    requireNoDefault(fields.get(i), bean);
+                } else if (setters[i] == null) {
                     fields.get(i).set(bean, values[i]);
-                } else if (values[i] != null) {
+                } else {
                     setters[i].invoke(bean, values[i]);
                 }
             }
@@ -227,6 +230,16 @@ public final class Structures {
             throw new IllegalArgumentException(String.valueOf(e.getCause()), e);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** A missing value may mean null or the default of its field. Only an empty collection stands for both. */
+    private static void requireNoDefault(Field field, Object bean) throws IllegalAccessException {
+        Object initial = field.get(bean);
+        boolean isContainer = initial instanceof Collection || initial instanceof Map;
+        if (initial != null && !(isContainer && Containers.elements(initial).isEmpty())) {
+            throw new IllegalArgumentException("a missing " + field.getName() + " could be null or the default of"
+                    + " that field: remove the default, and apply it in a map function");
         }
     }
 
