@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
-"""Measures the coordinator, and rewrites its section of the performance page. It needs Linux, and an idle machine."""
+"""Measures the coordinator, and prints its section of the performance page. It needs Linux, and an idle machine."""
 
-import argparse
 import concurrent.futures
 import contextlib
 import os
@@ -91,12 +90,10 @@ def section():
     lines += _output_of(run, "failover", "--kills", 3).splitlines()[-1:]
     with tempfile.TemporaryDirectory(prefix="jangada-coordinator") as work:
         lines += [f"{name}: {value:,.2f}" for name, value in throughput(HOME, Path(work)).items()]
-    commit = _output_of("git", "-C", HOME, "describe", "--always", "--dirty", "--abbrev=8")
     return "\n\n".join(
         [
             HEADING,
-            f"`tests/benchmarks/coordinator.py` measured commit `{commit}` on one machine with {os.cpu_count()} cores."
-            " These figures are from a real cluster:",
+            "These figures are from a real cluster on this machine:",
             "```text\n" + "\n".join(lines) + "\n```",
             "These are from a sort of 100 TB with real masters and simulated workers:",
             "```text\n" + _output_of(run, "scale") + "\n```",
@@ -106,17 +103,5 @@ def section():
     )
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--page", type=Path, default=HOME / "docs/performance.md", help="the page to update")
-    page = parser.parse_args().page
-    old = re.search(rf"(?ms)^{HEADING}$.*?(?=\n\n## )", page.read_text())
-    if not old:
-        parser.error(f"{page} has no section {HEADING!r}")
-    new = section()
-    print(new)
-    page.write_text(page.read_text().replace(old.group(), new))
-
-
 if __name__ == "__main__":
-    main()
+    print(section())

@@ -21,6 +21,16 @@ _SALES = f"""
         DATE '2025-01-01' + {_draw(8, 365)}::INT AS day,
         'https://example.org/' || {_draw(9, 50)} || '/item/' || {_draw(10, 100_000)} AS url
     FROM range({{rows}}) rows(i)"""
+_GROUPS = f"""
+    SELECT printf('id%03d', 1 + {_draw(1, 100)}) AS id1, printf('id%03d', 1 + {_draw(2, 100)}) AS id2,
+        printf('id%010d', 1 + {_draw(3, 100_000)}) AS id3, 1 + {_draw(4, 100)}::INT AS id4,
+        1 + {_draw(5, 100)}::INT AS id5, 1 + {_draw(6, 100_000)}::INT AS id6, {_draw(7, 100_000_000)} / 1e6 AS v3
+    FROM range({{rows}}) rows(i)"""
+# The column id3 is a permutation. Two such tables have nine in ten of its values in common.
+_KEYS = f"""
+    SELECT id1, id2, id3, 'id' || id1 AS id4, 'id' || id2 AS id5, 'id' || id3 AS id6, {{value}}
+    FROM (SELECT {_draw("{salt} + 1", 10)}::INT AS id1, {_draw("{salt} + 2", 10_000)}::INT AS id2, ({{i}})::INT AS id3,
+        {_draw("{salt} + 3", 100_000_000)} / 1e6 AS {{value}} FROM range({{{{rows}}}}) rows(i))"""
 # The rank of a word is uniform in its logarithm, which is Zipf's law. Frequent words are short.
 _WORD = "to_base(floor(pow(200000, {} / 1e9))::BIGINT * 46 + 36, 36)"
 
@@ -37,6 +47,11 @@ INPUTS = {
     " FROM range({rows}) rows(i)",
     "edges.csv": f"SELECT {_draw(1, '{rows} // 10')} AS source, {_draw(2, '{rows} // 10')} AS target"
     " FROM range({rows} * 3 // 10) rows(i)",
+    "visits.csv": f"SELECT {_draw(1, '{rows} // 20')} AS visitor, TIMESTAMP '2025-01-01' + to_seconds({_draw(2, 2_000_000)})"
+    f" AS time, '/page/' || floor(1000 * pow({_draw(3, 10**9)} / 1e9, 3))::INT AS page FROM range({{rows}}) rows(i)",
+    "groups.parquet": _GROUPS,
+    "x.parquet": _KEYS.format(i="i * 7368787 % {rows}", salt=0, value="v1"),
+    "y.parquet": _KEYS.format(i="{rows} // 10 + i * 3010349 % {rows}", salt=5, value="v2"),
     "text.txt": f"SELECT concat_ws(' ', {', '.join(_WORD.format(_draw(k, 10**9)) for k in range(20))})"
     " FROM range({rows} // 10) rows(i)",
     "lines.txt": "SELECT md5(i::TEXT) || ' ' || rpad(i::TEXT, 66, 'x') FROM range({rows} // 10) rows(i)",
@@ -49,6 +64,7 @@ COLUMNS = {
     "sales.json": "id BIGINT, shop STRING, member STRING, score DOUBLE, day DATE",
     "readings.csv": "station STRING, degrees DOUBLE",
     "edges.csv": "source BIGINT, target BIGINT",
+    "visits.csv": "visitor BIGINT, time STRING, page STRING",
     "text.txt": "line STRING",
     "lines.txt": "line STRING",
 }
@@ -63,7 +79,7 @@ class Program:
     sql: str
     #: The SQL for a system that needs its own. None leaves the system out.
     dialects: dict[str, str | None] = field(default_factory=dict)
-    #: Larger sizes leave the program out, so that a whole run takes about an hour on two cores.
+    #: Larger sizes leave the program out, so that a whole run takes about half an hour on two cores.
     max_rows: int = 10**12
     #: Whether the output is text instead of Parquet.
     writes_text: bool = False
@@ -102,6 +118,7 @@ PROGRAMS = [
         ["readings.csv"],
         "SELECT station, min(degrees) AS low, avg(degrees) AS mean, max(degrees) AS high FROM readings GROUP BY"
         " station",
+        max_rows=10**7,
     ),
     Program(
         "distinct",
@@ -111,10 +128,17 @@ PROGRAMS = [
         max_rows=10**7,
     ),
     Program(
+        "count-distinct",
+        "Distinct visitors of 1,000 pages; nearly every pair is new",
+        ["visits.csv"],
+        "SELECT page, count(*) AS n FROM (SELECT DISTINCT page, visitor FROM visits) pairs GROUP BY page",
+    ),
+    Program(
         "json",
         "Count, latest date and average for 100 keys",
         ["sales.json"],
         "SELECT shop, count(*) AS n, max(day) AS day, avg(score) AS score FROM sales GROUP BY shop",
+        max_rows=10**7,
     ),
     Program(
         "many-groups",
@@ -131,6 +155,13 @@ PROGRAMS = [
         max_rows=10**7,
     ),
     Program(
+        "wide-groups",
+        "Sum and count for six key columns; nearly every row is a group, and all are written",
+        ["groups.parquet"],
+        "SELECT id1, id2, id3, id4, id5, id6, sum(v3) AS v3, count(*) AS n FROM groups GROUP BY id1, id2, id3, id4,"
+        " id5, id6",
+    ),
+    Program(
         "own-aggregate",
         "A user-defined standard deviation for 10,000 keys",
         ["sales.parquet"],
@@ -142,6 +173,7 @@ PROGRAMS = [
         "The top 10 rows",
         ["sales.parquet"],
         "SELECT id, member, url, score FROM sales ORDER BY score DESC, id LIMIT 10",
+        max_rows=10**7,
     ),
     Program(
         "top-per-key",
@@ -174,6 +206,13 @@ PROGRAMS = [
         "SELECT id, name, region, score FROM sales JOIN customers USING (customer) WHERE region + score < 45",
     ),
     Program(
+        "equal-join",
+        "Two tables of the full size joined; nine columns of nine in ten rows written",
+        ["x.parquet", "y.parquet"],
+        "SELECT x.id1, x.id2, x.id3, x.id4, x.id5, x.id6, v1, y.id4 AS tag, v2 FROM x JOIN y ON x.id3 = y.id3",
+        max_rows=10**7,
+    ),
+    Program(
         "components",
         "Connected components of 3 million edges, in ten iterations",
         ["edges.csv"],
@@ -191,6 +230,7 @@ PROGRAMS = [
             "Polars": _WORDS.format("unnest(string_to_array(line, ' '))"),
         },
         writes_text=True,
+        max_rows=10**7,
     ),
     Program(
         "sort",

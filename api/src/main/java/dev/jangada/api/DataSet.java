@@ -313,7 +313,7 @@ public interface DataSet<T> {
      * DataSet<String> visitors = visits.map(Visit::user).distinct();
      * }</pre>
      *
-     * @return each distinct record once
+     * @return each distinct record once, in unspecified order
      * @throws JobDefinitionException if the records have no {@link Type}
      */
     DataSet<T> distinct();

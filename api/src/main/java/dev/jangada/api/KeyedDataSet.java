@@ -367,7 +367,7 @@ public interface KeyedDataSet<K, V> {
      * @param <R> the result type
      * @param result the class of the result records
      * @param aggregates lists the aggregates
-     * @return one record for each key
+     * @return one record for each key, in unspecified order
      * @throws JobDefinitionException if the components of the result do not match the key and the aggregates, or if
      *     {@link #combine} or {@link #sortValuesBy} was called for this grouping
      */
@@ -526,7 +526,7 @@ public interface KeyedDataSet<K, V> {
      * <i>probe side</i>, are streamed.
      *
      * <p>Jangada can use a broadcast join if either side has at most 32 MiB and the result is shuffled again. It
-     * also omits the shuffle if both sides are already partitioned and sorted by the key.
+     * also omits the shuffle if both sides are already partitioned by the key.
      *
      * <pre>{@code
      * KeyedDataSet<String, String> pages = byUser.join(users).map((visit, user) -> user.country() + visit.url());

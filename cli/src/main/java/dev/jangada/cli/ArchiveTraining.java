@@ -59,8 +59,7 @@ final class ArchiveTraining {
         return commands.runCommands(text, directory.resolve("there"), masters)
                 && (client.isEmpty()
                         || succeeds(client, text, directory.resolve("apart").toString(), masters))
-                && commands.succeeds("run", "wordcount", text, "--output=" + directory.resolve("here"))
-                && commands.runsTablePrograms(directory.resolve("tables"))
+                && EmbeddedTraining.train(commands, directory)
                 && runPlugins(directory.resolve("tables/from-json"));
     }
 

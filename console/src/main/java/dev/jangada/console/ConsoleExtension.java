@@ -34,13 +34,20 @@ import java.util.function.Consumer;
 public final class ConsoleExtension implements MasterExtension {
 
     private final MasterParts master;
+    private final boolean monitors;
     private final MetricHistory history = new MetricHistory();
     private final List<ServerMethodDefinition<?, ?>> calls;
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private volatile Consumer<AppliedBatch> observer = batch -> {};
 
     public ConsoleExtension(MasterParts master) {
+        this(master, true);
+    }
+
+    /** Creates the extension. Without {@code monitors}, it only answers queries, and records no metrics. */
+    public ConsoleExtension(MasterParts master, boolean monitors) {
         this.master = master;
+        this.monitors = monitors;
         this.calls = QueryCalls.of(master, history);
     }
 
@@ -51,6 +58,9 @@ public final class ConsoleExtension implements MasterExtension {
 
     @Override
     public void start() throws MasterStartException {
+        if (!monitors) {
+            return;
+        }
         RequestGuard guard = master.guard();
         JobTelemetry telemetry = new JobTelemetry(
                 guard.core(), guard.clusterId(), master.configuration().otlpEndpoint());

@@ -7,6 +7,7 @@ import dev.jangada.master.artifact.ArtifactStore;
 import dev.jangada.master.artifact.UploadSpace;
 import dev.jangada.master.grpc.ApiServer;
 import dev.jangada.master.grpc.Authorization;
+import dev.jangada.master.grpc.InProcessServer;
 import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.grpc.peer.GrpcHandshakeClient;
 import dev.jangada.master.grpc.peer.PeerCalls;
@@ -21,10 +22,13 @@ import dev.jangada.master.leader.JobObserver;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.config.RatisConfiguration;
+import dev.jangada.master.replication.DirectReplica;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.master.replication.Replica;
+import dev.jangada.protocol.InProcessTransport;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.security.FileErrors;
@@ -59,13 +63,13 @@ public final class Master implements AutoCloseable {
     private static final int PORT_TRIES = 5;
     private static final int HAND_OVER_SECONDS = 2;
 
-    private final RatisNode replica;
+    private final Replica replica;
     private final CurrentLeadership currentLeadership;
     private final MasterAddress self;
     private final Deque<AutoCloseable> parts;
 
     private Master(
-            RatisNode replica, CurrentLeadership currentLeadership, MasterAddress self, Deque<AutoCloseable> parts) {
+            Replica replica, CurrentLeadership currentLeadership, MasterAddress self, Deque<AutoCloseable> parts) {
         this.replica = replica;
         this.currentLeadership = currentLeadership;
         this.self = self;
@@ -94,6 +98,32 @@ public final class Master implements AutoCloseable {
                     throw e;
                 }
             }
+        }
+    }
+
+    /**
+     * Starts a master that is alone, opens no port, and keeps its state in memory. It uses neither Ratis nor Netty, and
+     * leads when this method returns.
+     *
+     * @param configuration has a cluster id, and an API address of the {@link InProcessTransport}
+     * @throws MasterStartException if it cannot start; the message says why and what to do
+     */
+    public static Master startInProcess(
+            MasterConfiguration configuration, Function<MasterParts, MasterExtension> extend)
+            throws MasterStartException {
+        Deque<AutoCloseable> parts = new ArrayDeque<>();
+        try {
+            Replica replica = new DirectReplica(
+                    Objects.requireNonNull(configuration.clusterId()),
+                    configuration.self(),
+                    configuration.logFormat(),
+                    configuration.fatal());
+            parts.push(replica);
+            CurrentLeadership currentLeadership = serve(configuration, extend, replica, new RefusalCounter(), parts);
+            return new Master(replica, currentLeadership, configuration.self(), parts);
+        } catch (MasterStartException | RuntimeException | Error e) {
+            closeAll(parts);
+            throw e;
         }
     }
 
@@ -143,7 +173,7 @@ public final class Master implements AutoCloseable {
     private static CurrentLeadership serve(
             MasterConfiguration configuration,
             Function<MasterParts, MasterExtension> extend,
-            RatisNode replica,
+            Replica replica,
             RefusalCounter refusals,
             Deque<AutoCloseable> parts)
             throws MasterStartException {
@@ -170,18 +200,18 @@ public final class Master implements AutoCloseable {
         WorkerService workers = new WorkerService(guard, artifacts, peers);
         MembershipChanges changes = new MembershipChanges(replica, replica, peers, workers::broadcastMasters);
         ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs());
-        PeerService peer = new PeerService(guard, peers::describeSelf, artifacts, replica.identityCheck()::accept);
+        PeerService peer = new PeerService(guard, peers::describeSelf, artifacts, replica::answer);
         MasterExtension extension = extend.apply(new MasterParts(
                 configuration, guard, callers, peers, workers.logs(), replica::lastIndex, replica.commitTimes()));
         observer.set(extension);
-        parts.push(ApiServer.start(
-                self.id(),
-                configuration.listenAt(self.apiAddress()),
-                callers,
-                refusals,
-                Stream.of(clients, workers, peer)
-                        .map(service -> withCalls(service, extension.calls()))
-                        .toList()));
+        List<BindableService> services = Stream.of(clients, workers, peer)
+                .map(service -> withCalls(service, extension.calls()))
+                .toList();
+        parts.push(
+                InProcessTransport.serves(self.apiAddress())
+                        ? InProcessServer.start(self, callers, services)
+                        : ApiServer.start(
+                                self.id(), configuration.listenAt(self.apiAddress()), callers, refusals, services));
         parts.push(workers);
         parts.push(extension);
         extension.start();
@@ -211,7 +241,7 @@ public final class Master implements AutoCloseable {
         return merged::build;
     }
 
-    private static LeaderContext context(MasterConfiguration configuration, RatisNode replica, JobObserver jobs) {
+    private static LeaderContext context(MasterConfiguration configuration, Replica replica, JobObserver jobs) {
         return new LeaderContext(
                 configuration.self().id(),
                 replica.clusterId(),
@@ -223,7 +253,7 @@ public final class Master implements AutoCloseable {
                 configuration.fatal());
     }
 
-    private static UploadSpace uploadSpace(MasterConfiguration configuration, RatisNode replica, ArtifactStore store) {
+    private static UploadSpace uploadSpace(MasterConfiguration configuration, Replica replica, ArtifactStore store) {
         ArtifactLimits limits = ArtifactLimits.beside(configuration.tuning().freeSpaceMinBytes());
         return new UploadSpace(
                 replica, store, limits, () -> ResourceUse.of(configuration.directory()), System::nanoTime);

@@ -2,11 +2,10 @@ package dev.jangada.master;
 
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.artifact.UploadSpace;
-import dev.jangada.master.ratis.RaftMetrics;
-import dev.jangada.master.ratis.RatisNode;
-import dev.jangada.master.ratis.ReplicaHealth;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.Replica;
+import dev.jangada.master.replication.ReplicaHealth;
 import dev.jangada.master.replication.StateDigest;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     private static final long HASH_KEPT_NANOS = 300_000_000;
 
-    private final RatisNode replica;
+    private final Replica replica;
     private final MasterConfiguration configuration;
     private final String version;
     private final RefusalCounter refusals;
@@ -33,8 +32,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     private @Nullable StateDigest digest;
     private long hashedAt;
 
-    MasterInfoSource(
-            RatisNode replica, MasterConfiguration configuration, RefusalCounter refusals, UploadSpace uploads) {
+    MasterInfoSource(Replica replica, MasterConfiguration configuration, RefusalCounter refusals, UploadSpace uploads) {
         this.uploads = uploads;
         this.refusals = refusals;
         this.replica = replica;
@@ -47,7 +45,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     public MasterInfo apply(DescribeRequest request) {
         MasterAddress self = configuration.self();
         Leadership here = replica.leadership();
-        RaftMetrics raft = replica.metrics();
+        Replica.LogStatistics log = replica.statistics();
         ReplicaHealth health = replica.health();
         MasterInfo.Builder info = MasterInfo.newBuilder()
                 .setId(self.id())
@@ -68,13 +66,13 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
                 .setAgreedFormat(replica.read(ClusterState::format))
                 .setResources(ResourceUse.of(configuration.directory()))
                 .setUploadShortage(uploads.shortage())
-                .setSyncP50Seconds(raft.syncSeconds(0.5))
-                .setSyncP99Seconds(raft.syncSeconds(0.99))
+                .setSyncP50Seconds(log.syncMedianSeconds())
+                .setSyncP99Seconds(log.syncP99Seconds())
                 .setDiskWaitMillis(health.diskWait().toMillis())
                 .setDiskStallMillis(health.diskStall().toMillis())
                 .setLoopStallMillis(health.loopStall().toMillis())
-                .setElections(raft.elections())
-                .setSnapshotIndex(replica.snapshotIndex())
+                .setElections(log.elections())
+                .setSnapshotIndex(log.snapshotIndex())
                 .setLeaderSilentMillis(here.silentMillis())
                 .setClockMillis(System.currentTimeMillis())
                 .setStartedAtMillis(startedMillis);

@@ -21,14 +21,25 @@ public record DataPortSettings(String host, int port, String advertisedHost, Sec
     /** Means that no port is configured. */
     public static final int AUTOMATIC_PORT = -1;
 
+    private static final int NO_PORT = Integer.MIN_VALUE;
+
     /** Returns settings for any free loopback port, which only workers on this machine can reach. */
     public static DataPortSettings ofLoopback() {
         return new DataPortSettings("127.0.0.1", 0, "", Security.NONE);
     }
 
+    /** Returns the settings of a worker that is alone in its cluster, and therefore opens no port. */
+    public static DataPortSettings none(Security security) {
+        return new DataPortSettings("127.0.0.1", NO_PORT, "", security);
+    }
+
+    boolean hasPort() {
+        return port != NO_PORT;
+    }
+
     /** Returns one message per invalid setting. {@link DataPortAddress} checks the hosts. */
     List<String> problems() {
-        return port < AUTOMATIC_PORT || port > WorkerConfiguration.HIGHEST_PORT
+        return hasPort() && (port < AUTOMATIC_PORT || port > WorkerConfiguration.HIGHEST_PORT)
                 ? List.of("A port is a number from 0 (any) to " + WorkerConfiguration.HIGHEST_PORT + ", not " + port
                         + ".")
                 : List.of();

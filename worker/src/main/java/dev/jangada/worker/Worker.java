@@ -36,6 +36,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +52,10 @@ public final class Worker implements AutoCloseable {
     private final WorkerConfiguration configuration;
     private final WorkerDirectory directory;
     private final LocalWorkerEnvironment environment;
-    private final ShuffleServer shuffle;
+
+    /** Null if the worker is alone in its cluster. */
+    private final @Nullable ShuffleServer shuffle;
+
     private final Session session;
     private final Telemetry telemetry;
     private volatile DataPortAddress address;
@@ -79,11 +83,11 @@ public final class Worker implements AutoCloseable {
                 .setWorker(configuration.id())
                 .setEpoch(kept.epoch())
                 .build());
-        shuffle = listen(address.bind(), environment);
-        undo.push(shuffle::close);
+        shuffle = configuration.dataPort().hasPort() ? listen(address.bind(), environment) : null;
+        undo.push(this::closeDataPort);
         OfferedResources offered = OfferedResources.of(configuration, System.getenv());
         WorkerDetails details = WorkerDetails.newBuilder()
-                .setAddress(address.advertised(shuffle.port()))
+                .setAddress(address.advertised(shufflePort()))
                 .setHostId(hostId)
                 .setDirectory(directory.path().toString())
                 .setSlots(configuration.slots())
@@ -122,8 +126,10 @@ public final class Worker implements AutoCloseable {
         if (!problems.isEmpty()) {
             throw new WorkerStartException(String.join("\n", problems));
         }
-        DataPortAddress address =
-                DataPortAddress.choose(configuration.dataPort(), configuration.masters(), HostNetwork.SYSTEM);
+        DataPortSettings port = configuration.dataPort();
+        DataPortAddress address = port.hasPort()
+                ? DataPortAddress.choose(port, configuration.masters(), HostNetwork.SYSTEM)
+                : new DataPortAddress(InetSocketAddress.createUnresolved(port.host(), 0), port.host());
         WorkerDirectory directory = WorkerDirectory.open(configuration.directory(), configuration.id());
         Worker worker = null;
         Deque<Runnable> undo = new ArrayDeque<>();
@@ -138,22 +144,24 @@ public final class Worker implements AutoCloseable {
             }
         }
         worker.session.start();
-        worker.followAddress();
+        if (worker.shuffle != null) {
+            worker.followAddress(worker.shuffle);
+        }
         return worker;
     }
 
-    private void followAddress() {
+    private void followAddress(ShuffleServer server) {
         AddressWatcher.Listener moves = new AddressWatcher.Listener() {
             @Override
             public void listenOn(InetAddress local) throws IOException {
-                shuffle.moveTo(local);
+                server.moveTo(local);
             }
 
             @Override
             public void advertise(DataPortAddress now) {
                 telemetry.moved(address.advertisedHost(), now.advertisedHost());
                 address = now;
-                session.advertise(now.advertised(shuffle.port()));
+                session.advertise(now.advertised(server.port()));
             }
         };
         AddressWatcher watcher = new AddressWatcher(
@@ -209,7 +217,7 @@ public final class Worker implements AutoCloseable {
 
     /** Returns the port from which other workers fetch map outputs. */
     public int shufflePort() {
-        return shuffle.port();
+        return shuffle == null ? 0 : shuffle.port();
     }
 
     /** Returns the display name of the attempt that a thread of this process is running, if any. */
@@ -288,11 +296,17 @@ public final class Worker implements AutoCloseable {
         addressChecks.shutdownNow();
         session.close();
         telemetry.close();
-        shuffle.close();
+        closeDataPort();
         environment.close();
         closeQuietly(directory);
         LOG.info("worker {} has ended", configuration.id());
         closed.countDown();
+    }
+
+    private void closeDataPort() {
+        if (shuffle != null) {
+            shuffle.close();
+        }
     }
 
     private static void closeQuietly(WorkerDirectory directory) {

@@ -126,6 +126,11 @@ public record WorkerConfiguration(
         return with(slots, port, executors);
     }
 
+    /** Returns a copy for a worker that is alone in its cluster, and therefore opens no port. */
+    public WorkerConfiguration withoutDataPort() {
+        return with(slots, DataPortSettings.none(dataPort.security()), executors);
+    }
+
     private WorkerConfiguration with(int slots, DataPortSettings dataPort, ExecutorSettings executors) {
         return new WorkerConfiguration(
                 id,

@@ -156,6 +156,11 @@ public final class EngineAccess {
                 : Optional.empty();
     }
 
+    /** Returns a function that gives the components of a record, through generated code once it is used often. */
+    public static Function<Object, @Nullable Object[]> components(RecordType<?> type) {
+        return ((RecordCodec) Objects.requireNonNull(codecOf(type)))::components;
+    }
+
     /** Returns the describer with the conversions of the job that this thread is defining. */
     public static Describer describer() {
         try {

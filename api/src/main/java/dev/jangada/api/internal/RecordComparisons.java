@@ -199,6 +199,17 @@ public final class RecordComparisons {
         }
     }
 
+    /** Returns whether a class is a record whose {@code equals} is certain to compare all its components. */
+    public static boolean hasStandardEquals(Class<?> type) {
+        try {
+            return type.isRecord()
+                    && Modifier.isFinal(type.getMethod("equals", Object.class).getModifiers())
+                    && !mayOverrideEquals(type);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("a class has no equals", e);
+        }
+    }
+
     /** Reflection cannot tell the compiler's {@code equals} from another. Only the former needs this descriptor. */
     private static boolean mayOverrideEquals(Class<?> record) {
         if (!record.isRecord()) {

@@ -4,11 +4,13 @@ import dev.jangada.api.internal.codec.ColumnLayout;
 import dev.jangada.api.internal.codec.ColumnParser;
 import dev.jangada.api.internal.codec.ColumnReader;
 import dev.jangada.api.internal.codec.ColumnWriter;
+import dev.jangada.api.internal.codec.DirectField;
 import dev.jangada.api.internal.codec.EscapedBytes;
 import dev.jangada.api.internal.codec.FieldCodec;
 import dev.jangada.api.internal.codec.FieldReader;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import java.util.Optional;
 
 /**
  * Encodes a record component with a {@link ScalarType}. This is a record because the JIT compiler treats the fields of
@@ -64,6 +66,19 @@ record ScalarCodec(String typeName, ScalarType<Object> type, Type.Decoder<Object
     private Object decode(byte[] bytes, int from, int to) {
         Object value = decoder.decode(bytes, from, to - from);
         return value instanceof Utf8 view ? view.copy() : value;
+    }
+
+    @Override
+    public Optional<DirectField> direct() {
+        Object own = type;
+        if (own == Type.STRING) {
+            return Optional.of(isEscaped ? DirectField.STRING : DirectField.LAST_STRING);
+        } else if (own == Type.DOUBLE || own == Type.DOUBLE.asKey()) {
+            return Optional.of(own == Type.DOUBLE ? DirectField.DOUBLE : DirectField.DOUBLE_KEY);
+        } else if (own == Schema.Primitive.INT.type()) {
+            return Optional.of(DirectField.INT);
+        }
+        return own == Type.LONG ? Optional.of(DirectField.LONG) : Optional.empty();
     }
 
     @Override

@@ -46,13 +46,19 @@ public final class EmbeddedRun implements AutoCloseable {
     /** Whether a resume has not been accepted. Its refusal says what to do, so no general advice is printed. */
     private volatile boolean isRefused;
 
-    /** Starts the cluster. Without a state directory, its console lists the data sets in {@code warehouse}. */
-    public EmbeddedRun(Terminal terminal, ClusterOptions options, @Nullable Path directory, String warehouse) {
+    /**
+     * Starts the cluster.
+     *
+     * @param warehouse is present if a console may be served, and names the data sets that it lists
+     */
+    public EmbeddedRun(
+            Terminal terminal, ClusterOptions options, @Nullable Path directory, Optional<String> warehouse) {
         this.terminal = terminal;
         this.directory = directory;
         HeapCollector.start(terminal);
-        this.cluster =
-                directory == null ? EmbeddedCluster.startWithWarehouse(warehouse) : EmbeddedCluster.start(directory);
+        this.cluster = directory == null
+                ? warehouse.map(EmbeddedCluster::startForConsole).orElseGet(EmbeddedCluster::start)
+                : EmbeddedCluster.start(directory);
         this.client = options.client(terminal, cluster.masters(), ClientTimeouts.DEFAULT);
     }
 
@@ -62,7 +68,7 @@ public final class EmbeddedRun implements AutoCloseable {
             throw CommandException.usage(
                     directory + " is not a state directory: name the one that was given to jangada run --state-dir");
         }
-        return new EmbeddedRun(terminal, options, directory, "");
+        return new EmbeddedRun(terminal, options, directory, Optional.empty());
     }
 
     /** Returns the job with the defaults of a run that can be resumed. */
@@ -190,11 +196,9 @@ public final class EmbeddedRun implements AutoCloseable {
 
     @Override
     public void close() {
-        try (client) {
+        try (cluster;
+                client) {
             stopJobs();
-        } finally {
-            Runnable end = directory == null && terminal.ofOwnProcess() ? cluster::abandon : cluster::close;
-            end.run();
         }
     }
 }

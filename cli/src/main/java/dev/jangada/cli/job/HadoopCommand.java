@@ -146,7 +146,7 @@ public final class HadoopCommand implements Callable<Integer> {
             gateway.serve(requests, answers);
             return ExitCode.SUCCEEDED;
         } finally {
-            embedded.ifPresent(EmbeddedCluster::abandon);
+            embedded.ifPresent(EmbeddedCluster::close);
         }
     }
 }

@@ -402,7 +402,8 @@ public class RunCommand implements Callable<Integer> {
             return submitAndWait(client, submission, id -> new JobWaiter(terminal, client, id, Optional.empty()));
         }
         String location = servesConsole ? warehouse.findWithoutCluster(terminal).location() : "";
-        try (EmbeddedRun run = new EmbeddedRun(terminal, cluster, stateDirectory, location)) {
+        Optional<String> shown = servesConsole || report != null ? Optional.of(location) : Optional.empty();
+        try (EmbeddedRun run = new EmbeddedRun(terminal, cluster, stateDirectory, shown)) {
             return submitAndWait(run.client(), submission, run::attach);
         } finally {
             ClassLoaderHandoff.clear(); // No worker will use the copies of the job's jars.

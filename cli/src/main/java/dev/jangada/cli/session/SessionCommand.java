@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SynchronousQueue;
@@ -74,7 +75,7 @@ public final class SessionCommand implements Callable<Integer> {
             if (resources != null) {
                 System.setProperty(WorkerConfiguration.RESOURCE_PROPERTY, String.join(",", resources));
             }
-            try (EmbeddedRun run = new EmbeddedRun(terminal, cluster, stateDirectory, location)) {
+            try (EmbeddedRun run = new EmbeddedRun(terminal, cluster, stateDirectory, Optional.of(location))) {
                 run.attachAll(this::interruptRequests);
                 return serve(run.client(), true);
             }

@@ -24,8 +24,8 @@ class DoctorIT {
     }
 
     @Test
-    void healthyClusterPassesEveryCheck(@TempDir Path directory) throws Exception {
-        try (EmbeddedCluster cluster = EmbeddedCluster.start()) {
+    void healthyClusterPassesEveryCheck(@TempDir Path directory, @TempDir Path state) throws Exception {
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(state)) {
             await().atMost(Timeouts.SHORT)
                     .untilAsserted(() -> assertThat(examine(cluster.masters(), directory.toString()))
                             .noneMatch(finding -> finding.result() == Result.FAIL || finding.result() == Result.SKIP)

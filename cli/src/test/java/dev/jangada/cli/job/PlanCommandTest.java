@@ -59,8 +59,8 @@ class PlanCommandTest {
                         "3 sum Share (PageRank.java) step 2, step 1 [sum] by STRING, combined 3 3",
                         "4 writeText Page (PageRank.java) step 3 3 0",
                         "",
-                        "join (PageRank.java): merge join; both sides are already partitioned and sorted by key.",
-                        "leftJoin (PageRank.java): merge join; both sides are already partitioned and sorted by key.");
+                        "join (PageRank.java): merge join; both sides are already partitioned by key.",
+                        "leftJoin (PageRank.java): merge join; both sides are already partitioned by key.");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.jangada.console.http;
 import com.google.protobuf.Message;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.InProcessTransport;
 import dev.jangada.protocol.MessageHeaders;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.ErrorCode;
@@ -151,11 +152,13 @@ public final class ApiClient implements AutoCloseable {
             String address, Metadata headers, MethodDescriptor<Q, A> method, Message request, boolean onlyReads) {
         ManagedChannel channel = channels.computeIfAbsent(
                 address,
-                target -> Transport.open(
-                        NettyChannelBuilder.forTarget("dns:///" + target)
-                                .disableServiceConfigLookUp()
-                                .maxInboundMessageSize(ANSWER_BYTES),
-                        security));
+                target -> InProcessTransport.serves(target)
+                        ? InProcessTransport.open(target, security)
+                        : Transport.open(
+                                NettyChannelBuilder.forTarget("dns:///" + target)
+                                        .disableServiceConfigLookUp()
+                                        .maxInboundMessageSize(ANSWER_BYTES),
+                                security));
         channel.resetConnectBackoff();
         Future<A> answer = ClientCalls.futureUnaryCall(
                 ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers))

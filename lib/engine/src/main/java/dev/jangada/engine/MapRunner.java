@@ -4,6 +4,7 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.TextSearch;
+import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.engine.collect.PairCollector;
 import dev.jangada.engine.collect.PairCollectors;
 import dev.jangada.engine.collect.ShuffleMeasure;
@@ -41,7 +42,9 @@ import dev.jangada.planner.transform.EmitStage;
 import dev.jangada.planner.transform.StageClasses;
 import dev.jangada.planner.transform.TaskOperators;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a map task: reads a split, applies the transforms of its branch, and writes a run file or an output part. */
 public final class MapRunner {
@@ -56,6 +59,11 @@ public final class MapRunner {
     private final CounterTally tally = new CounterTally();
     private final InputTracker tracker = new InputTracker();
     private final FailureLatch latch;
+
+    /** The batch of the current file, and the loop that takes its records. */
+    private @Nullable RecordBatch looped;
+
+    private @Nullable BatchConsumer loop;
 
     private MapRunner(PhysicalStep plan, MapTask task, TaskEnvironment environment, FailureLatch latch) {
         this.latch = latch;
@@ -194,7 +202,6 @@ public final class MapRunner {
 
     private void readAll(RecordReader reader, Pipeline pipeline, Operator<Object, Object> first)
             throws IOException, TaskException {
-        long total = Math.max(1, task.split().bytes());
         long records = 0;
         long skipped = 0;
         SkipMode skipMode = pipeline.restrict(environment.skipMode());
@@ -219,8 +226,10 @@ public final class MapRunner {
             }
             environment.cancellation().check(); // After every record, because a user function may be slow.
             if ((++records & (CHECK_EVERY - 1)) == 0) {
-                environment.progress().progress(Math.min(1, (double) reader.bytesRead() / total));
+                reportProgress(reader);
             }
+            RecordBatch batch = maySkip ? null : reader.nextBatch();
+            records += batch == null ? 0 : readBatches(batch, records, reader, pipeline, first);
         }
         try {
             pipeline.drain();
@@ -232,6 +241,42 @@ public final class MapRunner {
         tally.add(Counter.MAP_INPUT_RECORDS, isGenerated ? 0 : records + reader.filteredRecords());
         tally.add(Counter.MAP_INPUT_BYTES, reader.bytesRead());
         tally.add(Counter.DATA_FETCHED_BYTES, reader.fetchedBytes());
+        for (Counter counter : Counter.values()) {
+            tally.add(counter, reader.counters().get(counter));
+        }
+    }
+
+    /** Takes records from batches as long as the reader has any, and returns their number. */
+    private long readBatches(
+            RecordBatch start, long before, RecordReader reader, Pipeline pipeline, Operator<Object, Object> first)
+            throws IOException, TaskException {
+        if (start != looped) {
+            looped = start;
+            loop = StageClasses.create(
+                    BatchLoop.class, start.constructor(), first, tracker, latch, environment.cancellation());
+        }
+        long records = before;
+        for (RecordBatch batch = start; batch != null; batch = reader.nextBatch()) {
+            records -= batch.taken();
+            try {
+                Objects.requireNonNull(loop).consume(batch, records + batch.taken());
+            } catch (Throwable e) {
+                throw failure(e, records + batch.taken() - 1, reader, pipeline);
+            }
+            records += batch.taken();
+            latch.check();
+            reportProgress(reader);
+        }
+        tally.add(Counter.MAP_BATCHED_RECORDS, records - before);
+        return records - before;
+    }
+
+    private void reportProgress(RecordReader reader) {
+        environment
+                .progress()
+                .progress(Math.min(
+                        1,
+                        (double) reader.bytesRead() / Math.max(1, task.split().bytes())));
     }
 
     /** Attributes an exception to the current record, or to the earlier one for which a batch has failed. */

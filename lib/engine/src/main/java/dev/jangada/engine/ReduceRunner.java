@@ -10,11 +10,10 @@ import dev.jangada.data.HashPartition;
 import dev.jangada.engine.collect.Combiner;
 import dev.jangada.engine.collect.Combiners;
 import dev.jangada.engine.collect.ShuffleMeasure;
+import dev.jangada.engine.group.Grouper;
 import dev.jangada.engine.run.GroupCursor;
-import dev.jangada.engine.run.MergeCursor;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.RunFile;
-import dev.jangada.engine.run.TwoWayMergeCursor;
 import dev.jangada.engine.shuffle.ShuffledSegments;
 import dev.jangada.engine.sink.PartOutput;
 import dev.jangada.engine.sink.PartStage;
@@ -40,19 +39,25 @@ import dev.jangada.engine.user.TypedValues;
 import dev.jangada.engine.user.UnlocatedTaskContext;
 import dev.jangada.formats.RecordRenderer;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.aggregate.Aggregation;
+import dev.jangada.planner.join.Join;
 import dev.jangada.planner.join.JoinSide;
+import dev.jangada.planner.join.ValueJoin;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.physical.StoredSide;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.transform.EmitStage;
+import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.StageClasses;
 import dev.jangada.planner.transform.TaskOperators;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.BiFunction;
 
-/** Runs a reduce task: fetches and merges the segments of a partition, reduces each group, and writes the results. */
+/** Runs a reduce task: fetches and groups the segments of a partition, reduces each group, and writes the results. */
 public final class ReduceRunner {
 
     private static final int CHECK_MASK = (1 << 10) - 1;
@@ -62,12 +67,9 @@ public final class ReduceRunner {
     private final ShuffleSpec spec;
     private final CounterTally tally = new CounterTally();
     private final PartOutput.Range range = new PartOutput.Range();
-    private long segmentBytes;
+    private long inputBytes;
     /** Decodes the values for a reduce function. */
-    private Supplier<Type.Decoder<Object>> decoder;
-
-    /** The input of a hash join, which has no sorted records. */
-    private List<ShuffledSegments.FetchedSegment> unsorted = List.of();
+    private BiFunction<GroupCursor, FailureLatch, Type.Decoder<Object>> decoder;
 
     private Optional<ReduceResult.HotKey> hotKey = Optional.empty();
 
@@ -75,7 +77,7 @@ public final class ReduceRunner {
         this.plan = plan;
         this.spec = plan.shuffleSpec().orElseThrow();
         this.environment = environment;
-        this.decoder = () -> TypedValues.copyingDecoder(spec.valueType());
+        this.decoder = (groups, latch) -> TypedValues.copyingDecoder(spec.valueType());
     }
 
     /**
@@ -101,52 +103,51 @@ public final class ReduceRunner {
     private ReduceResult run(ReduceTask task, SegmentSource source) throws IOException, TaskException {
         Shuffle shuffle = plan.shuffle().orElseThrow();
         Combiner combiner = Combiners.of(shuffle, tally, environment.cancellation());
-        try (ShuffledSegments segments = new ShuffledSegments(task, environment, combiner, tally)) {
+        try (ShuffledSegments segments = new ShuffledSegments(task, environment, combiner, tally);
+                Grouper grouper = new Grouper(environment, tally)) {
             segments.fetchAll(source);
-            segmentBytes = Math.max(1, segments.bytes());
-            if (shuffle.hashing().isPresent()) {
-                unsorted = segments.partitions();
-                return write(shuffle.reduction(), MergeCursor.of(List.of()), task);
-            }
-            RecordCursor sorted = PartitionCheck.of(segments.merged(), spec, task);
-            return plan.storedSide().isPresent()
-                    ? join(plan.storedSide().get(), sorted, task)
-                    : write(shuffle.reduction(), sorted, task);
+            ShuffleGroups input = new ShuffleGroups(shuffle, task, segments, grouper, environment.cancellation());
+            Optional<StoredSide> stored = plan.storedSide();
+            RecordCursor grouped = stored.isPresent() ? join(stored.get(), input, grouper, task) : input.open();
+            inputBytes = input.bytes();
+            tally.add(Counter.REDUCE_INPUT_RECORDS, input.mergedAway());
+            return write(stored.<Reduction>map(StoredSide::reduction).orElse(shuffle.reduction()), grouped, task);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new TaskCancelledException("the attempt was interrupted");
         }
     }
 
-    /** Merges the shuffled pairs with the same partition of an earlier result. */
-    private ReduceResult join(StoredSide stored, RecordCursor sorted, ReduceTask task)
+    /** Returns the shuffled pairs together with the same partition of an earlier result. */
+    private RecordCursor join(StoredSide stored, ShuffleGroups input, Grouper grouper, ReduceTask task)
             throws IOException, TaskException {
         HashPartition partition = new HashPartition(task.partition(), task.partitions());
-        try (JoinInput input = JoinInput.open(List.of(stored.result()), partition, environment)) {
-            Type<Object> type = stored.result().types().valueType();
-            boolean isBuildSide = stored.side() == JoinSide.RIGHT;
-            TwoWayMergeCursor merged = isBuildSide
-                    ? new TwoWayMergeCursor(input.side(0), sorted)
-                    : new TwoWayMergeCursor(sorted, input.side(0));
-            decoder = () -> isBuildSide
-                    ? JoinInput.decoder(merged, type, spec.valueType())
-                    : JoinInput.decoder(merged, spec.valueType(), type);
-            return write(stored.reduction(), merged, task);
-        }
+        JoinInput earlier = grouper.own(JoinInput.open(List.of(stored.result()), partition, environment));
+        RecordCursor both = input.openWith(earlier.side(0), stored.side());
+        Type<Object> type = stored.result().types().valueType();
+        boolean isStoredFirst = stored.side() == JoinSide.RIGHT;
+        decoder = (groups, latch) -> {
+            Type.Decoder<Object> own = (Object) spec.valueType() instanceof Aggregation aggregation
+                    ? new MergingDecoder(aggregation.newGroup(), groups, latch)
+                    : TypedValues.copyingDecoder(spec.valueType());
+            Type.Decoder<Object> other = TypedValues.copyingDecoder(type);
+            return isStoredFirst ? JoinInput.decoder(both, other, own) : JoinInput.decoder(both, own, other);
+        };
+        return both;
     }
 
-    private ReduceResult write(Reduction reduction, RecordCursor sorted, ReduceTask task)
+    private ReduceResult write(Reduction reduction, RecordCursor grouped, ReduceTask task)
             throws IOException, TaskException {
         return plan.sink() instanceof StepSink.Parts parts
-                ? writePart(parts, reduction, sorted, task)
-                : writeResult(reduction.asFunction(spec), sorted);
+                ? writePart(parts, reduction, grouped, task)
+                : writeResult(reduction.asFunction(spec), grouped);
     }
 
-    private ReduceResult writePart(StepSink.Parts parts, Reduction reduction, RecordCursor sorted, ReduceTask task)
+    private ReduceResult writePart(StepSink.Parts parts, Reduction reduction, RecordCursor grouped, ReduceTask task)
             throws IOException, TaskException {
         try (PartOutput output = PartOutput.forReduce(parts, environment.output(), task)) {
             output.createNamedOutputs(plan.graph(), task.partition());
-            reduce(reduction, sorted, output);
+            reduce(reduction, grouped, output);
             environment.progress().progress(1);
             return new ReduceResult(
                     output.commit(tally), Optional.empty(), tally.snapshot(), hotKey, ShuffleMeasure.NONE);
@@ -154,12 +155,12 @@ public final class ReduceRunner {
     }
 
     /** Writes an intermediate result for later steps. */
-    private ReduceResult writeResult(Reduction.ByFunction reduction, RecordCursor sorted)
+    private ReduceResult writeResult(Reduction.ByFunction reduction, RecordCursor grouped)
             throws IOException, TaskException {
         try (StepResultWriter output = StepResultWriter.start(plan, environment, tally);
                 FailureLatch latch = new FailureLatch()) {
             TaskContext context = new UnlocatedTaskContext(tally, latch);
-            reduceInto(output.stage(context, latch), reduction, sorted, latch);
+            reduceInto(output.stage(context, latch), reduction, grouped, latch);
             latch.end();
             RunFile run = output.finish();
             environment.progress().progress(1);
@@ -172,25 +173,26 @@ public final class ReduceRunner {
         tally.add(Counter.REDUCE_INPUT_GROUPS, count);
     }
 
-    private void reduce(Reduction reduction, RecordCursor sorted, PartOutput output) throws IOException, TaskException {
+    private void reduce(Reduction reduction, RecordCursor grouped, PartOutput output)
+            throws IOException, TaskException {
         if (plan.reduceTransforms().isEmpty() && reduction instanceof Reduction.Identity) {
-            copy(sorted, output);
+            copy(grouped, output);
         } else {
-            callFunction(reduction.asFunction(spec), sorted, output);
+            callFunction(reduction.asFunction(spec), grouped, output);
         }
     }
 
-    private void callFunction(Reduction.ByFunction reduction, RecordCursor sorted, PartOutput output)
+    private void callFunction(Reduction.ByFunction reduction, RecordCursor grouped, PartOutput output)
             throws IOException, TaskException {
         try (FailureLatch latch = new FailureLatch()) {
             if (plan.reduceTransforms().isEmpty()) {
                 callFunction(
-                        reduction, sorted, emitter(reduction, output, latch), new Pipeline(List.of(), latch), latch);
+                        reduction, grouped, emitter(reduction, output, latch), new Pipeline(List.of(), latch), latch);
             } else {
                 reduceInto(
                         new PartStage((StepSink.Parts) plan.sink(), output, latch, environment.cancellation()),
                         reduction,
-                        sorted,
+                        grouped,
                         latch);
             }
             latch.end();
@@ -199,43 +201,27 @@ public final class ReduceRunner {
 
     /** Passes the output of the reduce function through the task's operators into a sink. */
     private void reduceInto(
-            Operator<Object, Object> sink, Reduction.ByFunction reduction, RecordCursor sorted, FailureLatch latch)
+            Operator<Object, Object> sink, Reduction.ByFunction reduction, RecordCursor grouped, FailureLatch latch)
             throws IOException, TaskException {
         TaskContext context = new UnlocatedTaskContext(tally, latch);
         try (Pipeline pipeline =
                 new Pipeline(plan.reduceTransforms(), latch, new TaskOperators(plan.graph()::checked))) {
             Collector<Object> first = pipeline.collector(pipeline.open(sink, context), context);
-            callFunction(reduction, sorted, reduction.emitter(first), pipeline, latch);
+            callFunction(reduction, grouped, reduction.emitter(first), pipeline, latch);
             pipeline.finish();
         }
     }
 
     private void callFunction(
             Reduction.ByFunction reduction,
-            RecordCursor sorted,
+            RecordCursor grouped,
             Emitter<Object, Object> emitter,
             Pipeline pipeline,
             FailureLatch latch)
             throws IOException, TaskException {
         SkipMode skipMode = pipeline.restrict(environment.skipMode());
-        if (!unsorted.isEmpty()) {
-            HashJoin.Failures failures = (thrown, key, length) -> failure(thrown, key, length, pipeline, latch);
-            new HashJoin(
-                            plan.shuffle().orElseThrow(),
-                            emitter,
-                            plan.reduceTransforms().isEmpty(),
-                            environment,
-                            skipMode,
-                            tally,
-                            failures)
-                    .run(unsorted);
-            latch.check();
-            return;
-        }
-        GroupCursor groups = new GroupCursor(sorted, spec.secondarySort());
-        TypedValues values = new TypedValues(groups, decoder.get(), latch, environment.cancellation());
-        Type.Decoder<Object> keys = TypedValues.copyingDecoder(spec.keyType());
-        Object before = groups; // A sentinel that equals no key.
+        GroupCursor groups = new GroupCursor(grouped, spec.secondarySort());
+        GroupReducer reducer = reducer(reduction, groups, emitter, latch);
         long count = 0;
 
         boolean maySkip = skipMode.isOn();
@@ -249,10 +235,7 @@ public final class ReduceRunner {
                 continue;
             }
             try {
-                Object key = keys.decode(groups.key(), 0, groups.keyLength());
-                KeyContract.checkDiffers(key, before);
-                before = key;
-                reduction.function().reduce(key, values.ofGroup(), emitter);
+                reducer.reduce(groups);
             } catch (Throwable e) {
                 throw failure(e, groups.key(), groups.keyLength(), pipeline, latch);
             }
@@ -266,6 +249,30 @@ public final class ReduceRunner {
         }
         hotKey = hotKeys.hottest();
         countInput(groups, count);
+    }
+
+    private GroupReducer reducer(
+            Reduction.ByFunction reduction, GroupCursor groups, Emitter<Object, Object> out, FailureLatch latch) {
+        boolean isSorted = plan.shuffle().orElseThrow().method() != Shuffle.Method.HASH;
+        Type.Decoder<Object> plain = TypedValues.copyingDecoder(spec.keyType());
+        Type.Decoder<Object> keys = isSorted ? KeyContract.checking(plain) : plain;
+        ValueJoin join = Join.valueJoin(reduction).orElse(null);
+        if (join != null) {
+            boolean needsKeys = join.isSorted() || plan.reduceTransforms().isEmpty();
+            return StageClasses.create(
+                    JoinReducer.class,
+                    join.kind(),
+                    join.stage(StageClasses.create(EmitStage.class, Pair.EMIT, out)),
+                    needsKeys ? keys : (Type.Decoder<Object>) (bytes, offset, length) -> join,
+                    TypedValues.copyingDecoder(Join.valueType(spec, JoinSide.LEFT)),
+                    TypedValues.copyingDecoder(Join.valueType(spec, JoinSide.RIGHT)),
+                    latch,
+                    environment.cancellation());
+        } else if (plan.storedSide().isEmpty() && (Object) spec.valueType() instanceof Aggregation aggregation) {
+            return StageClasses.create(AggregateReducer.class, aggregation.newGroup(), keys, out, latch);
+        }
+        TypedValues values = new TypedValues(groups, decoder.apply(groups, latch), latch, environment.cancellation());
+        return new FunctionReducer(reduction.function(), keys, values, out);
     }
 
     private TaskException failure(Throwable thrown, byte[] key, int length, Pipeline pipeline, FailureLatch latch)
@@ -290,15 +297,15 @@ public final class ReduceRunner {
                 latch);
     }
 
-    private void copy(RecordCursor sorted, PartOutput output) throws IOException, TaskException {
+    private void copy(RecordCursor grouped, PartOutput output) throws IOException, TaskException {
         RecordRenderer renderer = output.pairRenderer(spec.keyType(), spec.valueType());
-        GroupCursor groups = new GroupCursor(sorted);
+        GroupCursor groups = new GroupCursor(grouped);
         HotKeyDetector hotKeys = new HotKeyDetector(spec, groups);
         long count = 0;
         while (groups.nextGroup()) {
             while (groups.nextValue()) {
-                range.point(sorted.bytes(), sorted.valueOffset(), sorted.valueLength());
-                output.writePair(renderer, sorted.bytes(), sorted.keyOffset(), sorted.keyLength(), range);
+                range.point(grouped.bytes(), grouped.valueOffset(), grouped.valueLength());
+                output.writePair(renderer, grouped.bytes(), grouped.keyOffset(), grouped.keyLength(), range);
                 checkPeriodically(groups);
             }
             hotKeys.end();
@@ -316,7 +323,7 @@ public final class ReduceRunner {
 
     private void check(GroupCursor groups) throws TaskException {
         environment.cancellation().check();
-        double share = Math.min(1, (double) groups.bytesRead() / segmentBytes);
+        double share = Math.min(1, (double) groups.bytesRead() / inputBytes);
         environment.progress().progress(0.5 + 0.5 * share);
     }
 

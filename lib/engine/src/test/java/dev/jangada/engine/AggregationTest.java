@@ -170,7 +170,7 @@ class AggregationTest {
         long shuffled = counters.get(Counter.REDUCE_INPUT_RECORDS);
         assertThat(shuffled).isLessThanOrEqualTo(TASKS * KEYS);
         assertThat(counters.get(Counter.SPILLED_RECORDS))
-                .as("records that were sorted")
+                .as("records that were written")
                 .isEqualTo(shuffled);
 
         for (long memory : new long[] {0, 400 << 10}) {
@@ -212,9 +212,11 @@ class AggregationTest {
         });
         assertThat(storage.output()
                         .lines()
+                        .sorted()
                         .map(AggregationTest::withParsedDoubles)
                         .toList())
                 .isEqualTo(expected.stream()
+                        .sorted()
                         .map(AggregationTest::withParsedDoubles)
                         .toList());
     }

@@ -147,13 +147,13 @@ class JoinStrategyTest {
                 .leftJoin(products(job, 2), Sale::product, Product::id)
                 .map((sale, product) -> sale.id() + " " + product.isPresent())
                 .writeText());
-        assertThat(run.joins()).singleElement().asString().contains("shuffle hash join; the right side has");
+        assertThat(run.joins()).singleElement().asString().contains("shuffle join; the right side has");
     }
 
-    /** One key of the right side has more values than a table holds, so its partition takes several passes. */
+    /** One key of the right side has most of its values. */
     @ParameterizedTest
     @ValueSource(strings = {"inner", "left", "semi", "anti"})
-    void hashJoinTakesSeveralPassesOverALargePartition(String kind) throws Exception {
+    void shuffleJoinMatchesEveryValueOfAFrequentKey(String kind) throws Exception {
         Run run = run(job -> {
             KeyedDataSet<Long, Sale> sales =
                     sales(job).filter(sale -> sale.id() < PRODUCTS).keyBy(Sale::product);
@@ -170,19 +170,7 @@ class JoinStrategyTest {
             };
             ids.sum().writeText();
         });
-        assertThat(run.joins()).singleElement().asString().contains("shuffle hash join");
-    }
-
-    @Test
-    void hashJoinDoesNotSortItsProbeSide() throws Exception {
-        Run run = run(job -> sales(job)
-                .leftJoin(products(job, 4), Sale::product, Product::id)
-                .map((sale, product) -> sale.id())
-                .writeText());
-        // Each of the three parts has the sales in the order of the input.
-        List<Long> ids = run.output().lines().map(Long::valueOf).toList();
-        assertThat(IntStream.range(1, ids.size()).filter(i -> ids.get(i) < ids.get(i - 1)))
-                .hasSize(2);
+        assertThat(run.joins()).singleElement().asString().contains("shuffle join");
     }
 
     @Test
@@ -212,7 +200,7 @@ class JoinStrategyTest {
                 .map((sale, product) -> product.name())
                 .writeText());
         assertThat(run.joins().get(0)).contains("broadcast join");
-        assertThat(run.joins().get(1)).contains("shuffle hash join", "beside the earlier joins");
+        assertThat(run.joins().get(1)).contains("shuffle join", "beside the earlier joins");
     }
 
     @Test

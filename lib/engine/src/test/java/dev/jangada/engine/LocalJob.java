@@ -42,6 +42,7 @@ public final class LocalJob {
     private long memory = 64 << 20;
     private boolean streamed;
     private long shuffleSeed;
+    private int damagedOffset = -1;
     private int steps;
     private List<String> joins = List.of();
     private JoinLimits joinLimits = JoinLimits.DEFAULT;
@@ -108,6 +109,12 @@ public final class LocalJob {
         return this;
     }
 
+    /** Flips a bit at this offset of the last segment of each reduce task. */
+    LocalJob damaging(int offset) {
+        damagedOffset = offset;
+        return streamed(0);
+    }
+
     /** Skips the records at these positions in every task. */
     LocalJob skip(long... positions) {
         skipMode = new SkipMode(
@@ -164,6 +171,9 @@ public final class LocalJob {
                 byte[] all = Files.readAllBytes(file.file());
                 int start = (int) file.offset();
                 byte[] bytes = Arrays.copyOfRange(all, start, start + (int) file.length());
+                if (damagedOffset >= 0 && streams.size() == files.size() - 1) {
+                    bytes[damagedOffset] ^= 1;
+                }
                 streams.add(new Segment.Streamed(file.mapIndex(), bytes.length, new ByteArrayInputStream(bytes)));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

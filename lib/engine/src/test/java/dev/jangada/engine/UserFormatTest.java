@@ -214,7 +214,7 @@ class UserFormatTest {
         JobDefinition distinct = job -> job.read(DIGITS).distinct().write(BRACKETED);
 
         assertThat(run(sorted, bytes("3121"), 2)).isEqualTo("[1123]");
-        assertThat(run(distinct, bytes("3121"), 2)).isEqualTo("[123]");
+        assertThat(run(distinct, bytes("3121"), 2)).isEqualTo("[312]");
         assertThat(LocalRun.of(sorted).file("f", "3121").run().output()).containsExactly("[1123]");
     }
 
@@ -310,7 +310,7 @@ class UserFormatTest {
 
         job.run();
 
-        assertThat(storage.output()).isEqualTo("[1256]");
+        assertThat(storage.output()).isEqualTo("[1526]");
         assertThat(job.steps()).as("one step to parse, and one to group").isEqualTo(2);
     }
 

@@ -359,8 +359,9 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         List<AggregateColumn> columns = columns(aggregates);
         Aggregation aggregation = Aggregation.ofRecords(Optional.of(keyType.type()), columns, Type.record(result));
         Node pairs = DistinctCounts.withMarkers(job, node, keyType, valueType, columns);
-        return this.<R>aggregated("aggregate", pairs, aggregation.countingMarkers(), LazyType.of(Type.record(result)))
-                .values();
+        LazyType records = LazyType.of(Type.record(result));
+        return RecordDataSet.unordered(this.<R>aggregated("aggregate", pairs, aggregation.countingMarkers(), records)
+                .values());
     }
 
     @Override

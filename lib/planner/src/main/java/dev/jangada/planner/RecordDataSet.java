@@ -108,6 +108,13 @@ final class RecordDataSet<T> implements DataSet<T> {
         return result;
     }
 
+    /** Notes that the API promises no order of a result, and returns it. */
+    static <R> DataSet<R> unordered(DataSet<R> result) {
+        RecordDataSet<R> records = (RecordDataSet<R>) result;
+        records.job.nodes().promiseNoOrder(records.node.get());
+        return result;
+    }
+
     ElementTypes types() {
         return new ElementTypes(Optional.empty(), type.type());
     }
@@ -244,9 +251,9 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public DataSet<T> distinct() {
         if (type.type() instanceof DynamicType<Object> rows) {
-            return unchanged(this.<byte[], T>keyed(rows::identity, LazyType.of(Type.BYTES))
+            return unchanged(unordered(this.<byte[], T>keyed(rows::identity, LazyType.of(Type.BYTES))
                     .first()
-                    .values());
+                    .values()));
         }
         // Only a value keeps the class and the order of a collection. An erased record may also contain decimals.
         boolean hasCollections = EngineAccess.describe(type.type())
@@ -254,12 +261,12 @@ final class RecordDataSet<T> implements DataSet<T> {
                         || part instanceof Description.Mapping
                         || part instanceof Description.Any))
                 .isPresent();
-        return unchanged(
+        return unchanged(unordered(
                 type.isErased() || hasCollections
                         ? this.<T, T>keyed(record -> record, type.asKey())
                                 .first()
                                 .values()
-                        : countByValue().keys());
+                        : countByValue().keys()));
     }
 
     @Override

@@ -99,12 +99,12 @@ final class RecordJoin {
 
         @Override
         public <R> DataSet<R> map(BiMapFunction<? super A, ? super B, ? extends R> function) {
-            return join.<R>map(function).values();
+            return RecordDataSet.unordered(join.<R>map(function).values());
         }
 
         @Override
         public <R> DataSet<R> flatMap(BiMapFunction<? super A, ? super B, ? extends Iterable<? extends R>> function) {
-            return join.<R>flatMap(function).values();
+            return RecordDataSet.unordered(join.<R>flatMap(function).values());
         }
     }
 
@@ -121,7 +121,7 @@ final class RecordJoin {
                 },
                 keyType.orNullFrom(sources),
                 LazyType.of(Type.of(Boolean.class)));
-        return PairJoin.filtered(records, keys.withFewerDuplicateKeys(), kind, false)
-                .values();
+        return RecordDataSet.unordered(PairJoin.filtered(records, keys.withFewerDuplicateKeys(), kind, false)
+                .values());
     }
 }

@@ -278,7 +278,7 @@ class PlanningRulesTest {
                 step 1: join a with b
                   map      files text [a] > to-pairs > emit
                   map      files text [b] > to-pairs > emit
-                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  shuffle  hash of (STRING, LONG or LONG)
                   reduce   join
                   write    directory lines
                 """);
@@ -290,7 +290,7 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: flatMapToPairs b
                   map      files text [b] > to-pairs
-                  write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
+                  write    shuffle output, hash of (STRING, LONG or LONG)
                 step 2: countByValue a
                   build    step 1
                   map      files text [a] > to-pairs > broadcast-join > values > emit
@@ -306,11 +306,11 @@ class PlanningRulesTest {
         assertThat(plan(definition, BuildSide.MEDIUM)).isEqualTo("""
                 step 1: flatMapToPairs b
                   map      files text [b] > to-pairs
-                  write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
+                  write    shuffle output, hash of (STRING, LONG or LONG)
                 step 2: join a with b
                   map      files text [a] > to-pairs > bloom-filter > emit
                   merge    shuffle output of step 1
-                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  shuffle  hash of (STRING, LONG or LONG)
                   reduce   join > values > to-pairs
                   write    shuffle output, hash of (LONG, [count])
                 step 3: countByValue a
@@ -322,16 +322,16 @@ class PlanningRulesTest {
     }
 
     @Test
-    void largeSideIsMergedWithoutSortingItAgain() {
+    void largeSideIsReadWithoutPartitioningItAgain() {
         JobDefinition definition = PlanningRulesTest::joinAndCount;
         assertThat(plan(definition, BuildSide.LARGE)).isEqualTo("""
                 step 1: flatMapToPairs b
                   map      files text [b] > to-pairs
-                  write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
+                  write    shuffle output, hash of (STRING, LONG or LONG)
                 step 2: join a with b
                   map      files text [a] > to-pairs > emit
                   merge    shuffle output of step 1
-                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  shuffle  hash of (STRING, LONG or LONG)
                   reduce   join > values > to-pairs
                   write    shuffle output, hash of (LONG, [count])
                 step 3: countByValue a
@@ -353,7 +353,7 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: flatMapToPairs b
                   map      files text [b] > to-pairs
-                  write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
+                  write    shuffle output, hash of (STRING, LONG or LONG)
                 step 2: countByValue a
                   build    step 1
                   map      files text [a] > to-pairs > broadcast-join > values > emit
@@ -375,7 +375,7 @@ class PlanningRulesTest {
                 step 1: cogroup a with b
                   map      files text [a] > to-pairs > emit
                   map      files text [b] > to-pairs > emit
-                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  shuffle  hash of (STRING, LONG or LONG)
                   reduce   join > values > to-pairs
                   write    shuffle output, hash of (INT, [count])
                 step 2: countByValue a
@@ -419,17 +419,17 @@ class PlanningRulesTest {
                   map      files text [b] > emit
                   shuffle  hash of (STRING, [sum])
                   reduce   aggregate > keys > to-pairs
-                  write    shuffle output, hash of (STRING, LONG or STRING), secondary sort
+                  write    shuffle output, hash of (STRING, LONG or STRING)
                 step 2: sum a
                   map      files text [a] > emit
                   shuffle  hash of (STRING, [sum])
                   reduce   aggregate
-                  write    shuffle output, hash of (STRING, LONG or STRING), secondary sort
+                  write    shuffle output, hash of (STRING, LONG or STRING)
                   retain   step 1
                 step 3: join
                   merge    shuffle output of step 2
                   merge    shuffle output of step 1
-                  shuffle  hash of (STRING, LONG or STRING), secondary sort
+                  shuffle  hash of (STRING, LONG or STRING)
                   reduce   join
                   write    directory lines
                 """);
@@ -614,7 +614,7 @@ class PlanningRulesTest {
     }
 
     @Test
-    void loopThatChangesKeysSortsItsInvariantSideOnce() {
+    void loopThatChangesKeysPartitionsItsInvariantSideOnce() {
         JobDefinition definition = job -> {
             KeyedDataSet<String, Long> fixed = pairs(job, "a").sum();
             pairs(job, "b")
@@ -639,19 +639,19 @@ class PlanningRulesTest {
                   retain   step 1
                 step 3: partition (iteration 1 of at most 2)
                   map      step 1
-                  write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
+                  write    shuffle output, hash of (STRING, LONG or LONG)
                   retain   step 1, step 2
                 step 4: join (iteration 1 of at most 2)
                   map      step 2 > emit
                   merge    shuffle output of step 3
-                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  shuffle  hash of (STRING, LONG or LONG)
                   reduce   join > values > to-pairs
                   write    materialized (STRING, LONG)
                   retain   step 3, step 1
                 step 5: join (iteration 2 of at most 2)
                   map      step 4 > emit
                   merge    shuffle output of step 3
-                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  shuffle  hash of (STRING, LONG or LONG)
                   reduce   join > values > to-pairs
                   write    materialized (STRING, LONG)
                   retain   step 3, step 1

@@ -7,6 +7,7 @@ import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.join.Join;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.transform.Throwables;
@@ -101,7 +102,9 @@ final class LocalShuffle {
 
     /** Sorts the pairs stably by key and splits them wherever the key prefix changes. */
     private List<List<EncodedPair>> runs(ToIntFunction<Utf8> prefix) {
-        pairs.sort(Comparator.comparing(EncodedPair::key));
+        boolean isJoin = Join.isJoin(grouping); // The values of its right side come first.
+        pairs.sort(Comparator.comparing(EncodedPair::key)
+                .thenComparing(pair -> isJoin && !Join.isRight(pair.value().byteAt(0))));
         List<List<EncodedPair>> runs = new ArrayList<>();
         Utf8 before = new Utf8();
         for (EncodedPair pair : pairs) {

@@ -6,8 +6,11 @@ import dev.jangada.client.spi.EmbeddedClusterProvider;
 import dev.jangada.console.ConsoleExtension;
 import dev.jangada.master.Master;
 import dev.jangada.master.MasterConfiguration;
+import dev.jangada.master.MasterExtension;
+import dev.jangada.master.MasterParts;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
+import dev.jangada.protocol.InProcessTransport;
 import dev.jangada.security.FileErrors;
 import dev.jangada.security.Security;
 import dev.jangada.storage.local.ProcessLocks;
@@ -27,11 +30,11 @@ import java.nio.file.attribute.FileAttribute;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +43,9 @@ import org.slf4j.LoggerFactory;
 /**
  * One master and one worker inside this JVM, with one slot per processor. The cluster uses a temporary directory that
  * is deleted when it is closed or the JVM exits, unless it is given a state directory. Thread-safe.
+ *
+ * <p>Only a cluster with a state directory has a Raft log and ports. Any other applies its commands directly, and its
+ * parts call each other within the JVM.
  */
 public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningCluster {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedCluster.class);
@@ -63,9 +69,11 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Thread exitHook = new Thread(this::exit, "embedded-cluster-end");
     private @Nullable MasterAddresses masters;
-    private volatile String warehouse = "";
+
+    /** The warehouse that the console lists, or null if no console needs the metrics of the cluster. */
+    private volatile @Nullable String warehouse = "";
+
     private boolean closed;
-    private volatile boolean abandoned;
     private volatile @Nullable Worker startedWorker;
     private volatile ExitHandler exitHandler = exit -> {
         exit.filter(UserExit::isOfAnAttempt).ifPresent(known -> LOG.error("{}", known.message()));
@@ -116,17 +124,20 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
      * @throws EmbeddedStartException if this machine cannot run it
      */
     public static EmbeddedCluster start() {
-
-        return startWithWarehouse("");
+        return startTemporary(null);
     }
 
     /**
-     * Starts a cluster whose console lists the data sets of a warehouse.
+     * Starts a cluster that records metrics for a console, which also lists the data sets of a warehouse.
      *
      * @param warehouse an absolute path or a URI; empty for none
      * @throws EmbeddedStartException if this machine cannot run it
      */
-    public static EmbeddedCluster startWithWarehouse(String warehouse) {
+    public static EmbeddedCluster startForConsole(String warehouse) {
+        return startTemporary(warehouse);
+    }
+
+    private static EmbeddedCluster startTemporary(@Nullable String warehouse) {
         ProcessDirectory temporary = temporaryDirectory();
         EmbeddedCluster cluster = new EmbeddedCluster(newId(), temporary.path(), temporary);
         cluster.warehouse = warehouse;
@@ -216,38 +227,24 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         }
     }
 
-    /**
-     * Starts the worker in parallel with the master, because both spend most of their startup loading classes. The
-     * worker retries until the master is up.
-     */
     private synchronized void startParts() throws MasterStartException, WorkerStartException {
-        if (temporary != null) { // Otherwise the staging directories are not abandoned when this process ends.
-            ProcessLocks.clusterStarted(id);
-        }
-        String address = "127.0.0.1:" + freePort();
+        String address = temporary == null ? "127.0.0.1:" + freePort() : InProcessTransport.newAddress();
         masters = new MasterAddresses(MasterAddresses.parse(address).addresses(), security);
-        CompletableFuture<Worker> worker = new CompletableFuture<>();
-        Thread starter = new Thread(() -> startWorker(address, worker), "embedded-worker-start");
-        starter.setDaemon(true);
-        starter.start();
-        try {
-            parts.push(Master.start(masterAt(address), ConsoleExtension::new));
-        } finally {
-            // Register the worker even if the master failed, so that closing the cluster stops it.
-            parts.push(() -> worker.join().close());
+        int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
+        WorkerConfiguration worker = WorkerConfiguration.of("w1", List.of(address), directory.resolve("w1"))
+                .inProcess(slots)
+                .securedBy(security);
+        Function<MasterParts, MasterExtension> console = master -> new ConsoleExtension(master, warehouse != null);
+        if (temporary == null) {
+            parts.push(Master.start(masterAt(address), console));
+        } else {
+            ProcessLocks.clusterStarted(
+                    id); // Otherwise the staging directories are not abandoned when this process ends.
+            parts.push(Master.startInProcess(masterAt(address), console));
         }
-        try {
-            startedWorker = worker.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while the embedded worker started", e);
-        } catch (ExecutionException e) {
-            parts.pop();
-            if (e.getCause() instanceof WorkerStartException known) {
-                throw known;
-            }
-            throw new IllegalStateException("the embedded worker failed: " + e.getCause(), e);
-        }
+        Worker started = Worker.start(temporary == null ? worker : worker.withoutDataPort());
+        parts.push(started);
+        startedWorker = started;
     }
 
     private MasterConfiguration masterAt(String apiAddress) {
@@ -265,26 +262,13 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                 defaults.snapshots(),
                 defaults.logFormat(),
                 defaults.fatal(),
-                warehouse,
+                Objects.requireNonNullElse(warehouse, ""),
                 "",
                 "");
     }
 
     private void masterFailed(int exitCode, String message, @Nullable Throwable cause) {
-        if (!abandoned) {
-            LOG.error("the embedded master has failed ({}): {}", exitCode, message, cause);
-        }
-    }
-
-    private void startWorker(String masterAddress, CompletableFuture<Worker> started) {
-        try {
-            int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
-            started.complete(Worker.start(WorkerConfiguration.of("w1", List.of(masterAddress), directory.resolve("w1"))
-                    .inProcess(slots)
-                    .securedBy(security)));
-        } catch (WorkerStartException | RuntimeException | Error e) {
-            started.completeExceptionally(e);
-        }
+        LOG.error("the embedded master has failed ({}): {}", exitCode, message, cause);
     }
 
     private static int freePort() {
@@ -310,11 +294,8 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
 
     private void exit() {
         OptionalInt code = exitHandler.exiting(userExit());
-        if (code.isPresent()) {
-            endWorker();
-            Runtime.getRuntime().halt(code.getAsInt());
-        }
         end();
+        code.ifPresent(Runtime.getRuntime()::halt);
     }
 
     private Optional<UserExit> userExit() {
@@ -338,35 +319,6 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
             return; // The JVM is shutting down, and the hook cleans up.
         }
         end();
-    }
-
-    /**
-     * Stops the worker and deletes the cluster's files, but leaves the master running. Use this just before the JVM
-     * exits, to save the second that the master needs to close its log.
-     */
-    public void abandon() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(exitHook);
-        } catch (IllegalStateException e) {
-            return; // The JVM is shutting down, and the hook cleans up.
-        }
-        endWorker();
-    }
-
-    /** Stops the worker and deletes the cluster's files. The master ends with the JVM. */
-    private synchronized void endWorker() {
-        abandoned = true;
-        if (Platform.isWindows()) { // It cannot delete the files that the master has open.
-            end();
-            return;
-        }
-        AutoCloseable worker = parts.poll();
-        if (worker != null) {
-            closePart(worker);
-        }
-        closed = true;
-        ProcessLocks.clusterEnded(id);
-        delete(temporary);
     }
 
     private synchronized void end() {

@@ -6,7 +6,6 @@ import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.protocol.v1.WorkerGrpc;
-import dev.jangada.security.Access;
 import dev.jangada.security.Credentials;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
@@ -59,7 +58,7 @@ public final class ApiServer implements AutoCloseable {
             RefusalCounter refusals,
             List<BindableService> services)
             throws MasterStartException {
-        requireAccessRules(services);
+        Authorization.requireAccessRules(services);
         int cores = Runtime.getRuntime().availableProcessors();
         ExecutorService threads =
                 Executors.newFixedThreadPool(Math.max(4, cores), new DefaultThreadFactory(master + "-api", true));
@@ -108,18 +107,6 @@ public final class ApiServer implements AutoCloseable {
                             + " for clients and workers: stop the process that uses "
                             + "this port, or choose another API address",
                     e);
-        }
-    }
-
-    private static void requireAccessRules(List<BindableService> services) {
-        for (BindableService service : services) {
-            for (ServerMethodDefinition<?, ?> method : service.bindService().getMethods()) {
-                String row = Authorization.accessKey(method.getMethodDescriptor());
-                if (!Access.table().containsKey(row)) {
-                    throw new IllegalStateException(
-                            row + " has no rule in the Access table: add the roles that may call it");
-                }
-            }
         }
     }
 

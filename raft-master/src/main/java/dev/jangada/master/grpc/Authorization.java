@@ -14,6 +14,7 @@ import dev.jangada.security.Access;
 import dev.jangada.security.Identity;
 import dev.jangada.security.Role;
 import dev.jangada.security.Security;
+import io.grpc.BindableService;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCall;
@@ -24,11 +25,13 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.cert.CertificateException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -295,6 +298,19 @@ public final class Authorization implements ServerInterceptor {
                     }
                 }
             };
+        }
+    }
+
+    /** Checks that every call of some services has a rule. */
+    public static void requireAccessRules(List<BindableService> services) {
+        for (BindableService service : services) {
+            for (ServerMethodDefinition<?, ?> method : service.bindService().getMethods()) {
+                String row = accessKey(method.getMethodDescriptor());
+                if (!Access.table().containsKey(row)) {
+                    throw new IllegalStateException(
+                            row + " has no rule in the Access table: add the roles that may call it");
+                }
+            }
         }
     }
 }

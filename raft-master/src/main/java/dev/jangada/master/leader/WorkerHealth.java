@@ -17,6 +17,7 @@ import dev.jangada.core.state.Worker;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.master.text.CauseText;
+import dev.jangada.protocol.InProcessTransport;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.ProbeRequest;
@@ -165,7 +166,8 @@ final class WorkerHealth {
                         .toList(),
                 clock.getAsLong());
         masters.stream()
-                .filter(master -> !LOOPBACK.matcher(master.address()).matches())
+                .filter(master ->
+                        !LOOPBACK.matcher(master.address()).matches() && !InProcessTransport.serves(master.address()))
                 .forEach(master -> hostIds.put(master, ""));
         endpoints = List.copyOf(hostIds.keySet());
         links.retain(rounds.keySet(), hostIds.keySet());

@@ -4,6 +4,7 @@ import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.workaround.CommitStall;
 import dev.jangada.master.ratis.workaround.ElectionTimeout;
+import dev.jangada.master.replication.ReplicaHealth;
 import dev.jangada.master.replication.StallTimer;
 import dev.jangada.protocol.DiskProbe;
 import java.time.Duration;

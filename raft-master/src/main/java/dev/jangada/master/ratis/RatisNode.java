@@ -24,12 +24,13 @@ import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.LeadershipListener;
 import dev.jangada.master.replication.LogClock;
-import dev.jangada.master.replication.MasterGroup;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MemberIds;
 import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.master.replication.NotLeadingException;
-import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.master.replication.PeerHandshake;
+import dev.jangada.master.replication.Replica;
+import dev.jangada.master.replication.ReplicaHealth;
 import dev.jangada.master.replication.StateDigest;
 import dev.jangada.protocol.AdaptiveTimeout;
 import dev.jangada.protocol.v1.LoggedCommand;
@@ -72,7 +73,7 @@ import org.slf4j.LoggerFactory;
  * <p>Proposals are serialized by a dedicated lock, so they reach the log in call order. Their futures complete on one
  * reply thread. The leadership listener is called on another thread.
  */
-public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseable {
+public final class RatisNode implements Replica {
     /** The maximum size of a batch for {@link #propose}, in encoded bytes. */
     public static final int BATCH_BYTES_MAX = RaftSettings.ENTRY_BYTES_MAX;
 
@@ -221,7 +222,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         }
     }
 
-    /** Returns the id of this replica's cluster. */
+    @Override
     public String clusterId() {
         return directory.identity().clusterId();
     }
@@ -262,7 +263,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         }
     }
 
-    /** Returns the current log time. See {@link LogClock}. */
+    @Override
     public long logMillis() {
         return clock.millis(core.timeMillis());
     }
@@ -473,7 +474,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 : Optional.of(contacts.get(Math.floorMod(contactsGiven.getAndIncrement(), contacts.size())));
     }
 
-    /** Returns this master's {@linkplain MemberIds member id}. */
+    @Override
     public String memberId() {
         return selfId.toString();
     }
@@ -488,14 +489,12 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         return membership.responding();
     }
 
-    /**
-     * Returns the hash of this replica's state with its log index. The cost is proportional to the size of the state.
-     */
+    @Override
     public StateDigest stateDigest() {
         return core.digest();
     }
 
-    /** Returns the index of the last entry in this replica's log, committed or not. */
+    @Override
     public long lastIndex() {
         return division.getRaftLog().getNextIndex() - 1;
     }
@@ -505,19 +504,19 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         return identityCheck;
     }
 
-    /** Returns whether this master's disk and leader loop have been finishing their work. */
+    @Override
     public ReplicaHealth health() {
         return watchdog.progress().health();
     }
 
-    /**
-     * Makes this master hand over if its leader loop is stuck.
-     *
-     * @param rounds supplies the number of rounds that the loop has run, or empty if there is no loop; it must not
-     *     block
-     */
+    @Override
     public void watchLeaderLoop(Supplier<OptionalLong> rounds) {
         watchdog.progress().watchLoop(rounds);
+    }
+
+    @Override
+    public PeerHandshake answer(PeerHandshake caller) {
+        return identityCheck.accept(caller);
     }
 
     /** Returns the Ratis metrics of this replica. */
@@ -525,7 +524,13 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         return new RaftMetrics(selfId.toString());
     }
 
-    /** Returns the times from proposing a log entry to applying it, over the last two seconds. */
+    @Override
+    public LogStatistics statistics() {
+        RaftMetrics raft = metrics();
+        return new LogStatistics(raft.syncSeconds(0.5), raft.syncSeconds(0.99), raft.elections(), snapshotIndex());
+    }
+
+    @Override
     public Timer commitTimes() {
         return proposals.commits();
     }

@@ -1,6 +1,7 @@
 package dev.jangada.worker.session;
 
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.InProcessTransport;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
@@ -58,6 +59,9 @@ final class MasterLink implements MasterStream {
      * sooner.
      */
     static ManagedChannel channel(String address, Security security) {
+        if (InProcessTransport.serves(address)) {
+            return InProcessTransport.open(address, security);
+        }
         return Transport.open(
                 NettyChannelBuilder.forTarget("dns:///" + address)
                         .directExecutor()

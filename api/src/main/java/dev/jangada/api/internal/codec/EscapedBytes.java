@@ -30,6 +30,15 @@ public final class EscapedBytes {
     /** Escapes the bytes of a sink from index {@code start}, and appends the terminator. */
     public static void escape(ByteSink out, int start) {
         int end = out.length();
+        if (zero(out.bytes(), start, end) == end) {
+            out.writeLong(0); // One store is cheaper than two.
+            out.truncate(end + END_BYTES);
+        } else {
+            escapeZeros(out, start, end);
+        }
+    }
+
+    private static void escapeZeros(ByteSink out, int start, int end) {
         int zeros = ByteScan.count(out.bytes(), start, end, ESCAPE);
         for (int i = 0; i < zeros; i++) {
             out.write(END); // Makes room for one escape.
@@ -56,6 +65,12 @@ public final class EscapedBytes {
             }
         }
         return -1;
+    }
+
+    /** Returns the index of the terminator of an encoding that has no escapes, and -1 for any other. */
+    static int endWithoutEscapes(byte[] bytes, int at, int end) {
+        int zero = zero(bytes, at, end);
+        return zero + 1 < end && bytes[zero + 1] == END ? zero : -1;
     }
 
     /** Returns the original bytes of an escaped range; {@code to} is the result of {@link #end}. */

@@ -1,6 +1,7 @@
 package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.text.ByteSink;
+import java.util.Optional;
 
 /**
  * Encodes one component of a record, and converts it to and from text columns. Encodings compare as unsigned bytes in
@@ -27,6 +28,13 @@ public interface FieldCodec {
 
     /** Decodes the next value. The result is never a view of the reader's bytes. */
     Object decode(FieldReader in);
+
+    /**
+     * Returns the kind that has this encoding, if there is one. A kind of strings also needs a {@link NullableCodec}.
+     */
+    default Optional<DirectField> direct() {
+        return Optional.empty();
+    }
 
     /** Returns the number of text columns. A List counts as one column, as it does when it is empty. */
     int columns();

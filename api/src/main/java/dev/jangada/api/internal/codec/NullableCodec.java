@@ -1,6 +1,7 @@
 package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.text.ByteSink;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,11 @@ public record NullableCodec(FieldCodec element, boolean readsEmptyAsNull) implem
     @SuppressWarnings("NullAway") // Only a component or an element is null; see FieldCodec.
     public Object decode(FieldReader in) {
         return in.readMarker() == ABSENT ? null : element.decode(in);
+    }
+
+    @Override
+    public Optional<DirectField> direct() {
+        return element.direct().filter(kind -> kind.type() == String.class);
     }
 
     @Override

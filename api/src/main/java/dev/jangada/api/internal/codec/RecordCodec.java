@@ -9,16 +9,15 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes a record as the concatenation of its components. */
 public final class RecordCodec implements FieldCodec {
-    /** The number of records after which a {@link RecordAccess} is generated, which takes several milliseconds. */
-    private static final int SPECIALIZE_AFTER_RECORDS = 2_000;
-    /**
-     * Wider records get no {@link RecordAccess}, because the JIT compiler compiles the code for all fields as one unit.
-     */
+    /** The number of records after which the code of an operation is generated, which takes several milliseconds. */
+    private static final int GENERATE_AFTER_RECORDS = 2_000;
+    /** Wider records get no generated code, because the JIT compiler compiles the code for all fields as one unit. */
     private static final int MAX_FIELDS = 32;
 
     private final String typeName;
@@ -29,10 +28,11 @@ public final class RecordCodec implements FieldCodec {
     private final MethodType boxedTypes;
     private final MethodHandle spread;
     private final int columns;
-    /** The number of records so far. It is approximate, because threads update it without synchronization. */
-    private int seen;
-    /** Null until {@link #SPECIALIZE_AFTER_RECORDS} is reached. */
-    private @Nullable RecordAccess access;
+    private final Operation encoder;
+    private final Operation decoder;
+    private final Operation parser;
+    private final Operation creator;
+    private final Operation splitter;
 
     /** The class of every record, if it could have subclasses; otherwise null. */
     private final @Nullable Class<?> exact;
@@ -44,6 +44,11 @@ public final class RecordCodec implements FieldCodec {
         this.constructor = constructor;
         this.boxedTypes = constructor.type().wrap();
         this.spread = RecordAccess.spread(constructor);
+        this.encoder = new Operation(() -> RecordAccess.encoder(this.fields));
+        this.decoder = new Operation(() -> RecordAccess.decoder(this.fields, constructor));
+        this.parser = new Operation(() -> RecordAccess.parser(this.fields, constructor));
+        this.creator = new Operation(() -> RecordAccess.constructor(constructor));
+        this.splitter = new Operation(() -> RecordAccess.splitter(this.fields));
         this.columns =
                 fields.stream().mapToInt(field -> field.codec().columns()).sum();
     }
@@ -52,11 +57,22 @@ public final class RecordCodec implements FieldCodec {
     public static RecordCodec of(Description.Structure structure, List<FieldCodec> codecs) {
         List<RecordField> fields = new ArrayList<>();
         for (Description.Component component : structure.components()) {
-            fields.add(new RecordField(component.name(), component.getter(), codecs.get(fields.size())));
+            fields.add(new RecordField(component.name(), getter(structure, fields.size()), codecs.get(fields.size())));
         }
         Class<?> type = structure.type();
         boolean mayBeExtended = !Modifier.isFinal(type.getModifiers()) && !type.isInterface();
         return new RecordCodec(type.getSimpleName(), fields, structure.constructor(), mayBeExtended ? type : null);
+    }
+
+    private static MethodHandle getter(Description.Structure structure, int index) {
+        Description.Component component = structure.components().get(index);
+        Class<?> declared = structure.constructor().type().parameterType(index);
+        if (!declared.isPrimitive() && declared != String.class) {
+            return component.getter();
+        }
+        return structure.type().isRecord()
+                ? RecordAccess.accessor(structure.type(), index)
+                : component.getter().asType(MethodType.methodType(declared, Object.class));
     }
 
     /** Returns a codec that represents a record as an array of its components, for use without the record's class. */
@@ -86,12 +102,33 @@ public final class RecordCodec implements FieldCodec {
                 .collect(Collectors.joining(", ", typeName + "(", ")"));
     }
 
-    /** Counts a record, and returns the specialized code if it has been generated. */
-    private @Nullable RecordAccess access() {
-        if (access == null && ++seen == SPECIALIZE_AFTER_RECORDS && fields.size() <= MAX_FIELDS) {
-            access = RecordAccess.of(fields, constructor);
+    /** An operation whose code is generated once it is used often. */
+    private final class Operation {
+        private final Supplier<GeneratedCode> generator;
+
+        /** The number of calls so far. It is approximate, because threads update it without synchronization. */
+        private int seen;
+
+        private @Nullable GeneratedCode code;
+
+        Operation(Supplier<GeneratedCode> generator) {
+            this.generator = generator;
         }
-        return access;
+
+        /** Counts a call, and returns the code if it has been generated. */
+        @Nullable
+        GeneratedCode code() {
+            GeneratedCode known = code;
+            return known != null || ++seen < GENERATE_AFTER_RECORDS || fields.size() > MAX_FIELDS ? known : generate();
+        }
+
+        /** Generates one class for all threads, so that the call sites see only that. */
+        private synchronized GeneratedCode generate() {
+            if (code == null) {
+                code = generator.get();
+            }
+            return code;
+        }
     }
 
     @Override
@@ -101,11 +138,15 @@ public final class RecordCodec implements FieldCodec {
                     + " and lose its class: make " + typeName
                     + " abstract or sealed, or declare the value as an Object");
         }
-        RecordAccess fast = access();
+        GeneratedCode fast = encoder.code();
         if (fast != null) {
-            fast.encode(value, out);
-            return;
+            fast.call(value, out, 0);
+        } else {
+            encodeFields(value, out);
         }
+    }
+
+    private void encodeFields(Object value, ByteSink out) {
         for (RecordField field : fields) {
             field.encode(field.get(value), value, out);
         }
@@ -122,10 +163,11 @@ public final class RecordCodec implements FieldCodec {
 
     @Override
     public Object decode(FieldReader in) {
-        RecordAccess fast = access();
-        if (fast != null) {
-            return fast.decode(in);
-        }
+        GeneratedCode fast = decoder.code();
+        return fast != null ? fast.call(in, null, 0) : decodeFields(in);
+    }
+
+    private Object decodeFields(FieldReader in) {
         Object[] values = new Object[fields.size()];
         for (int i = 0; i < values.length; i++) {
             values[i] = fields.get(i).codec().decode(in);
@@ -140,6 +182,14 @@ public final class RecordCodec implements FieldCodec {
     /** Returns one component of a record. */
     public @Nullable Object component(Object record, int index) {
         return fields.get(index).get(record);
+    }
+
+    /** Returns all components of a record. */
+    public @Nullable Object[] components(Object record) {
+        GeneratedCode fast = splitter.code();
+        return fast == null
+                ? fields.stream().map(field -> field.get(record)).toArray()
+                : (Object[]) fast.call(record, null, 0);
     }
 
     /** Calls the constructor with values from user code, after checking their number and classes. */
@@ -164,8 +214,8 @@ public final class RecordCodec implements FieldCodec {
 
     /** Calls the constructor with values that are known to have the classes of the components. */
     public Object constructUnchecked(Object[] values) {
-        RecordAccess fast = access();
-        return fast == null ? construct(values) : fast.construct(values);
+        GeneratedCode fast = creator.code();
+        return fast == null ? construct(values) : fast.call(values, null, 0);
     }
 
     private Object construct(Object[] values) {
@@ -209,9 +259,9 @@ public final class RecordCodec implements FieldCodec {
 
     @Override
     public Object read(ColumnReader line) {
-        RecordAccess fast = access();
+        GeneratedCode fast = parser.code();
         if (fast != null) {
-            return fast.read(line);
+            return fast.call(line, null, 0);
         }
         Object[] values = new Object[fields.size()];
         for (int i = 0; i < values.length; i++) {

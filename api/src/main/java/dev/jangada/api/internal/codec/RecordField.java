@@ -5,22 +5,30 @@ import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.lang.invoke.MethodHandle;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The name, accessor and codec of one record component.
  *
  * @param name the name of the component
- * @param getter the accessor, with the type {@code (Object)Object}
+ * @param getter the accessor, which takes an {@code Object}, and returns a primitive component without a box
  * @param codec encodes the component
  */
 record RecordField(String name, MethodHandle getter, FieldCodec codec) {
+
+    /** Returns the kind of this component if generated code needs no codec for it. */
+    Optional<DirectField> direct() {
+        return codec.direct()
+                .filter(kind -> kind.type() == getter.type().returnType())
+                .filter(kind -> kind.type().isPrimitive() || codec instanceof NullableCodec);
+    }
 
     /** Returns this component of a record. */
     @Nullable
     Object get(Object record) {
         try {
-            return getter.invoke(record);
+            return (Object) getter.invoke(record);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
@@ -39,6 +47,24 @@ record RecordField(String name, MethodHandle getter, FieldCodec codec) {
     void checkUnchanged(@Nullable Object actual, Object record, @Nullable Object given) {
         if (actual != given && (given == null || !given.equals(actual))) {
             checkSameEncoding(actual, record, given);
+        }
+    }
+
+    void checkUnchanged(long actual, Object record, long given) {
+        if (actual != given) {
+            checkUnchanged((Object) actual, record, (Object) given);
+        }
+    }
+
+    void checkUnchanged(int actual, Object record, int given) {
+        if (actual != given) {
+            checkUnchanged((Object) actual, record, (Object) given);
+        }
+    }
+
+    void checkUnchanged(double actual, Object record, double given) {
+        if (Double.doubleToRawLongBits(actual) != Double.doubleToRawLongBits(given)) {
+            checkUnchanged((Object) actual, record, (Object) given);
         }
     }
 

@@ -1,48 +1,28 @@
 package dev.jangada.client.internal.rpc;
 
 import dev.jangada.protocol.HostPort;
+import dev.jangada.protocol.InProcessTransport;
 import dev.jangada.protocol.SingleResponse;
-import dev.jangada.protocol.Transport;
 import dev.jangada.security.Security;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Holds one gRPC channel per master, opened on first use. Thread-safe. */
 final class MasterChannels implements AutoCloseable {
-    private static final Pattern IP_LITERAL = Pattern.compile("[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*");
-    private static final int MAX_ANSWER = 64 << 20;
     private static final long CLOSE_SECONDS = 2;
 
-    /**
-     * A small window makes the client acknowledge a download often, and gRPC enlarges it on a fast link. With the
-     * default of 1 MiB, the client would be silent for so long on a slow link that the master's keep-alive closes the
-     * connection.
-     */
-    private static final int FIRST_WINDOW_BYTES = 64 << 10;
-
     private final Map<HostPort, ManagedChannel> channels = new HashMap<>();
-    /**
-     * A dedicated event loop that stops on close. gRPC's shared threads stay blocked in the kernel for another second,
-     * and an exiting JVM waits 300 ms for such threads (VM_Exit::wait_for_threads_in_native_to_block in HotSpot).
-     */
-    private final EventLoopGroup network =
-            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("masters", true), NioIoHandler.newFactory());
+
+    /** Null until a master in another process is called. */
+    private @Nullable NetworkChannels network;
 
     private final Security security;
     private boolean closed;
@@ -67,27 +47,13 @@ final class MasterChannels implements AutoCloseable {
                 answer -> ClientCalls.asyncUnaryCall(channel.newCall(method, CallOptions.DEFAULT), request, answer));
     }
 
-    private ManagedChannel open(HostPort master) {
-        return Transport.open(
-                builder(master)
-                        .initialFlowControlWindow(FIRST_WINDOW_BYTES)
-                        .maxInboundMessageSize(MAX_ANSWER)
-                        .disableServiceConfigLookUp(),
-                security,
-                network);
-    }
-
-    /** IP literals bypass gRPC's name resolver, which is slow to load. */
-    private static NettyChannelBuilder builder(HostPort master) {
-        if (IP_LITERAL.matcher(master.host()).matches()) {
-            try {
-                return NettyChannelBuilder.forAddress(
-                        new InetSocketAddress(InetAddress.getByName(master.host()), master.port()));
-            } catch (UnknownHostException e) {
-                return NettyChannelBuilder.forAddress(master.host(), master.port());
-            }
+    private synchronized ManagedChannel open(HostPort master) {
+        if (InProcessTransport.serves(master.toString())) {
+            return InProcessTransport.open(master.toString(), security);
+        } else if (network == null) {
+            network = new NetworkChannels();
         }
-        return NettyChannelBuilder.forAddress(master.host(), master.port());
+        return network.open(master, security);
     }
 
     @Override
@@ -98,7 +64,9 @@ final class MasterChannels implements AutoCloseable {
             for (ManagedChannel channel : channels.values()) {
                 channel.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
             }
-            network.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).await(CLOSE_SECONDS, TimeUnit.SECONDS);
+            if (network != null) {
+                network.stop(CLOSE_SECONDS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

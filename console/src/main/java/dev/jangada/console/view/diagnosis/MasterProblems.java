@@ -2,7 +2,7 @@ package dev.jangada.console.view.diagnosis;
 
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.journal.EventKind;
-import dev.jangada.master.ratis.ReplicaHealth;
+import dev.jangada.master.replication.ReplicaHealth;
 import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.DiskProbe;
 import dev.jangada.protocol.ResourceUse;

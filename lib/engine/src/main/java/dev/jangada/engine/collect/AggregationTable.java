@@ -2,9 +2,9 @@ package dev.jangada.engine.collect;
 
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
-import dev.jangada.engine.run.RunWriter;
+import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.engine.user.KeyText;
 import dev.jangada.planner.aggregate.GroupStates;
 import java.io.IOException;
 import java.util.Arrays;
@@ -14,6 +14,9 @@ import java.util.Arrays;
  * keys are stored in the entry, so a lookup costs one cache miss. They have up to 15 bytes, or up to 39 if the first
  * key suggests that. Longer keys are stored in an arena. Pairs are inserted in batches, so that their cache misses
  * overlap. Owned by one thread.
+ *
+ * <p>Groups are numbered in the order of their first row. The size of the table has a fixed limit, and every attempt
+ * starts with a new table. When it is full therefore depends only on the pairs, and not on the worker.
  *
  * <p>With keys outside the entries, a pair took 20 ns instead of 10 ns (5 million words, 200,000 distinct). A cache of
  * frequent keys in front of the table gained nothing.
@@ -27,7 +30,7 @@ import java.util.Arrays;
  * <li>The state, in one or more longs.
  * </ol>
  */
-final class AggregationTable implements SortKeys {
+final class AggregationTable {
 
     /** The position of the tail in an entry. */
     private static final int TAIL = 2;
@@ -46,8 +49,11 @@ final class AggregationTable implements SortKeys {
     private static final int CACHE_LINE = 64;
 
     private static final int BATCH = GroupStates.BATCH;
-    /** The number of entries that are prefetched together while the table is written in key order. */
+    /** The number of entries that are prefetched together while the table is written. */
     private static final int AHEAD = 1 << 5;
+
+    /** The limit of the entries, the long keys and the objects of the states together. */
+    static final long MAX_BYTES = 32 << 20;
 
     private static final int SMALLEST = 4 * BATCH;
     /** A batch is full once its long keys exceed this size. */
@@ -56,29 +62,25 @@ final class AggregationTable implements SortKeys {
     private static final int SMALLEST_ARENA = 1 << 10;
     /** At least {@code capacity >> FREE_SHIFT} entries, a quarter, stay free. */
     private static final int FREE_SHIFT = 2;
-    /** Memory for each key in addition to its entry: the partition number and the sort's scratch space. */
-    private static final int BYTES_PER_KEY = Integer.BYTES + PartitionOrder.BYTES_PER_ID;
 
     private static final long MIX_1 = 0x9E3779B97F4A7C15L; // 2^64 / golden ratio
     private static final long MIX_2 = 0xC2B2AE3D27D4EB4FL; // the second prime of xxHash64
 
-    private final PartitionOrder order = new PartitionOrder();
-    private int entryLength = TAIL + 1;
+    private final GroupStates states;
+    private final int batch;
+    private int entryLength;
     private int tailLength;
-    private int stateLength = 1;
     private boolean hasFirstKey;
-    private int batch = BATCH;
-    private long budget;
 
-    private long[] entries = new long[SMALLEST * entryLength];
+    private long[] entries = {};
     private int mask = SMALLEST - 1;
     private int size;
-    /** The number of keys when the table was last cleared. */
-    private int cleared;
+
+    /** The position of the entry of each group. */
+    private int[] groups = new int[SMALLEST];
 
     private byte[] arena = new byte[SMALLEST_ARENA];
     private int arenaLength;
-    private int[] partitionOf = new int[0];
 
     private final long[] firsts = new long[BATCH];
     private final long[] seconds = new long[BATCH];
@@ -97,28 +99,9 @@ final class AggregationTable implements SortKeys {
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
-    /**
-     * Empties the table for another attempt. The arrays are kept only if they fit the new budget and were reasonably
-     * full, because scanning a large, sparse table is slow.
-     */
-    void reset(GroupStates states, int partitions, long newBudget) {
-        stateLength = states.width();
-        batch = states.batch();
-        budget = Math.min(newBudget, 1 << 30);
-        hasFirstKey = false;
-        order.reset(partitions);
-        if (bytes(capacity()) > budget || Math.max(size, cleared) < capacity() >> 4) {
-            shrink();
-        }
-        clear();
-    }
-
-    private void shrink() {
-        entries = new long[SMALLEST * entryLength];
-        mask = SMALLEST - 1;
-        arena = new byte[SMALLEST_ARENA];
-        partitionOf = new int[0];
-        order.shrink();
+    AggregationTable(GroupStates states) {
+        this.states = states;
+        this.batch = states.batch();
     }
 
     /** Chooses the length of an entry, given the first key. */
@@ -126,41 +109,22 @@ final class AggregationTable implements SortKeys {
         hasFirstKey = true;
         int words = Math.max(0, keyLength + SPARE_KEY_BYTES - INLINE + Long.BYTES - 1) / Long.BYTES;
         tailLength = words <= MAX_TAIL ? words : 0;
-        if (entryLength != TAIL + tailLength + stateLength) {
-            entryLength = TAIL + tailLength + stateLength;
-            shrink();
-        }
+        entryLength = TAIL + tailLength + states.width();
+        entries = new long[SMALLEST * entryLength];
     }
 
     private int capacity() {
         return mask + 1;
     }
 
-    long retainedBytes() {
-        return bytes(capacity());
-    }
-
-    /** Returns the peak memory of a table with this capacity, which it reaches while it is sorted. */
+    /** Returns the memory of a table with this capacity. */
     private long bytes(long capacity) {
-        return arena.length
-                + capacity * entryLength * Long.BYTES
-                + (capacity - (capacity >> FREE_SHIFT)) * BYTES_PER_KEY;
+        return arenaLength + capacity * (entryLength * Long.BYTES + Integer.BYTES) + states.objectBytes();
     }
 
     /** Returns the number of distinct keys. Valid only after {@link #flush}. */
     int size() {
         return size;
-    }
-
-    void clear() {
-        if (size > 0) {
-            Arrays.fill(entries, 0);
-            cleared = size;
-        }
-        size = 0;
-        arenaLength = 0;
-        waiting = 0;
-        longKeys.clear();
     }
 
     /** Returns the row of the batch that the next key gets. Its values must be staged before the key is added. */
@@ -217,20 +181,59 @@ final class AggregationTable implements SortKeys {
     }
 
     /**
-     * Finds the group of each row, and updates its state. Returns false if the table must be spilled and cleared.
+     * Finds the group of each row, and updates its state. Returns false if the table is full, and must be {@link
+     * #drainTo drained}.
      *
      * @throws Exception if a user's aggregate throws it
      */
-    boolean flush(GroupStates states) throws Exception {
-        findPlaces();
-        findGroups();
+    boolean flush() throws Exception {
+        if (waiting == 1) {
+            places[0] = findFirst();
+        } else {
+            findPlaces();
+            findGroups();
+        }
         states.update(entries, places, TAIL + tailLength, waiting);
         waiting = 0;
         if (longKeys.length() > 2 * MAX_BATCH_BYTES) {
             longKeys = new ByteSink(SMALLEST_ARENA); // Do not retain the memory of a huge key.
         }
         longKeys.clear();
-        return hasRoom(states.objectBytes());
+        return hasRoom();
+    }
+
+    /**
+     * Adds a new or known key without a row, while no batch is waiting. Returns the number of its group. The caller
+     * must check {@link #hasRoom} afterwards.
+     */
+    int insert(byte[] bytes, int offset, int length) {
+        add(bytes, offset, length);
+        int place = findFirst();
+        waiting = 0;
+        longKeys.clear();
+        int group = size - 1;
+        while (groups[group] != place) {
+            group--;
+        }
+        return group;
+    }
+
+    /**
+     * Updates the states of rows whose groups are known, while no batch is waiting. It overwrites their numbers.
+     *
+     * @throws Exception if a user's aggregate throws it
+     */
+    void update(int[] numbers, int rows) throws Exception {
+        for (int row = 0; row < rows; row++) {
+            numbers[row] = groups[numbers[row]];
+        }
+        states.update(entries, numbers, TAIL + tailLength, rows);
+    }
+
+    /** Returns the entry of the first row, without the overhead of a batch. */
+    private int findFirst() {
+        places[0] = entryOf(hash(withTail(firsts[0], tails, 0), seconds[0]));
+        return probe(0);
     }
 
     /**
@@ -294,7 +297,7 @@ final class AggregationTable implements SortKeys {
                 for (int k = 0; k < tailLength; k++) {
                     entries[entry + TAIL + k] = tails[row * MAX_TAIL + k];
                 }
-                size++;
+                groups[size++] = entry;
                 return entry;
             }
         }
@@ -373,13 +376,13 @@ final class AggregationTable implements SortKeys {
         return at;
     }
 
-    /** Returns whether another batch fits beside the objects of the states. Grows the table if the budget allows. */
-    private boolean hasRoom(long objectBytes) {
+    /** Returns whether another batch fits. Grows the table if the limit allows. */
+    boolean hasRoom() {
         int capacity = capacity();
         if (size + BATCH < capacity - (capacity >> FREE_SHIFT)) {
-            return bytes(capacity) + objectBytes <= budget || arenaLength + objectBytes <= budget / 2;
-        }
-        if (bytes(2L * capacity) + objectBytes > budget) {
+            // The entries alone may nearly reach the limit, and emptying the table would not free them.
+            return bytes(capacity) <= MAX_BYTES || bytes(0) <= MAX_BYTES / 4;
+        } else if (bytes(2L * capacity) > MAX_BYTES) {
             return false;
         }
         grow();
@@ -390,6 +393,9 @@ final class AggregationTable implements SortKeys {
         long[] old = entries;
         entries = new long[old.length * 2];
         mask = 2 * mask + 1;
+        groups = Arrays.copyOf(groups, capacity());
+        // The old entries are moved in their own order, which keeps both tables in the cache. Each leaves its new
+        // place.
         for (int from = 0; from < old.length; from += entryLength) {
             long second = old[from + 1];
             if (second != 0) {
@@ -398,7 +404,11 @@ final class AggregationTable implements SortKeys {
                     entry = next(entry);
                 }
                 copy(old, from, entry);
+                old[from] = entry;
             }
+        }
+        for (int group = 0; group < size; group++) {
+            groups[group] = (int) old[groups[group]];
         }
     }
 
@@ -409,57 +419,30 @@ final class AggregationTable implements SortKeys {
         }
     }
 
-    /** Sorts the table and writes all partitions to a run file. The table must be cleared afterwards. */
-    void writeTo(RunWriter out, KeyPartitioner partitioner, GroupStates states) throws IOException, TaskException {
-        moveTogether();
-        if (partitionOf.length < size) {
-            partitionOf = new int[capacity()];
-        }
-        for (int id = 0; id < size; id++) {
-            if ((id & (AHEAD - 1)) == 0) {
-                touched = touchLongKeys(id, Math.min(id + AHEAD, size));
+    /** Appends the partial result of each group in the order of their numbers, and empties the table. */
+    void drainTo(PartitionBuffers out) throws IOException, TaskException {
+        for (int group = 0; group < size; group++) {
+            if ((group & (AHEAD - 1)) == 0) {
+                touched = touchEntries(group, Math.min(group + AHEAD, size));
             }
-            partitionOf[id] = partitioner.partition(keyArray(id), keyOffset(id), length(id));
-        }
-        order.sort(size, partitionOf, this);
-        for (int partition = 0; partition < partitioner.partitions(); partition++) {
-            int end = order.start(partition + 1);
-            for (int i = order.start(partition); i < end; i++) {
-                if ((i & (AHEAD - 1)) == 0) {
-                    touched = touchLongKeys(order, i, Math.min(i + AHEAD, end));
-                }
-                int id = order.id(i);
-                for (boolean hasMore = true; hasMore; ) {
-                    hasMore = encode(id, states);
-                    out.append(keyArray(id), keyOffset(id), length(id), encoded.bytes(), 0, encoded.length());
-                }
+            for (boolean hasMore = true; hasMore; ) {
+                hasMore = AggregatingCollector.encode(states, entries, groups[group] + TAIL + tailLength, encoded);
+                out.add(keyArray(group), keyOffset(group), length(group), encoded.bytes(), 0, encoded.length());
             }
-            out.endPartition();
         }
+        if (size > 0) {
+            Arrays.fill(entries, 0);
+        }
+        size = 0;
+        arenaLength = 0;
+        states.clear();
     }
 
-    private boolean encode(int id, GroupStates states) throws TaskException {
-        encoded.clear();
-        try {
-            return states.write(entries, id * entryLength + TAIL + tailLength, encoded);
-        } catch (Throwable e) {
-            throw UserCodeException.of("the reduce function failed for a key", e);
-        }
-    }
-
-    /** Prefetches the long keys among the next ids, as {@link PartitionOrder#touch} does for entries. */
-    private long touchLongKeys(int from, int to) {
+    /** Prefetches the entries of a range of groups, each of which may span two cache lines. */
+    private long touchEntries(int from, int to) {
         long sum = 0;
-        for (int id = from; id < to; id++) {
-            sum += touchLongKey(entries[id * entryLength + 1]);
-        }
-        return sum;
-    }
-
-    private long touchLongKeys(PartitionOrder sorted, int from, int to) {
-        long sum = sorted.touch(entries, entryLength, from, to);
-        for (int i = from; i < to && arenaLength > 0; i++) {
-            sum += touchLongKey(entries[sorted.id(i) * entryLength + 1]);
+        for (int group = from; group < to; group++) {
+            sum += entries[groups[group]] + entries[groups[group] + entryLength - 1];
         }
         return sum;
     }
@@ -472,22 +455,12 @@ final class AggregationTable implements SortKeys {
         return (long) arena[at - Long.BYTES] + arena[Math.min(at + CACHE_LINE - Long.BYTES, arenaLength - 1)];
     }
 
-    /** Compacts the used entries, so that their indexes can serve as sort ids. No pairs can be added afterwards. */
-    void moveTogether() {
-        int to = 0;
-        for (int from = 0; from < entries.length; from += entryLength) {
-            long second = entries[from + 1];
-            copy(entries, from, to); // Copying free entries too is cheaper than an unpredictable branch.
-            to += entryLength & (int) ((second | -second) >> (Long.SIZE - 1));
-        }
-    }
-
     /**
      * Returns the array that holds a key: the arena for a long key, or {@code inline} after copying a short key into
      * it.
      */
-    private byte[] keyArray(int id) {
-        int entry = id * entryLength;
+    private byte[] keyArray(int group) {
+        int entry = groups[group];
         if (isLong(entries[entry + 1])) {
             return arena;
         }
@@ -499,49 +472,19 @@ final class AggregationTable implements SortKeys {
         return inline;
     }
 
-    private int keyOffset(int id) {
-        long second = entries[id * entryLength + 1];
+    private int keyOffset(int group) {
+        long second = entries[groups[group] + 1];
         return isLong(second) ? arenaOffset(second) : 0;
     }
 
     /** Returns the length of a key in bytes. */
-    int length(int id) {
-        long second = entries[id * entryLength + 1];
+    int length(int group) {
+        long second = entries[groups[group] + 1];
         return isLong(second) ? arenaKeyLength(second) : (int) (second & 0xff) - 1;
     }
 
-    /** Returns the first long of the state of a key. */
-    long value(int id) {
-        return entries[id * entryLength + TAIL + tailLength];
-    }
-
-    @Override
-    public void words(int[] ids, int from, int count, int depth, long[] target) {
-        for (int i = 0; i < count; i++) {
-            target[i] = word(ids[from + i], depth);
-        }
-    }
-
-    /** Returns the {@link KeyBytes#sortWord} of a key at byte offset {@code depth}. */
-    long word(int id, int depth) {
-        long second = entries[id * entryLength + 1];
-        if (!isLong(second)) {
-            return depth + KeyBytes.SORT_BYTES <= INLINE
-                    ? sortWord(entries[id * entryLength], second, depth)
-                    : KeyBytes.sortWord(keyArray(id), depth, length(id) - depth);
-        } else if (depth == 0) {
-            return (entries[id * entryLength] & ~0xffL) | Long.BYTES;
-        }
-        return KeyBytes.sortWord(arena, arenaOffset(second) + depth, arenaKeyLength(second) - depth);
-    }
-
-    /** Returns the {@link KeyBytes#sortWord} at byte offset 0 or 7 of a short key, given its first two longs. */
-    private static long sortWord(long first, long second, int depth) {
-        int length = (int) (second & 0xff) - 1;
-        if (length <= depth) {
-            return 0;
-        }
-        long eight = depth == 0 ? first : (first << (depth * Byte.SIZE)) | (second >>> (Long.SIZE - depth * Byte.SIZE));
-        return (eight & ~0xffL) | Math.min(length - depth, Long.BYTES);
+    /** Describes the key of a group for a message. */
+    String keyText(Type<Object> keys, int group) {
+        return KeyText.of(keys, keyArray(group), keyOffset(group), length(group));
     }
 }

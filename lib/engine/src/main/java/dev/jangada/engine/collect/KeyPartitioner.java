@@ -29,7 +29,7 @@ public abstract class KeyPartitioner {
 
     /** Returns the partitioner that hashes whole keys. */
     public static KeyPartitioner byHash(int partitions) {
-        return new ByHash(partitions);
+        return partitions == 1 ? new Single() : new ByHash(partitions);
     }
 
     /** Returns the partitioner for a shuffle. {@code ranges} is used only for range partitioning. */

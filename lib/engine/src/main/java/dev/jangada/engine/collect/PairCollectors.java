@@ -1,18 +1,16 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.api.type.Type;
-import dev.jangada.engine.run.KeyComparator;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.planner.aggregate.Aggregation;
+import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 
-/**
- * Chooses the {@link PairCollector} for a shuffle: a hash table for aggregates, and a sort buffer otherwise.
- */
+/** Chooses the {@link PairCollector} for a shuffle. */
 public final class PairCollectors {
     private PairCollectors() {}
 
@@ -37,9 +35,18 @@ public final class PairCollectors {
             Shuffle shuffle, int partitions, KeyRanges ranges, TaskEnvironment environment, CounterTally tally) {
         long budget = Math.max(environment.memoryBytes(), TaskEnvironment.MIN_MEMORY);
         KeyPartitioner partitioner = KeyPartitioner.of(shuffle.spec(), partitions, ranges);
-        if (shuffle.reduction() instanceof Reduction.Aggregate) {
-            return new AggregatingCollector(
-                    shuffle, partitioner, budget, environment.workDirectory(), environment.cancellation(), tally);
+        if (!shuffle.hasSortedRuns()) {
+            boolean isAggregate = shuffle.reduction() instanceof Reduction.Aggregate;
+            int pieces = shuffle.spec().partitioning() instanceof Partitioning.ByHash
+                    ? PartitionBuffers.piecesPerPartition(partitions)
+                    : 1;
+            PartitionBuffers buffers = new PartitionBuffers(
+                    pieces == 1 ? partitioner : KeyPartitioner.byHash(partitions * pieces),
+                    pieces,
+                    isAggregate ? Math.max(budget / 4, budget - AggregationTable.MAX_BYTES) : budget,
+                    environment.workDirectory(),
+                    tally);
+            return isAggregate ? new AggregatingCollector(shuffle.spec(), buffers, tally) : buffers;
         }
         Combiner combiner = Combiners.of(shuffle, tally, environment.cancellation());
         // A user's combiner may round or reorder. If it ran on spills, the output would depend on the budget.
@@ -48,8 +55,7 @@ public final class PairCollectors {
                 environment.workDirectory(),
                 partitions,
                 isExact ? combiner : Combiners.none(environment.cancellation()),
-                tally,
-                shuffle.hashing().isPresent() ? KeyComparator.NONE : KeyComparator.BYTES);
+                tally);
         return new SortingCollector(partitioner, budget, combiner, spills);
     }
 }

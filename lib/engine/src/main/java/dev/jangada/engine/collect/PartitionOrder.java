@@ -40,9 +40,6 @@ final class PartitionOrder {
     /** Sorts the ids with the algorithm of a custom comparator. {@code byKey} compares the keys of two ids. */
     void sortBy(int count, int[] partitionOf, IntBinaryOperator byKey, KeyComparator comparator) {
         scatter(count, partitionOf);
-        if (comparator.equals(KeyComparator.NONE)) {
-            return;
-        }
         Arrays.setAll(ids, id -> id);
         comparator.sort(
                 ids,
@@ -76,19 +73,6 @@ final class PartitionOrder {
     /** Returns the index of a partition's first id. The partition ends at {@code start(partition + 1)}. */
     int start(int partition) {
         return starts[partition];
-    }
-
-    /**
-     * Prefetches the table entries of a range of ids with independent loads. Returns their sum, which keeps the loads
-     * alive.
-     */
-    long touch(long[] entries, int entryLength, int from, int to) {
-        long sum = 0;
-        for (int i = from; i < to; i++) {
-            int entry = ids[i] * entryLength;
-            sum += entries[entry] + entries[entry + entryLength - 1]; // An entry may span two cache lines.
-        }
-        return sum;
     }
 
     /** Returns the sorted ids. The next sort reuses the array. */

@@ -3,7 +3,6 @@ package dev.jangada.engine.collect;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.user.PairEmitter;
-import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.join.Join;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
@@ -11,6 +10,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The size of the pairs that a task wrote for a shuffle. It determines the reduce tasks, and thereby the parts of the
@@ -43,21 +43,17 @@ public record ShuffleMeasure(long bytes, Map<Integer, Long> hotPartitions) {
             PairEmitter emitted,
             PairCollector collector,
             RunFile run) {
-        long bytes = bytes(shuffle, emitted, run);
-        return new ShuffleMeasure(
-                bytes,
-                Join.isProbeSide(function) && collector instanceof SortingCollector sorted
-                        ? hotPartitions(sorted.partitionBytes(), bytes)
-                        : Map.of());
+        if (shuffle.hasSortedRuns()) {
+            return new ShuffleMeasure(bytes(shuffle, emitted, run), Map.of());
+        }
+        long[] partitions = collector.partitionBytes();
+        long bytes = LongStream.of(partitions).sum();
+        return new ShuffleMeasure(bytes, Join.isProbeSide(function) ? hotPartitions(partitions, bytes) : Map.of());
     }
 
     /** Built-in combiners leave the same number of records however often they run. A user's combiner need not. */
     private static long bytes(Shuffle shuffle, PairEmitter emitted, RunFile run) {
         long combined = run.records() * (emitted.bytes() / Math.max(1, emitted.records()));
-        if ((Object) shuffle.spec().valueType() instanceof Aggregation aggregation) {
-            // The state of a user's function may be large. Its task writes the same bytes with any amount of memory.
-            return aggregation.isExact() ? combined : Math.max(combined, run.bytes());
-        }
         boolean isBuiltIn = shuffle.spec()
                 .combiner()
                 .filter(ShuffleSpec.ImpliedCombiner.class::isInstance)

@@ -1,8 +1,10 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunWriter;
+import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,7 +17,6 @@ public final class SortingCollector implements PairCollector {
     private final KeyPartitioner partitioner;
     private final Combiner combiner;
     private final Spills spills;
-    private final long[] partitionBytes;
     private final byte[] number = new byte[Long.BYTES];
 
     /**
@@ -27,7 +28,6 @@ public final class SortingCollector implements PairCollector {
         this.partitioner = partitioner;
         this.combiner = combiner;
         this.spills = spills;
-        this.partitionBytes = new long[partitioner.partitions()];
     }
 
     @Override
@@ -50,13 +50,7 @@ public final class SortingCollector implements PairCollector {
         if (!buffer.hasRoom(keyLength, valueLength)) {
             spill();
         }
-        partitionBytes[partition] += (long) keyLength + valueLength;
         buffer.add(partition, key, keyOffset, keyLength, value, valueOffset, valueLength);
-    }
-
-    /** Returns the encoded size of the pairs that were added to each partition. */
-    long[] partitionBytes() {
-        return partitionBytes;
     }
 
     @Override
@@ -70,8 +64,27 @@ public final class SortingCollector implements PairCollector {
         buffer.clear();
     }
 
-    private void writeBuffer(RunWriter out, Combiner chosen) throws IOException, TaskException {
+    private void sort() {
+        spills.tally().add(Counter.SORTED_RECORDS, buffer.count());
         buffer.sort(spills.comparator());
+    }
+
+    /**
+     * Returns the sorted pairs of the only partition instead of a run file. The caller closes the cursor before the
+     * collector.
+     */
+    public RecordCursor sorted() throws IOException, TaskException {
+        if (spills.isEmpty()) {
+            sort();
+            return buffer.cursor(0);
+        } else if (buffer.count() > 0) {
+            spill();
+        }
+        return spills.merged();
+    }
+
+    private void writeBuffer(RunWriter out, Combiner chosen) throws IOException, TaskException {
+        sort();
         for (int partition = 0; partition < partitioner.partitions(); partition++) {
             chosen.copy(buffer.cursor(partition), out);
             out.endPartition();

@@ -1,9 +1,12 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.engine.run.KeyComparator;
+import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.run.RecordRange;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.run.SegmentReader;
+import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.TaskException;
@@ -12,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Writes the spill files of an attempt and merges them into one run file. Equal keys keep the order of their spills.
@@ -22,13 +26,16 @@ public final class Spills {
     /** Maximum number of runs in one merge. More runs need several passes. */
     public static final int MERGE_WIDTH = 64;
 
+    /** Names the spills, because one attempt may have several sets of them in its directory. */
+    private static final AtomicLong NUMBERS = new AtomicLong();
+
     private final Path directory;
     private final int partitions;
     private final Combiner combiner;
     private final CounterTally tally;
     private final KeyComparator comparator;
     private final List<RunFile> runs = new ArrayList<>();
-    private int written;
+    private boolean isSorted = true;
 
     /** Creates an empty set of spills in the attempt's work directory. */
     public Spills(Path directory, int partitions, Combiner combiner, CounterTally tally) {
@@ -42,6 +49,25 @@ public final class Spills {
         this.partitions = partitions;
         this.combiner = combiner;
         this.tally = tally;
+    }
+
+    /** Creates an empty set of spills that are not sorted, and therefore are neither compressed nor merged. */
+    static Spills unsorted(Path directory, int partitions, CounterTally tally) {
+        Spills spills = new Spills(directory, partitions, Combiners.none(CancellationCheck.NEVER), tally);
+        spills.isSorted = false;
+        return spills;
+    }
+
+    /** Returns the pieces of a partition in the spills, the oldest first. Their sizes are not known. */
+    List<RecordRange> ranges(int partition) {
+        return runs.stream()
+                .filter(run -> run.extent(partition).length() > 0)
+                .map(run -> new RecordRange(0, 0, () -> SegmentReader.ofPartition(run, partition)))
+                .toList();
+    }
+
+    CounterTally tally() {
+        return tally;
     }
 
     /** Writes the content of a spill or of a final run file. */
@@ -71,7 +97,12 @@ public final class Spills {
 
     /** Writes a run file at {@code target} without registering it as a spill. */
     public RunFile write(Path target, RunContent content) throws IOException, TaskException {
-        try (RunWriter out = RunWriter.ofSorted(target, partitions)) {
+        return write(target, partitions, content);
+    }
+
+    /** Does the same for a file with another number of partitions than the spills. */
+    RunFile write(Path target, int count, RunContent content) throws IOException, TaskException {
+        try (RunWriter out = isSorted ? RunWriter.ofSorted(target, count) : new RunWriter(target, count)) {
             content.fill(out);
             RunFile run = out.finish();
             tally.add(Counter.SPILLED_RECORDS, run.records());
@@ -81,7 +112,7 @@ public final class Spills {
     }
 
     private Path nextSpill() {
-        return directory.resolve("spill-" + written++ + ".run");
+        return directory.resolve("spill-" + NUMBERS.getAndIncrement() + ".run");
     }
 
     /**
@@ -117,6 +148,13 @@ public final class Spills {
         RunFile merged = merge(runs, target, last);
         runs.clear();
         return merged;
+    }
+
+    /** Merges all spills into one, and returns its first partition. {@link #discard} deletes it. */
+    RecordCursor merged() throws IOException, TaskException {
+        RunFile merged = mergeInto(nextSpill(), combiner);
+        runs.add(merged);
+        return SegmentReader.ofPartition(merged, 0);
     }
 
     private RunFile merge(List<RunFile> some, Path target, Combiner chosen) throws IOException, TaskException {

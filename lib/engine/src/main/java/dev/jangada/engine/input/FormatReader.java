@@ -1,6 +1,7 @@
 package dev.jangada.engine.input;
 
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.InputException;
@@ -25,6 +26,9 @@ public final class FormatReader extends RecordReader {
     private @Nullable StorageRange range;
 
     private ReadFormat.@Nullable Reader<?> reader;
+
+    /** The current reader, if it has batches. */
+    private RecordBatch.@Nullable Source batches;
 
     /** Totals of the ranges before the current one. */
     private long finishedBytes;
@@ -86,6 +90,18 @@ public final class FormatReader extends RecordReader {
         }
     }
 
+    @Override
+    public @Nullable RecordBatch nextBatch() throws IOException, TaskException {
+        if (batches == null || range == null) {
+            return null;
+        }
+        try {
+            return batches.nextBatch();
+        } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            throw range.explain(format, e);
+        }
+    }
+
     /**
      * Moves to the first record of the next range that has one. Separate from {@link #next()}, which should be inlined.
      */
@@ -102,6 +118,7 @@ public final class FormatReader extends RecordReader {
             range = opened;
             opened.prepare(format, expectedBytes);
             reader = format.open(opened);
+            batches = reader instanceof RecordBatch.Source source ? source : null;
             if (reader.next()) {
                 return true;
             }
@@ -126,6 +143,7 @@ public final class FormatReader extends RecordReader {
     private void closeReader() throws IOException {
         ReadFormat.Reader<?> open = reader == null ? prefetched : reader;
         reader = null;
+        batches = null;
         prefetched = null;
         if (open != null) {
             open.close();

@@ -1,5 +1,7 @@
 package dev.jangada.engine.input;
 
+import dev.jangada.api.internal.codec.RecordBatch;
+import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.RecordLocation;
 import dev.jangada.engine.task.TaskException;
 import java.io.Closeable;
@@ -18,6 +20,11 @@ public abstract class RecordReader implements RecordLocation, Closeable {
      */
     public abstract Object record();
 
+    /** Like {@link RecordBatch.Source#nextBatch()}. By default, there are no batches. */
+    public @Nullable RecordBatch nextBatch() throws IOException, TaskException {
+        return null;
+    }
+
     /** Returns the size in bytes of the records so far, including their separators. */
     public abstract long bytesRead();
 
@@ -27,6 +34,11 @@ public abstract class RecordReader implements RecordLocation, Closeable {
      */
     public long fetchedBytes() {
         return 0;
+    }
+
+    /** Returns the built-in counters for the work of the reader itself, such as a sort. */
+    public Counters counters() {
+        return Counters.NONE;
     }
 
     /** Returns how many records were dropped so far by a filter that was pushed down into the reader. */

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over sorted records in groups of equal keys, and counts the records. The key of a group is a copy of its
+ * Iterates over groups of adjacent records with equal keys, and counts the records. The key of a group is a copy of its
  * first key and stays valid while the values are read. Not thread-safe.
  */
 public final class GroupCursor {
@@ -97,6 +97,8 @@ public final class GroupCursor {
     private boolean sameKey() {
         if (records.isRepeated) {
             return true;
+        } else if (records.startsGroup) {
+            return false;
         }
         if (secondarySort != null) {
             return records.keyLength >= prefixLength

@@ -14,9 +14,6 @@ public interface KeyComparator {
     KeyComparator BYTES = (a, aOffset, aLength, b, bOffset, bLength) ->
             Arrays.compareUnsigned(a, aOffset, aOffset + aLength, b, bOffset, bOffset + bLength);
 
-    /** Takes all keys for equal, so that records keep their order. */
-    KeyComparator NONE = (a, aOffset, aLength, b, bOffset, bLength) -> 0;
-
     /** Returns a negative number, zero or a positive number if the first key is less, equal or greater. */
     int compare(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength);
 

@@ -43,6 +43,7 @@ public final class RunWriter implements Closeable {
     private long extentStart;
     private long records;
     private int blockRecords;
+    private int piece;
     private boolean finished;
 
     /** Creates a writer that does not compress. */
@@ -85,20 +86,50 @@ public final class RunWriter implements Closeable {
         blockRecords++;
     }
 
-    private void makeRoom(long recordBytes) throws IOException {
+    /** Appends the records in run file format at the start of an array. The blocks end as if each came alone. */
+    public void appendAll(byte[] bytes, int length) throws IOException {
+        int from = 0;
+        for (int at = 0; at < length; ) {
+            int keyLength = Varint.read(bytes, at);
+            int valueLength = Varint.read(bytes, at + Varint.size(keyLength));
+            int end = at + Varint.size(keyLength) + Varint.size(valueLength) + keyLength + valueLength;
+            if (blockRecords > 0 && (long) block.length() + end - from > Block.HEADER_BYTES + Block.TARGET_BYTES) {
+                block.write(bytes, from, at - from);
+                writeBlock((byte) 0);
+                from = at;
+            }
+            blockRecords++;
+            at = end;
+        }
+        block.write(bytes, from, length - from);
+    }
+
+    /** Returns the size of a record in run file format, or throws if no block can hold it. */
+    public static int checkedLength(long recordBytes) throws IOException {
         if (recordBytes > Block.MAX_BODY_BYTES) {
             throw new IOException("a record of " + recordBytes + " bytes is too large: the limit is 2 GiB");
         }
+        return (int) recordBytes;
+    }
+
+    private void makeRoom(long recordBytes) throws IOException {
+        checkedLength(recordBytes);
         if (blockRecords > 0 && block.length() + recordBytes > Block.HEADER_BYTES + Block.TARGET_BYTES) {
             writeBlock((byte) 0);
         }
     }
 
-    /** Ends the current partition and starts the next one. */
-    public void endPartition() throws IOException {
+    /** Ends a piece of the current partition, which a reduce task can then read on its own, and starts the next. */
+    public void endPiece() throws IOException {
         if (blockRecords > 0) {
             writeBlock(Block.FLAG_LAST);
         }
+        piece++;
+    }
+
+    /** Ends the current partition with its last or only piece, and starts the next one. */
+    public void endPartition() throws IOException {
+        endPiece();
         extents.add(new Extent(extentStart, position - extentStart, (int) extentCrc.getValue()));
         extentStart = position;
         extentCrc.reset();
@@ -179,7 +210,7 @@ public final class RunWriter implements Closeable {
     /** Fills in the header at the start of {@code bytes} and returns the block. */
     private ByteBuffer encodeBlock(byte[] bytes, int length, byte codec, byte flags) {
         ByteBuffer view = ByteBuffer.wrap(bytes, 0, length);
-        view.putInt(Block.MAGIC).put(codec).put(flags).putShort((short) 0);
+        view.putInt(Block.MAGIC).put(codec).put(flags).putShort((short) piece);
         view.putInt(length - Block.HEADER_BYTES).putInt(block.length() - Block.HEADER_BYTES);
         view.putInt(blockRecords);
         blockCrc.reset();

@@ -71,15 +71,21 @@ abstract class SegmentBytes implements Closeable {
     }
 
     private static final class InFile extends SegmentBytes {
+        private static final byte[] NONE = {};
+
+        /** The buffer of the last reader that a thread has closed. A reduce task reads thousands of short pieces. */
+        private static final ThreadLocal<byte[]> IDLE = ThreadLocal.withInitial(() -> NONE);
+
         private final FileChannel channel;
         private final long end;
         private long position;
-        private byte[] buffer = new byte[Block.HEADER_BYTES];
+        private byte[] buffer = IDLE.get();
 
         InFile(FileChannel channel, long offset, long length) {
             this.channel = channel;
             this.position = offset;
             this.end = offset + length;
+            IDLE.set(NONE);
         }
 
         @Override
@@ -119,6 +125,10 @@ abstract class SegmentBytes implements Closeable {
 
         @Override
         public void close() throws IOException {
+            if (buffer.length > IDLE.get().length && buffer.length <= Block.TARGET_BYTES) {
+                IDLE.set(buffer);
+            }
+            buffer = NONE;
             channel.close();
         }
     }

@@ -1,10 +1,10 @@
 package dev.jangada.engine.run;
 
 import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.api.text.ByteSink;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
-import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
  * Reads the records of one segment. It verifies the checksum of each block before it returns any of the block's
  * records.
  */
-public final class SegmentReader extends RecordCursor implements Closeable {
+public final class SegmentReader extends RecordCursor {
 
     private final SegmentBytes source;
     private final int mapIndex;
@@ -67,15 +67,29 @@ public final class SegmentReader extends RecordCursor implements Closeable {
     }
 
     /**
-     * Skips the next non-empty partition of a segment that has several, and returns its length, or 0 at the end. It
-     * reads only the block headers. Their checksums are verified when another reader reads the partition.
+     * What the block headers say about one piece of a segment.
+     *
+     * @param number the low 16 bits of its number in the run file
+     * @param length its stored length in bytes
+     * @param bytes the size of its records
+     * @param records their number
      */
-    public long skipPartition() throws TaskException {
+    public record PieceHeader(int number, long length, long bytes, long records) {}
+
+    /**
+     * Skips the next piece of a segment that has several. It reads only the block headers. Their
+     * checksums are verified when another reader reads the piece, so the caller must read every piece.
+     */
+    public PieceHeader skipPiece() throws TaskException {
         long before = source.remaining();
+        long raw = 0;
+        long records = 0;
         try {
             for (boolean isLast = before == 0; !isLast; ) {
                 readHeader();
                 isLast = (header.get(Block.FLAGS_OFFSET) & Block.FLAG_LAST) != 0;
+                raw += Integer.toUnsignedLong(header.getInt(Block.RAW_LENGTH_OFFSET));
+                records += Integer.toUnsignedLong(header.getInt(Block.RECORDS_OFFSET));
                 source.skip(header.getInt(Block.LENGTH_OFFSET));
             }
         } catch (EOFException e) {
@@ -83,7 +97,7 @@ public final class SegmentReader extends RecordCursor implements Closeable {
         } catch (IOException e) {
             throw new SegmentUnavailableException(mapIndex, e);
         }
-        return before - source.remaining();
+        return new PieceHeader(header.getChar(Block.PIECE_OFFSET), before - source.remaining(), raw, records);
     }
 
     @Override
@@ -106,6 +120,17 @@ public final class SegmentReader extends RecordCursor implements Closeable {
         } catch (ArrayIndexOutOfBoundsException e) {
             throw corrupt("a record runs over the end of its block");
         }
+        return true;
+    }
+
+    @Override
+    public boolean appendTo(ByteSink out) throws IOException, TaskException {
+        if (!advance()) {
+            return false;
+        }
+        out.write(bytes, start, end - start);
+        at = end;
+        recordsLeft = 0;
         return true;
     }
 
@@ -229,9 +254,9 @@ public final class SegmentReader extends RecordCursor implements Closeable {
     }
 
     /** Closes all readers, even if some fail, and throws the last failure. */
-    public static void closeAll(List<SegmentReader> readers) throws IOException {
+    public static void closeAll(List<? extends RecordCursor> readers) throws IOException {
         IOException failure = null;
-        for (SegmentReader reader : readers) {
+        for (RecordCursor reader : readers) {
             try {
                 reader.close();
             } catch (IOException e) {

@@ -43,7 +43,7 @@ public final class TwoWayMergeCursor extends RecordCursor {
                 : Long.compareUnsigned(first.word, second.word) < 0;
     }
 
-    /** Returns whether the current record is from the first cursor. */
+    @Override
     public boolean isFromFirst() {
         return isFromFirst;
     }

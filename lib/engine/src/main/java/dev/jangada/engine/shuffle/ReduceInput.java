@@ -87,6 +87,6 @@ public record ReduceInput(int firstPartition, int partitions, int piece, int pie
 
     /** Returns the parameters of an attempt with this input, given the number of partitions in the run files. */
     public ReduceTask task(int index, int attempt, int segments, int allPartitions) {
-        return new ReduceTask(index, attempt, segments, allPartitions / partitions, partitions > 1);
+        return new ReduceTask(index, attempt, segments, allPartitions / partitions, partitions);
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.engine.shuffle;
 
 import dev.jangada.engine.collect.Combiners;
 import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.run.RecordRange;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.ReduceTask;
 import dev.jangada.engine.task.StepResultParts;
@@ -47,18 +48,32 @@ public final class ResultSegments implements Closeable {
         }
     }
 
-    /** Returns a cursor for each part, over its records in their stored order. */
-    public List<RecordCursor> cursors() throws IOException, TaskException {
-        return segments.cursors();
+    /** Returns the records of each part, in their stored order. */
+    public List<List<RecordRange>> parts() throws IOException, TaskException {
+        return segments.pieces().stream()
+                .map(part -> part.stream().map(ShuffledSegments.Piece::range).toList())
+                .toList();
+    }
+
+    /** Returns a cursor over the records of all parts in their stored order, which the caller closes. */
+    public RecordCursor records() throws IOException, TaskException {
+        return RecordRange.open(parts().stream().flatMap(List::stream).toList());
     }
 
     /**
-     * Passes the records of all parts and partitions to a visitor, in their stored order, until it returns false.
+     * Passes the records of all parts to a visitor, in their stored order, until it returns false.
      *
      * @return whether all records were visited
      */
     public boolean visit(Predicate<RecordCursor> visitor) throws IOException, TaskException {
-        return segments.visit(visitor);
+        try (RecordCursor all = records()) {
+            while (all.advance()) {
+                if (!visitor.test(all)) {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 
     @Override

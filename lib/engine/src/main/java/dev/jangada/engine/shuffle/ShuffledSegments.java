@@ -4,6 +4,7 @@ import dev.jangada.engine.collect.Combiner;
 import dev.jangada.engine.collect.Spills;
 import dev.jangada.engine.run.KeyComparator;
 import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.run.RecordRange;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.run.SegmentReader;
@@ -31,7 +32,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,7 +247,7 @@ public final class ShuffledSegments implements Closeable {
         List<FetchedSegment> runs = new ArrayList<>();
         for (FetchedSegment segment : segments) {
             if (segment != null && !segment.isEmpty()) {
-                runs.addAll(task.isCoalesced() ? partitions(segment) : List.of(segment));
+                runs.addAll(task.width() > 1 ? slices(segment) : List.of(segment));
             }
         }
         Arrays.fill(segments, null); // Lets each pass free the memory of the segments that it merged.
@@ -258,51 +258,46 @@ public final class ShuffledSegments implements Closeable {
     }
 
     /** Cuts a segment into its partitions, because each is sorted separately. */
-    private List<FetchedSegment> partitions(FetchedSegment segment) throws IOException, TaskException {
-        List<FetchedSegment> partitions = new ArrayList<>();
+    private List<FetchedSegment> slices(FetchedSegment segment) throws IOException, TaskException {
+        List<FetchedSegment> slices = pieces(segment).stream().map(Piece::slice).toList();
+        if (segment instanceof OnDisk run) {
+            files.computeIfPresent(run.file(), (file, unmerged) -> unmerged + slices.size() - 1);
+        }
+        return slices;
+    }
+
+    /**
+     * A part of a segment that can be read on its own, and is not empty. A sorted partition is one piece.
+     *
+     * @param header its number and size
+     * @param slice its bytes
+     */
+    public record Piece(SegmentReader.PieceHeader header, FetchedSegment slice) {
+        public RecordRange range() {
+            return new RecordRange(header.bytes(), header.records(), slice::open);
+        }
+    }
+
+    private static List<Piece> pieces(FetchedSegment segment) throws IOException, TaskException {
+        List<Piece> pieces = new ArrayList<>();
         try (SegmentReader reader = segment.open()) {
-            long from = 0;
-            for (long length = reader.skipPartition(); length > 0; length = reader.skipPartition()) {
-                partitions.add(segment.slice(from, length));
-                from += length;
+            for (long from = 0; from < segment.length(); ) {
+                SegmentReader.PieceHeader header = reader.skipPiece();
+                pieces.add(new Piece(header, segment.slice(from, header.length())));
+                from += header.length();
             }
         }
-        if (segment instanceof OnDisk run) {
-            files.computeIfPresent(run.file(), (file, unmerged) -> unmerged + partitions.size() - 1);
-        }
-        return partitions;
+        return pieces;
     }
 
-    /** Returns a separate cursor for each segment. Call this after {@link #fetchAll}. */
-    List<RecordCursor> cursors() throws IOException, TaskException {
+    /** Returns the pieces of each segment, in the order of the map tasks. Call this after {@link #fetchAll}. */
+    public List<List<Piece>> pieces() throws IOException, TaskException {
+        List<List<Piece>> all = new ArrayList<>();
         for (FetchedSegment segment : segments) {
-            open.add(Objects.requireNonNull(segment).open());
-        }
-        return List.copyOf(open);
-    }
-
-    /** Returns the partitions that are not empty, in the order of the map tasks. Call this after {@link #fetchAll}. */
-    public List<FetchedSegment> partitions() throws IOException, TaskException {
-        List<FetchedSegment> all = new ArrayList<>();
-        for (FetchedSegment segment : segments) {
-            all.addAll(partitions(Objects.requireNonNull(segment)));
+            resources.cancellation().check();
+            all.add(Objects.requireNonNull(segment).isEmpty() ? List.of() : pieces(segment));
         }
         return all;
-    }
-
-    /** Implements {@link ResultSegments#visit}. Call this after {@link #fetchAll}. */
-    boolean visit(Predicate<RecordCursor> visitor) throws IOException, TaskException {
-        for (FetchedSegment partition : partitions()) {
-            resources.cancellation().check();
-            try (SegmentReader reader = partition.open()) {
-                while (reader.advance()) {
-                    if (!visitor.test(reader)) {
-                        return false;
-                    }
-                }
-            }
-        }
-        return true;
     }
 
     private List<FetchedSegment> mergeOnce(List<FetchedSegment> runs, int pass) throws IOException, TaskException {

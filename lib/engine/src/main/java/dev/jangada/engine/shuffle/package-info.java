@@ -1,5 +1,5 @@
 /**
- * The reduce side of the shuffle: fetches the segments of one partition and merges them in key order. The worker
+ * The reduce side of the shuffle: fetches the segments of one partition and merges them if they are sorted. The worker
  * provides the network transport.
  */
 @NullMarked

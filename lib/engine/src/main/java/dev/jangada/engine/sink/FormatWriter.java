@@ -2,7 +2,7 @@ package dev.jangada.engine.sink;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
-import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.internal.WritesRows;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.OutputException;
 import dev.jangada.engine.task.TaskException;
@@ -13,6 +13,7 @@ import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.function.Consumer;
 import org.apache.commons.io.output.CloseShieldOutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ final class FormatWriter implements Closeable {
 
     private final WriteFormat<Object> format;
     private final Type<Object> type;
-    private final ByteSink encoded = new ByteSink(64);
+    private final Consumer<Object> strings;
     private final PartStream part;
     private final OutputStream stream;
 
@@ -36,6 +37,8 @@ final class FormatWriter implements Closeable {
     FormatWriter(OutputSpec spec, Type<Object> type, PartStream.Target target) throws IOException {
         this.format = spec.format();
         this.type = type;
+        // The writers of tables validate a string where they convert it.
+        this.strings = format.getClass().isAnnotationPresent(WritesRows.class) ? record -> {} : WellFormedText.of(type);
         this.part = new PartStream(spec.codec(), target);
         this.stream = new BufferedOutputStream(part, BUFFER_BYTES);
     }
@@ -43,9 +46,7 @@ final class FormatWriter implements Closeable {
     /** Writes a record, and returns the number of rows that it stands for. */
     long write(Object record) throws StorageException, TaskException {
         try {
-            // Encoding rejects values that no output may contain, such as a string decoded from invalid UTF-8.
-            encoded.clear();
-            type.encode(record, encoded);
+            strings.accept(record);
             writer().write(record);
             long rows = writer().rows(record);
             if (rows < 0) {

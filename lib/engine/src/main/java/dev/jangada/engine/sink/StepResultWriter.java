@@ -65,7 +65,7 @@ public abstract class StepResultWriter implements Closeable {
         return ShuffleMeasure.NONE;
     }
 
-    /** Partitions and sorts pairs for the shuffle of a later step. */
+    /** Partitions pairs for the shuffle of a later step. */
     private static final class ShuffleWriter extends StepResultWriter {
         private final StepSink.ShuffleOutput sink;
         private final PairCollector collector;

@@ -21,8 +21,8 @@ final class BloomFilter {
         words = new long[Math.toIntExact(Math.max(1, bits / Long.SIZE))];
     }
 
-    void add(byte[] key, int length) {
-        long hash = KeyBytes.hash(key, 0, length);
+    void add(byte[] key, int offset, int length) {
+        long hash = KeyBytes.hash(key, offset, length);
         words[word(hash)] |= bits(hash);
     }
 

@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The build side of a broadcast join, or a partition of that of a hash join: an open-addressing hash table of encoded
+ * The build side of a broadcast join: an open-addressing hash table of encoded
  * pairs. Values are decoded only on lookup. One thread adds the pairs and calls {@link #index}. After that the table is
  * immutable, and tasks share it.
  *
@@ -36,17 +36,6 @@ public final class JoinHashTable {
     /** Returns the size of a pair in the table, without its slot. */
     static long bytes(int keyLength, int valueLength) {
         return (long) LINK_BYTES + Varint.size(keyLength) + Varint.size(valueLength) + keyLength + valueLength;
-    }
-
-    /** Returns the size of the pairs so far. */
-    public long bytes() {
-        return pairs.length();
-    }
-
-    /** Removes all pairs. Views are no longer valid. */
-    public void clear() {
-        pairs.clear();
-        count = 0;
     }
 
     /** Copies an encoded pair into the table. */
@@ -167,13 +156,6 @@ public final class JoinHashTable {
         public void setKey(int index, Object key) {
             keys.truncate(starts[index]);
             keyType.encode(key, keys);
-            starts[index + 1] = keys.length();
-        }
-
-        /** Like {@link #setKey(int, Object)}, for an encoded key. */
-        public void setKey(int index, byte[] key, int offset, int length) {
-            keys.truncate(starts[index]);
-            keys.write(key, offset, length);
             starts[index + 1] = keys.length();
         }
 

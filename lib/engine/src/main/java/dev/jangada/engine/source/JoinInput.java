@@ -2,14 +2,12 @@ package dev.jangada.engine.source;
 
 import dev.jangada.api.type.Type;
 import dev.jangada.data.HashPartition;
-import dev.jangada.engine.run.MergeCursor;
 import dev.jangada.engine.run.RecordCursor;
-import dev.jangada.engine.run.TwoWayMergeCursor;
+import dev.jangada.engine.run.RecordRange;
 import dev.jangada.engine.shuffle.ResultSegments;
 import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.engine.user.TypedValues;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.transform.JoinValue;
 import java.io.Closeable;
@@ -23,7 +21,7 @@ import java.util.List;
  */
 public final class JoinInput implements Closeable {
     private final ResultSegments segments;
-    private final List<RecordCursor> sides = new ArrayList<>();
+    private final List<List<RecordRange>> sides = new ArrayList<>();
 
     private JoinInput(ResultSegments segments) {
         this.segments = segments;
@@ -42,15 +40,20 @@ public final class JoinInput implements Closeable {
         }
         JoinInput input = new JoinInput(ResultSegments.open(parts, environment));
         try {
-            Iterator<RecordCursor> opened = input.segments.cursors().iterator();
+            Iterator<List<RecordRange>> opened = input.segments.parts().iterator();
             for (SourceKind.StepResult result : results) {
                 Type<Object> keyType = result.types().keyType().orElseThrow();
-                List<RecordCursor> side = new ArrayList<>();
+                List<RecordRange> side = new ArrayList<>();
                 for (HashPartition stored :
                         partition.overlapping(environment.steps().count(result.step()))) {
-                    side.add(new PartitionFilter(opened.next(), stored, partition, keyType));
+                    for (RecordRange all : opened.next()) {
+                        side.add(new RecordRange(
+                                all.bytes(),
+                                all.records(),
+                                () -> new PartitionFilter(all.open(), stored, partition, keyType)));
+                    }
                 }
-                input.sides.add(MergeCursor.of(side));
+                input.sides.add(side);
             }
             return input;
         } finally {
@@ -60,15 +63,14 @@ public final class JoinInput implements Closeable {
         }
     }
 
-    /** Returns the sorted pairs of one of the results. */
-    public RecordCursor side(int index) {
+    /** Returns the pairs of one of the results. */
+    public List<RecordRange> side(int index) {
         return sides.get(index);
     }
 
-    /** Returns a decoder of {@link JoinValue}s for a merge whose first cursor is the build side. */
-    public static Type.Decoder<Object> decoder(TwoWayMergeCursor merged, Type<Object> build, Type<Object> probe) {
-        Type.Decoder<Object> buildValues = TypedValues.copyingDecoder(build);
-        Type.Decoder<Object> probeValues = TypedValues.copyingDecoder(probe);
+    /** Returns a decoder of {@link JoinValue}s for a cursor whose first input is the build side. */
+    public static Type.Decoder<Object> decoder(
+            RecordCursor merged, Type.Decoder<Object> buildValues, Type.Decoder<Object> probeValues) {
         return (bytes, offset, length) -> merged.isFromFirst()
                 ? new JoinValue(true, buildValues.decode(bytes, offset, length), length)
                 : new JoinValue(false, probeValues.decode(bytes, offset, length), length);

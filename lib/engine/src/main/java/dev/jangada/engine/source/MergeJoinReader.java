@@ -2,9 +2,13 @@ package dev.jangada.engine.source;
 
 import dev.jangada.api.type.Type;
 import dev.jangada.data.HashPartition;
+import dev.jangada.engine.group.Bucket;
+import dev.jangada.engine.group.Grouper;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.run.GroupCursor;
-import dev.jangada.engine.run.TwoWayMergeCursor;
+import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
@@ -21,7 +25,7 @@ import java.util.Optional;
  * more parts determines the partitions. Owned by one thread.
  */
 final class MergeJoinReader extends RecordReader {
-    private final JoinInput input;
+    private final Grouper grouper;
     private final Type.Decoder<Object> keys;
     private final GroupCursor groups;
     private final TypedValues values;
@@ -33,16 +37,23 @@ final class MergeJoinReader extends RecordReader {
     private long bytes;
 
     private MergeJoinReader(
-            SourceKind.MergeJoin source, int part, JoinInput input, TaskEnvironment environment, FailureLatch latch) {
-        this.input = input;
+            SourceKind.MergeJoin source,
+            int part,
+            JoinInput input,
+            Grouper grouper,
+            TaskEnvironment environment,
+            FailureLatch latch)
+            throws IOException, TaskException {
+        this.grouper = grouper;
         this.part = part;
         this.keys = TypedValues.copyingDecoder(source.probe().types().keyType().orElseThrow());
-        TwoWayMergeCursor merged = new TwoWayMergeCursor(input.side(0), input.side(1));
+        Bucket both = new Bucket(input.side(0), input.side(1));
+        RecordCursor merged = source.isSorted() ? grouper.sorted(both) : grouper.hashed(List.of(both), false);
         this.groups = new GroupCursor(merged);
         Type.Decoder<Object> decoder = JoinInput.decoder(
                 merged,
-                source.build().types().valueType(),
-                source.probe().types().valueType());
+                TypedValues.copyingDecoder(source.build().types().valueType()),
+                TypedValues.copyingDecoder(source.probe().types().valueType()));
         this.values = new TypedValues(groups, decoder, latch, environment.cancellation());
     }
 
@@ -54,10 +65,11 @@ final class MergeJoinReader extends RecordReader {
                 .orElseThrow();
         JoinInput input =
                 JoinInput.open(List.of(source.build(), source.probe()), new HashPartition(part, parts), environment);
+        Grouper grouper = new Grouper(environment, new CounterTally());
         try {
-            return new MergeJoinReader(source, part, input, environment, latch);
+            return new MergeJoinReader(source, part, grouper.own(input), grouper, environment, latch);
         } catch (Throwable e) {
-            input.close();
+            grouper.close();
             throw e;
         }
     }
@@ -78,6 +90,11 @@ final class MergeJoinReader extends RecordReader {
         KeyContract.checkDiffers(key, lastKey);
         lastKey = key;
         return new KeyGroup(key, values.ofGroup());
+    }
+
+    @Override
+    public Counters counters() {
+        return grouper.counters();
     }
 
     @Override
@@ -102,6 +119,6 @@ final class MergeJoinReader extends RecordReader {
 
     @Override
     public void close() throws IOException {
-        input.close();
+        grouper.close();
     }
 }

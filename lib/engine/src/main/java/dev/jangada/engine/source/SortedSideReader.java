@@ -1,5 +1,6 @@
 package dev.jangada.engine.source;
 
+import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.shuffle.ResultSegments;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.StepResultParts;
@@ -7,11 +8,10 @@ import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.graph.SortedSide;
-import dev.jangada.planner.join.Join;
-import dev.jangada.planner.shuffle.OrderedKeyType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Measures and loads a side of a join from the shuffle output of earlier steps. Owned by one thread. */
 final class SortedSideReader {
@@ -25,12 +25,6 @@ final class SortedSideReader {
 
     SortedSideReader(TaskEnvironment environment) {
         this.environment = environment;
-    }
-
-    /** Receives the pairs of a side in their plain encoding. */
-    private interface PairVisitor {
-        /** Returns whether to continue. */
-        boolean visit(byte[] key, int keyLength, byte[] value, int valueOffset, int valueLength);
     }
 
     /** Returns the approximate size of the run files of some steps. */
@@ -64,8 +58,8 @@ final class SortedSideReader {
     /** Returns the exact size of a side in a hash table, or any larger number than {@code limit} if it exceeds that. */
     long tableBytes(SortedSide side, long limit) throws IOException, TaskException {
         long[] bytes = {0};
-        read(side, (key, keyLength, value, valueOffset, valueLength) -> {
-            bytes[0] += JoinHashTable.bytes(keyLength, valueLength);
+        read(side, pair -> {
+            bytes[0] += JoinHashTable.bytes(pair.keyLength(), pair.valueLength() - 1);
             return bytes[0] <= limit;
         });
         return bytes[0];
@@ -74,8 +68,9 @@ final class SortedSideReader {
     /** Loads a side whose {@link #tableBytes} are {@code bytes}. */
     JoinHashTable table(SortedSide side, long bytes) throws IOException, TaskException {
         JoinHashTable table = new JoinHashTable(bytes);
-        read(side, (key, keyLength, value, valueOffset, valueLength) -> {
-            table.add(key, 0, keyLength, value, valueOffset, valueLength);
+        read(side, pair -> {
+            byte[] all = pair.bytes();
+            table.add(all, pair.keyOffset(), pair.keyLength(), all, pair.valueOffset() + 1, pair.valueLength() - 1);
             return true;
         });
         return table.index();
@@ -84,30 +79,25 @@ final class SortedSideReader {
     /** Loads the keys of a side whose {@link #storedBytes} are {@code bytes}. */
     BloomFilter filter(SortedSide side, long bytes) throws IOException, TaskException {
         BloomFilter filter = new BloomFilter(bytes / STORED_BYTES_PER_FILTER_BIT);
-        read(side, (key, keyLength, value, valueOffset, valueLength) -> {
-            filter.add(key, keyLength);
+        read(side, pair -> {
+            filter.add(pair.bytes(), pair.keyOffset(), pair.keyLength());
             return true;
         });
         return filter;
     }
 
-    /** The shuffle of a join has a byte for the side after each key, and before each value. */
-    private void read(SortedSide side, PairVisitor visitor) throws IOException, TaskException {
+    /** The shuffle of a join has a byte for the side before each value. */
+    private void read(SortedSide side, Predicate<RecordCursor> visitor) throws IOException, TaskException {
         List<StepResultParts.Part> parts = new ArrayList<>();
         for (String step : side.steps()) {
             for (int index = 0; index < environment.steps().count(step); index++) {
                 parts.add(new StepResultParts.Part(step, index, side.partitions()));
             }
         }
-        OrderedKeyType keys = Join.shuffleKeys(side.types().keyType().orElseThrow());
         TaskEnvironment small = environment.withMemory(environment.memoryBytes() / 4); // Leaves room for the table.
         for (StepResultParts.Part part : parts) {
             try (ResultSegments segments = ResultSegments.open(List.of(part), small)) {
-                boolean continues = segments.visit(pair -> {
-                    byte[] key = keys.key(pair.bytes(), pair.keyOffset(), pair.keyLength());
-                    return visitor.visit(key, key.length, pair.bytes(), pair.valueOffset() + 1, pair.valueLength() - 1);
-                });
-                if (!continues) {
+                if (!segments.visit(visitor)) {
                     return;
                 }
             }

@@ -2,10 +2,13 @@ package dev.jangada.engine.source;
 
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.type.Type;
+import dev.jangada.engine.group.Grouper;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.StoredLocation;
 import dev.jangada.engine.shuffle.ResultSegments;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
@@ -21,30 +24,33 @@ import org.jspecify.annotations.Nullable;
 final class StepResultReader extends RecordReader {
     private final Type.@Nullable Decoder<Object> keys;
     private final Type.Decoder<Object> values;
-    private final ResultSegments segments;
+    private final Grouper grouper;
     private final RecordCursor cursor;
     private final boolean hasLocations;
     private final StoredLocation location = new StoredLocation();
     private long count;
     private long bytes;
 
-    private StepResultReader(ElementTypes types, ResultSegments segments) throws IOException, TaskException {
+    private StepResultReader(ElementTypes types, RecordCursor cursor, Grouper grouper) {
         this.keys = types.keyType().map(TypedValues::copyingDecoder).orElse(null);
         this.values = TypedValues.copyingDecoder(types.valueType());
         this.hasLocations = types.hasLocations();
-        this.segments = segments;
-        this.cursor = segments.cursors().get(0);
+        this.grouper = grouper;
+        this.cursor = cursor;
     }
 
     /** Opens a part, and fetches it if it is on another worker. */
     static StepResultReader open(SourceKind.StepResult result, int part, TaskEnvironment environment)
             throws IOException, TaskException {
-        ResultSegments segments =
-                ResultSegments.open(List.of(new StepResultParts.Part(result.step(), part)), environment);
+        Grouper grouper = new Grouper(environment, new CounterTally());
         try {
-            return new StepResultReader(result.types(), segments);
+            ResultSegments segments = grouper.own(
+                    ResultSegments.open(List.of(new StepResultParts.Part(result.step(), part)), environment));
+            RecordCursor cursor =
+                    result.isSorted() ? grouper.sorted(segments.parts().get(0)) : grouper.own(segments.records());
+            return new StepResultReader(result.types(), cursor, grouper);
         } catch (Throwable e) {
-            segments.close();
+            grouper.close();
             throw e;
         }
     }
@@ -69,6 +75,11 @@ final class StepResultReader extends RecordReader {
         return keys == null
                 ? value
                 : new Pair(keys.decode(cursor.bytes(), cursor.keyOffset(), cursor.keyLength()), value);
+    }
+
+    @Override
+    public Counters counters() {
+        return grouper.counters();
     }
 
     @Override
@@ -105,6 +116,6 @@ final class StepResultReader extends RecordReader {
 
     @Override
     public void close() throws IOException {
-        segments.close();
+        grouper.close();
     }
 }

@@ -6,6 +6,8 @@ public enum Counter {
     MAP_INPUT_RECORDS("map.input.records"),
     /** Bytes read by map tasks, including line terminators. */
     MAP_INPUT_BYTES("map.input.bytes"),
+    /** Records that map tasks took from batches of column vectors, instead of one at a time. */
+    MAP_BATCHED_RECORDS("map.batched.records"),
     /** Pairs emitted by map functions, or records in a map-only job. */
     MAP_OUTPUT_RECORDS("map.output.records"),
     /** Encoded size of the map output. */
@@ -14,6 +16,10 @@ public enum Counter {
     COMBINE_INPUT_RECORDS("combine.input.records"),
     /** Pairs produced by combiners and map-side aggregation. */
     COMBINE_OUTPUT_RECORDS("combine.output.records"),
+    /** Keys that map-side aggregation encoded. It finds the groups of a few keys without encoding them again. */
+    COMBINE_ENCODED_KEYS("combine.encoded.keys"),
+    /** Pairs that were sorted. */
+    SORTED_RECORDS("sorted.records"),
     /** Records written to run files, including both spills and final files. */
     SPILLED_RECORDS("spilled.records"),
     /** Bytes written to run files. */

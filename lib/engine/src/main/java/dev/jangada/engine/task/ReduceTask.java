@@ -7,12 +7,12 @@ package dev.jangada.engine.task;
  * @param attempt a number that is unique among the attempts of the task
  * @param maps the number of segments to fetch, one from each map task
  * @param partitions the number of partitions of the step after coalescing
- * @param isCoalesced whether each segment consists of several partitions of a run file
+ * @param width the number of partitions of a run file that each segment consists of
  */
-public record ReduceTask(int partition, int attempt, int maps, int partitions, boolean isCoalesced) {
+public record ReduceTask(int partition, int attempt, int maps, int partitions, int width) {
 
     /** Creates a task that reads one partition. */
     public ReduceTask(int partition, int attempt, int maps, int partitions) {
-        this(partition, attempt, maps, partitions, false);
+        this(partition, attempt, maps, partitions, 1);
     }
 }

@@ -9,6 +9,7 @@ import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.PairObjectEmitter;
@@ -38,6 +39,10 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
     private final FailureLatch latch;
     private final ByteSink keySink = new ByteSink(64);
     private final ByteSink valueSink = new ByteSink(64);
+
+    /** The consumer, as long as it finds groups by their key objects. */
+    private @Nullable GroupConsumer groups;
+
     private long records;
     private long bytes;
 
@@ -69,6 +74,27 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         default void addValue(byte[] key, int keyOffset, int keyLength, Object value) throws Exception {
             addLong(key, keyOffset, keyLength, 0);
         }
+    }
+
+    /** A consumer that finds the groups of some key objects without their encoding. Groups are not negative. */
+    public interface GroupConsumer {
+        /** Returns the group of a key, or a negative number if it is not known. */
+        int findGroup(@Nullable Object key);
+
+        /**
+         * Returns the group of a key that was not found, given its encoding. A negative result means that this pair and
+         * all later ones must be passed with their encoded keys.
+         */
+        int addGroup(@Nullable Object key, byte[] bytes, int length) throws IOException, TaskException;
+
+        /** Returns the size of the encoded key of a group. */
+        int keyLength(int group);
+
+        /** Like {@link PairConsumer#addLong}. */
+        void addLong(int group, long value) throws IOException, TaskException;
+
+        /** Like {@link PairConsumer#addValue}, but not for a partial result. */
+        void addValue(int group, Object value) throws Exception;
     }
 
     /**
@@ -117,6 +143,7 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         this.longValue = value == Type.LONG && mode != ValueMode.OBJECT;
         this.objectBytes = form.objectBytes();
         this.consumer = consumer;
+        this.groups = consumer instanceof GroupConsumer able && !viewKey ? able : null;
         this.context = context;
         this.cancellation = cancellation;
         this.latch = latch;
@@ -143,6 +170,8 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         if (viewKey && key instanceof Utf8 view) {
             emitValue(view.bytes(), view.offset(), view.length(), value);
             return;
+        } else if (groups != null && !Aggregation.isPartial(value) && emitToGroup(groups, key, value)) {
+            return;
         }
         keySink.clear();
         encode(keyType, key, "key", keySink);
@@ -154,6 +183,8 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         latch.checkThread();
         if (viewKey && key instanceof Utf8 view) {
             emitNumber(view.bytes(), view.offset(), view.length(), value);
+            return;
+        } else if (groups != null && mode != ValueMode.OBJECT && emitToGroup(groups, key, (long) value)) {
             return;
         }
         keySink.clear();
@@ -172,6 +203,9 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
     public void emit(String key, long value) {
         latch.checkThread();
         requireTextKey();
+        if (groups != null && key != null && mode != ValueMode.OBJECT && emitToGroup(groups, key, value)) {
+            return;
+        }
         keySink.clear();
         try {
             keySink.writeUtf8(key);
@@ -187,6 +221,49 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         keySink.clear();
         keyType.encodeLong(key, keySink);
         emitNumber(keySink.bytes(), 0, keySink.length(), value);
+    }
+
+    /** Passes a pair without encoding its key again. Returns false if the consumer does not take it. */
+    private boolean emitToGroup(GroupConsumer known, Object key, Object value) {
+        int group = known.findGroup(key);
+        try {
+            if (group < 0) {
+                group = addGroup(known, key);
+                if (group < 0) {
+                    return false;
+                }
+            }
+            int length = known.keyLength(group);
+            if (mode == ValueMode.OBJECT) {
+                addValue(known, group, value);
+            } else {
+                known.addLong(group, mode == ValueMode.COUNT ? 1 : number(value));
+            }
+            count((long) length + (mode == ValueMode.OBJECT ? objectBytes : Long.BYTES));
+            return true;
+        } catch (IOException e) {
+            throw latch.record(e);
+        } catch (TaskException e) {
+            throw latch.record(e);
+        }
+    }
+
+    private int addGroup(GroupConsumer known, Object key) throws IOException, TaskException {
+        keySink.clear();
+        encode(keyType, key, "key", keySink);
+        int group = known.addGroup(key, keySink.bytes(), keySink.length());
+        groups = group < 0 ? null : known;
+        return group;
+    }
+
+    private void addValue(GroupConsumer known, int group, Object value) throws IOException, TaskException {
+        try {
+            known.addValue(group, value);
+        } catch (IOException | TaskException e) {
+            throw e;
+        } catch (Exception e) {
+            throw Throwables.rethrow(latch.thrownByEmit(e));
+        }
     }
 
     private void requireTextKey() {

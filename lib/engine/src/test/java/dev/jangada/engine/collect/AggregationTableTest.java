@@ -2,29 +2,41 @@ package dev.jangada.engine.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.function.Collector;
+import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
+import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.task.CounterTally;
 import dev.jangada.planner.aggregate.AggregateColumn;
 import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.aggregate.GroupStates;
+import dev.jangada.planner.aggregate.OneGroup;
 import dev.jangada.planner.transform.Erasure;
+import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.PairObjectEmitter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.io.TempDir;
 
 class AggregationTableTest {
-    private final GroupStates sums = Aggregation.ofValues(AggregateColumn.Kind.SUM, Erasure.erase(Type.LONG))
-            .newStates();
+    private final Aggregation aggregation = Aggregation.ofValues(AggregateColumn.Kind.SUM, Erasure.erase(Type.LONG));
+    private final GroupStates sums = aggregation.newStates();
+
+    @TempDir
+    private Path work;
 
     private boolean add(AggregationTable table, byte[] key, int length, long value) throws Exception {
         sums.stage(value, table.nextRow());
-        return table.add(key, 0, length) || table.flush(sums);
+        return table.add(key, 0, length) || table.flush();
     }
 
     /** Returns keys that differ only in length, in a trailing zero, or beyond the inline bytes of an entry. */
@@ -36,12 +48,36 @@ class AggregationTableTest {
         return key;
     }
 
-    private static byte[] key(AggregationTable table, int id) {
-        byte[] key = new byte[table.length(id) + Long.BYTES];
-        for (int at = 0; at < table.length(id); at += KeyBytes.SORT_BYTES) {
-            KeyBytes.putWord(key, at, table.word(id, at));
+    /** Empties a table, and returns its sums in order. */
+    private Map<String, Long> drain(AggregationTable table) throws Exception {
+        Map<String, Long> found = new LinkedHashMap<>();
+        OneGroup group = aggregation.newGroup();
+        try (PartitionBuffers out =
+                new PartitionBuffers(KeyPartitioner.byHash(1), 64 << 20, work, new CounterTally())) {
+            table.flush();
+            table.drainTo(out);
+            for (RecordCursor in = out.range(0).open(); in.advance(); ) {
+                String key = new String(in.bytes(), in.keyOffset(), in.keyLength(), StandardCharsets.ISO_8859_1);
+                group.clear();
+                group.merge(in.bytes(), in.valueOffset(), in.valueLength());
+                Collector<Object> results = new Results(
+                        pair -> assertThat(found.put(key, (Long) pair.value())).isNull());
+                group.finish(key, new PairObjectEmitter(results, LazyType.of(Type.STRING), LazyType.of(Type.LONG)));
+            }
         }
-        return Arrays.copyOf(key, table.length(id));
+        return found;
+    }
+
+    private record Results(Consumer<Pair> each) implements Collector<Object> {
+        @Override
+        public void emit(Object pair) {
+            each.accept((Pair) pair);
+        }
+
+        @Override
+        public TaskContext context() {
+            throw new UnsupportedOperationException();
+        }
     }
 
     private static String text(byte[] key) {
@@ -49,60 +85,35 @@ class AggregationTableTest {
     }
 
     @Test
-    void matchesAReferenceMap() throws Exception {
+    void matchesAReferenceMapInTheOrderOfFirstRows() throws Exception {
         long seed = 20261217;
         System.out.println("AggregationTableTest seed " + seed);
         Random random = new Random(seed);
-        AggregationTable table = new AggregationTable();
-        for (int round = 0; round < 40; round++) {
-            table.reset(sums, 1, 64 << 20);
-            Map<String, Long> expected = new TreeMap<>();
-            for (int i = random.nextInt(30_000); i > 0; i--) {
-                byte[] key = key(random);
-                byte[] within = Arrays.copyOf(key, key.length + random.nextInt(20));
-                assertThat(add(table, within, key.length, i)).isTrue();
-                expected.merge(text(key), (long) i, Long::sum);
+        for (int round = 0; round < 20; round++) {
+            AggregationTable table = new AggregationTable(sums);
+            for (int fill = 0; fill < 2; fill++) {
+                Map<String, Long> expected = new LinkedHashMap<>();
+                for (int i = random.nextInt(30_000); i > 0; i--) {
+                    byte[] key = key(random);
+                    byte[] within = Arrays.copyOf(key, key.length + random.nextInt(20));
+                    assertThat(add(table, within, key.length, i)).isTrue();
+                    expected.merge(text(key), (long) i, Long::sum);
+                }
+                assertThat(List.copyOf(drain(table).entrySet())).isEqualTo(List.copyOf(expected.entrySet()));
             }
-            table.flush(sums);
-            table.moveTogether();
-            Map<String, Long> found = new TreeMap<>();
-            for (int id = 0; id < table.size(); id++) {
-                assertThat(found.put(text(key(table, id)), table.value(id))).isNull();
-            }
-            assertThat(found).isEqualTo(expected);
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 16, 24, 32, 64})
-    void keysAreSortedByTheirBytes(int firstLength) throws Exception {
-        Random random = new Random(5);
-        AggregationTable table = new AggregationTable();
-        table.reset(sums, 1, 1 << 20);
-        add(table, new byte[firstLength], firstLength, 1);
-        for (int i = 0; i < 500; i++) {
-            byte[] key = key(random);
-            add(table, key, key.length, 1);
-        }
-        table.flush(sums);
-        table.moveTogether();
-        int[] ids = IntStream.range(0, table.size()).toArray();
-        new KeySorter().sort(ids, 0, ids.length, table);
-        assertThat(IntStream.of(ids).mapToObj(id -> key(table, id)).toList())
-                .isSortedAccordingTo(Arrays::compareUnsigned);
     }
 
     @Test
-    void requestsASpillWhenItsBudgetIsExhausted() throws Exception {
-        AggregationTable table = new AggregationTable();
-        table.reset(sums, 1, 1 << 20);
+    void isFullAtAFixedSize() throws Exception {
+        AggregationTable table = new AggregationTable(sums);
         byte[] key = new byte[Long.BYTES];
         long added = 0;
         do {
             KeyBytes.putWord(key, 0, added++);
         } while (add(table, key, key.length, 1));
-        assertThat(added).isBetween(4_000L, 40_000L);
-        table.clear();
+        assertThat(added).isEqualTo(392_960);
+        assertThat(drain(table).size()).isEqualTo(added);
         assertThat(add(table, key, key.length, 1)).isTrue();
     }
 }

@@ -183,6 +183,11 @@ public record AggregateColumn(
                 custom);
     }
 
+    /** Returns whether {@link #fits} cannot tell the class of the results. */
+    boolean mayHaveAnyClass() {
+        return custom != null || type instanceof ErasedType;
+    }
+
     boolean isUserDefined() {
         return kind == Kind.REDUCE || kind == Kind.USER_DEFINED;
     }

@@ -23,11 +23,11 @@ import dev.jangada.planner.transform.TypeSignature;
 import dev.jangada.planner.types.Signatures;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The aggregates of a grouping. Owned by one attempt.
  *
- * <p>A task adds its values to a hash table of {@link GroupStates}, and shuffles one partial result for each key. This
+ * <p>A task adds its values to a hash table of {@link GroupStates}, and shuffles the partial results of the keys. This
  * class is the type of the partial results. It also encodes a value, as the partial result of that value alone. The
  * encoding has no useful order.
  */
@@ -52,34 +52,8 @@ public final class Aggregation implements Type<Object> {
     private @Nullable OneGroup group;
 
     /** Computes the result of a group. */
-    private interface Finisher {
+    interface Finisher {
         Object finish(Object key, OneGroup all) throws Exception;
-    }
-
-    /** The state of the one group that is being encoded, combined or reduced. */
-    private static final class OneGroup {
-        private static final int[] AT_START = {0};
-
-        final GroupStates states;
-        final long[] state;
-        final ByteSink encoded = new ByteSink(64);
-        boolean hasMore;
-
-        OneGroup(GroupStates states) {
-            this.states = states;
-            this.state = new long[states.width()];
-        }
-
-        @Nullable
-        Object result(int column, Class<?> component) throws Exception {
-            return states.result(state, column, component);
-        }
-
-        PartialResult partial() throws Exception {
-            encoded.clear();
-            hasMore = states.write(state, 0, encoded);
-            return new PartialResult(encoded.bytes(), 0, encoded.length());
-        }
     }
 
     private Aggregation(List<AggregateColumn> columns, Finisher finisher, boolean takesLongs, boolean keepsKeyForms) {
@@ -215,11 +189,12 @@ public final class Aggregation implements Type<Object> {
         Component[] components = components(result);
         int keys = components.length - given.size();
         List<AggregateColumn> columns = new ArrayList<>(given);
-        Function<Object, Object[]> keyValues = keyValues(key, result, keys, columns.size());
+        BiConsumer<Object, Object[]> keyValues = keyValues(key, result, keys, columns.size());
         Class<?>[] classes = new Class<?>[columns.size()];
         for (int i = 0; i < classes.length; i++) {
             classes[i] = valueClass(components[keys + i]);
-            if (components[keys + i].description() instanceof Description.Maybe || isBoxed(components[keys + i])) {
+            if (components[keys + i].description() instanceof Description.Maybe
+                    || ResultComponent.isBoxed(components[keys + i])) {
                 columns.set(i, columns.get(i).where(record -> true)); // All values may be null.
             }
             if (!columns.get(i).fits(classes[i])) {
@@ -232,12 +207,20 @@ public final class Aggregation implements Type<Object> {
         }
         ComponentNames.rejectSwapped(columns, List.of(components).subList(keys, components.length));
         List<OptionalInt> scales = DeclaredScales.ofAverages(columns, components);
+        ResultComponent[] aggregates = IntStream.range(0, classes.length)
+                .mapToObj(i -> ResultComponent.of(i, components[keys + i], scales.get(i)))
+                .toArray(ResultComponent[]::new);
+        Function<Object[], Object> constructor = EngineAccess.compiledConstructor(EngineAccess.describe(result))
+                .filter(unchecked -> columns.stream().noneMatch(AggregateColumn::mayHaveAnyClass)
+                        && key.filter(ErasedType.class::isInstance).isEmpty())
+                .orElse(result::construct);
         Finisher finisher = (group, all) -> {
-            Object[] values = Arrays.copyOf(keyValues.apply(group), components.length);
-            for (int i = 0; i < classes.length; i++) {
-                values[keys + i] = stored(all, i, classes[i], components[keys + i], scales.get(i));
+            Object[] values = new Object[components.length];
+            keyValues.accept(group, values);
+            for (int i = 0; i < aggregates.length; i++) {
+                values[keys + i] = aggregates[i].value(all);
             }
-            return result.construct(values);
+            return group == null ? result.construct(values) : constructor.apply(values);
         };
         return new Aggregation(columns, finisher, false, false);
     }
@@ -246,54 +229,34 @@ public final class Aggregation implements Type<Object> {
         return EngineAccess.describe(type).components().toArray(Component[]::new);
     }
 
-    private static boolean isBoxed(Component component) {
-        return MethodType.methodType(component.description().type()).hasWrappers();
-    }
-
-    private static @Nullable Object stored(
-            OneGroup all, int column, Class<?> content, Component component, OptionalInt scale) throws Exception {
-        Object value = scale.isPresent()
-                ? all.states.average(all.state, column, scale.getAsInt())
-                : all.result(column, content);
-        if (component.description() instanceof Description.Maybe) {
-            return value instanceof Optional<?>
-                    ? value
-                    : Optional.ofNullable(all.states.hasValues(all.state, column) ? value : null);
-        } else if (value == null && component.description().type().isPrimitive()) {
-            throw new JobDefinitionException("there are no values to compute " + component.name()
-                    + " from: declare that component with a boxed class, or as an Optional");
-        }
-        return isBoxed(component) && !all.states.hasValues(all.state, column) ? null : value;
-    }
-
     /** Returns the boxed class of a component, or of its content if it is an {@code Optional}. */
     static Class<?> valueClass(Component component) {
         Description values = component.description();
         return (values instanceof Description.Maybe maybe ? maybe.content() : values).boxed();
     }
 
-    /** Returns a function that converts a key into the first {@code count} components of the result. */
-    private static Function<Object, Object[]> keyValues(
+    /** Returns a function that stores a key as the first {@code count} components of the result. */
+    private static BiConsumer<Object, Object[]> keyValues(
             Optional<Type<Object>> key, RecordType<?> result, int count, int aggregates) {
         Component[] components = components(result);
         if (key.isEmpty() && count == 0) {
-            return group -> new Object[0];
+            return (group, values) -> {};
         } else if (key.isPresent()
                 && count == 1
                 && mayHold(components[0].description().type(), key.get())) {
-            return group -> new Object[] {group};
+            return (group, values) -> values[0] = group;
         } else if ((Object) key.orElse(null) instanceof RecordType<?> record && count == components(record).length) {
             Component[] parts = components(record);
             int[] sources = ComponentNames.sources(parts, components, result);
             if (IntStream.range(0, count)
                     .allMatch(i ->
                             ComponentNames.typeOf(parts[sources[i]]).equals(ComponentNames.typeOf(components[i])))) {
-                return group -> {
-                    Object[] values = new Object[count];
+                Function<Object, @Nullable Object[]> split = EngineAccess.components(record);
+                return (group, values) -> {
+                    @Nullable Object[] all = split.apply(group);
                     for (int i = 0; i < count; i++) {
-                        values[i] = parts[sources[i]].get(group);
+                        values[i] = all[sources[i]];
                     }
-                    return values;
                 };
             }
         }
@@ -331,6 +294,16 @@ public final class Aggregation implements Type<Object> {
         return new GroupStates(columns, false);
     }
 
+    /** Returns new accumulators for groups that each get one value, which a user's function may leave as it is. */
+    public GroupStates newSingleStates() {
+        return new GroupStates(columns, true);
+    }
+
+    /** Returns the state in which a reduce task merges the partial results of one key after another. */
+    public OneGroup newGroup() {
+        return new OneGroup(newSingleStates(), finisher, keepsKeyForms, columns);
+    }
+
     /**
      * Returns whether a value may be staged as a number in {@link GroupStates#longs}. Any number will do for a count.
      */
@@ -343,10 +316,7 @@ public final class Aggregation implements Type<Object> {
         return takesLongs && columns.get(0).kind() == AggregateColumn.Kind.COUNT;
     }
 
-    /**
-     * Returns whether the result is independent of how the values are grouped into partial results. A user's function
-     * may round, so a task must add the values of a key one by one, however much memory it has.
-     */
+    /** Returns whether no function of the user merges partial results. Their size is then known, and nothing rounds. */
     public boolean isExact() {
         return columns.stream().noneMatch(AggregateColumn::isUserDefined);
     }
@@ -365,7 +335,9 @@ public final class Aggregation implements Type<Object> {
 
     /** Returns the partial result of no records. */
     public Object empty() throws Exception {
-        return emptyGroup().partial();
+        ByteSink encoded = new ByteSink(16);
+        emptyGroup().write(encoded);
+        return new PartialResult(encoded.bytes(), 0, encoded.length());
     }
 
     /** Returns whether an object is a partial result, and not a value. */
@@ -375,42 +347,38 @@ public final class Aggregation implements Type<Object> {
 
     private OneGroup emptyGroup() {
         if (group == null) {
-            group = new OneGroup(new GroupStates(columns, true));
+            group = newGroup();
         }
-        Arrays.fill(group.state, 0);
-        group.states.clear();
+        group.clear();
         return group;
     }
 
     private OneGroup merged(Values<Object> partials) throws Exception {
         OneGroup all = emptyGroup();
         for (Object partial : partials) {
+            if (partial instanceof OneGroup complete) {
+                return complete; // A task has merged all partial results of the key.
+            }
             all.states.merge(all.state, (PartialResult) partial);
         }
         return all;
     }
 
+    /** Returns the function with which {@code LocalRun} varies how the values of a key are combined. */
     public CombineFunction<Object, Object> combine() {
         return (key, partials, out) -> {
             OneGroup all = merged(partials);
-            do {
-                out.emit(all.partial());
-            } while (all.hasMore);
+            for (boolean hasMore = true; hasMore; ) {
+                ByteSink encoded = new ByteSink(16);
+                hasMore = all.write(encoded);
+                out.emit(new PartialResult(encoded.bytes(), 0, encoded.length()));
+            }
         };
     }
 
+    /** Returns the function that merges the decoded partial results of a key, and emits its results. */
     public ReduceFunction<Object, Object, Object, Object> reduce() {
-        return (key, partials, out) -> {
-            OneGroup all = merged(partials);
-            Object form =
-                    keepsKeyForms && key != null ? Objects.requireNonNull(all.result(size() - 1, Object.class)) : key;
-            Object result = finisher.finish(form, all);
-            if (columns.get(0).kind() == AggregateColumn.Kind.TOP) {
-                ((List<?>) result).forEach(value -> out.emit(form, value));
-            } else {
-                out.emit(form, result);
-            }
-        };
+        return (key, partials, out) -> merged(partials).finish(key, out);
     }
 
     @Override
@@ -428,7 +396,7 @@ public final class Aggregation implements Type<Object> {
         OneGroup one = emptyGroup();
         try {
             one.states.stage(value, 0);
-            one.states.update(one.state, OneGroup.AT_START, 0, 1);
+            one.states.update(one.state, new int[1], 0, 1);
             one.states.write(one.state, 0, out);
         } catch (Exception e) {
             throw Throwables.rethrow(e);

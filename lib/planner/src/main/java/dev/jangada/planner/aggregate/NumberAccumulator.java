@@ -304,6 +304,11 @@ abstract class NumberAccumulator extends Accumulator {
 
         @Override
         void write(long[] states, int at, ByteSink out) {
+            if (states[at + 1] == 0 && states[at] != 0) { // The sum is exact, as that of one value is.
+                PartialResult.writeNumber(1, out);
+                out.writeLong(states[at]);
+                return;
+            }
             double[] terms = takeTerms(states, at);
             PartialResult.writeNumber(terms.length, out);
             for (double term : terms) {
@@ -323,6 +328,9 @@ abstract class NumberAccumulator extends Accumulator {
             if (component != Double.class && component != Float.class) {
                 throw new JobDefinitionException("a sum or an average of floating-point numbers does not fit a "
                         + component.getSimpleName() + ": make the component a double");
+            }
+            if (divisor == 0 && states[at + 1] == 0 && component == Double.class) {
+                return Double.longBitsToDouble(states[at]); // The sum is exact.
             }
             double[] terms = takeTerms(states, at);
             double number = divisor == 0 ? ExactAccumulator.round(terms) : ExactAccumulator.divide(terms, divisor);

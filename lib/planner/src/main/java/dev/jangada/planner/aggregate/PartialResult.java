@@ -53,6 +53,13 @@ final class PartialResult {
         return Arrays.copyOfRange(bytes, at - length, at);
     }
 
+    /** Appends what {@link #readBytes()} would return. */
+    void readBytes(ByteSink out) {
+        int length = (int) readNumber();
+        out.write(bytes, at, length);
+        at += length;
+    }
+
     /** Appends the bytes that have not been read. */
     void copyTo(ByteSink out) {
         out.write(bytes, at, end - at);

@@ -16,10 +16,13 @@ public final class CounterNames {
     private static final Set<String> RESERVED = Set.of(
             "map.input.records",
             "map.input.bytes",
+            "map.batched.records",
             "map.output.records",
             "map.output.bytes",
             "combine.input.records",
             "combine.output.records",
+            "combine.encoded.keys",
+            "sorted.records",
             "spilled.records",
             "spilled.bytes",
             "shuffle.bytes",

@@ -29,6 +29,7 @@ public final class NodeTable {
 
     private static final int MAX_NAME = 60;
 
+    private final Set<Node> unordered = Collections.newSetFromMap(new IdentityHashMap<>());
     private final IdentityHashMap<Node, Entry> entries = new IdentityHashMap<>();
     private final List<Node> inOrder = new ArrayList<>();
 
@@ -194,5 +195,15 @@ public final class NodeTable {
         Entry entry = entry(node);
         return new ElementTypes(
                 entry.keyType().map(LazyType::type), entry.valueType().type());
+    }
+
+    /** Notes that the API promises no order of a node's elements, so that nothing before it must sort them. */
+    public void promiseNoOrder(Node node) {
+        unordered.add(node);
+    }
+
+    /** Returns whether {@link #promiseNoOrder} was called for a node. */
+    public boolean promisesNoOrder(Node node) {
+        return unordered.contains(node);
     }
 }

@@ -108,8 +108,14 @@ public sealed interface SourceKind {
      *
      * @param step the id of the step
      * @param types the encoding of the result
+     * @param isSorted whether a task sorts the pairs of its part by key while it reads them
      */
-    record StepResult(String step, ElementTypes types) implements SourceKind {
+    record StepResult(String step, ElementTypes types, boolean isSorted) implements SourceKind {
+        /** Creates a source that keeps the stored order. */
+        public StepResult(String step, ElementTypes types) {
+            this(step, types, false);
+        }
+
         @Override
         public List<String> steps() {
             return List.of(step);
@@ -132,8 +138,9 @@ public sealed interface SourceKind {
      *
      * @param probe the left input of the join
      * @param build the right input of the join
+     * @param isSorted whether the groups must be in the order of their keys
      */
-    record MergeJoin(StepResult probe, StepResult build) implements SourceKind {
+    record MergeJoin(StepResult probe, StepResult build, boolean isSorted) implements SourceKind {
         @Override
         public List<String> steps() {
             return List.of(build.step(), probe.step());

@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * Finds the joins that need no shuffle.
  *
- * <p>If both inputs of a join are already hash-partitioned and sorted by key, a map task can merge the matching
+ * <p>If both inputs of a join are already hash-partitioned by key, a map task can join the matching
  * partitions directly. A grouping that preserves its keys produces such a result. Filters, {@code mapValues} and merge
  * joins keep the property.
  */
@@ -32,16 +32,26 @@ public final class CoPartitioning {
         return Collections.newSetFromMap(new IdentityHashMap<>());
     }
 
-    /** Returns the joins that can run as merge joins. */
-    public static Set<Node> joins(NodeTable nodes) {
+    /** Analyzes the nodes of a job. */
+    public static CoPartitioning of(NodeTable nodes) {
         CoPartitioning all = new CoPartitioning(nodes);
         do {
             all.find();
         } while (all.markUnstableLoops());
+        return all;
+    }
+
+    /** Returns whether the pairs of a node are hash-partitioned by their keys. */
+    public boolean isPartitioned(Node node) {
+        return partitioned.contains(node);
+    }
+
+    /** Returns the joins that can run as merge joins. */
+    public Set<Node> joins() {
         Set<Node> joins = identitySet();
         for (Node node : nodes.all()) {
             if (node instanceof Node.Grouping grouping
-                    && (all.isMergeJoin(grouping) || storedJoin(grouping).isPresent())) {
+                    && (isMergeJoin(grouping) || storedJoin(grouping).isPresent())) {
                 joins.add(node);
             }
         }
@@ -105,10 +115,11 @@ public final class CoPartitioning {
         return Join.isJoin(grouping) && grouping.sides().stream().allMatch(side -> partitioned.contains(side.pairs()));
     }
 
-    /** Returns whether the result of a grouping is hash-partitioned and sorted by its keys. */
+    /** Returns whether the result of a grouping is hash-partitioned by its keys. */
     public static boolean isHashPartitioned(Node.Grouping grouping) {
         return grouping.spec().partitioning() instanceof Partitioning.ByHash
                 && grouping.spec().secondarySort().isEmpty()
+                && !Join.isJoin(grouping) // It may be broadcast, or a hot key may be divided among tasks.
                 && grouping.reduction().preservesKeys();
     }
 

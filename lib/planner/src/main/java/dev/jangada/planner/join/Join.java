@@ -10,11 +10,9 @@ import dev.jangada.api.internal.NullableKeyType;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.Node;
-import dev.jangada.planner.shuffle.OrderedKeyType;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
-import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.JoinValue;
 import dev.jangada.planner.transform.KeyGroup;
@@ -34,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * Expresses a join as a grouping, and provides the transform for its merge variant.
  *
  * <p>The left input is the probe side and is streamed. The right input is the build side, and its values for one key
- * are held in memory. In a shuffle join, a byte after each key sorts the build values before the probe values.
+ * are held in memory. In a shuffle join, the first byte of each value names its side. The reduction of a key receives
+ * the build values first.
  */
 public final class Join {
     /** Maximum size of the build values of one key. */
@@ -65,13 +64,7 @@ public final class Join {
                     + keys.name() + " and the right side has " + buildKeys.name() + ": convert the keys of one side");
         }
 
-        this.spec = new ShuffleSpec(
-                shuffleKeys(keys), new ValueType(probe, build), new Partitioning.ByHash(), Optional.empty());
-    }
-
-    /** Returns the type that adds the side to each key. */
-    public static OrderedKeyType shuffleKeys(Type<Object> keys) {
-        return new OrderedKeyType(keys, Erasure.erase(Type.of(Boolean.class)));
+        this.spec = new ShuffleSpec(keys, new ValueType(probe, build), new Partitioning.ByHash(), Optional.empty());
     }
 
     public Node group(Node probe, Node build, Reduction reduction) {
@@ -97,7 +90,7 @@ public final class Join {
         public void map(Object element, Emitter<Object, Object> out) {
             Pair pair = (Pair) element;
             if (pair.key() != null || !dropsNull) {
-                out.emit(new Pair(pair.key(), !isBuildSide), new JoinValue(isBuildSide, pair.value(), 0));
+                out.emit(pair.key(), new JoinValue(isBuildSide, pair.value(), 0));
             }
         }
     }
@@ -110,6 +103,12 @@ public final class Join {
     /** Returns whether a shuffled value is from the right side. The value's own encoding starts after this one byte. */
     public static boolean isRight(byte first) {
         return first == ValueType.BUILD_SIDE;
+    }
+
+    /** Returns the type of the values of one side, given the specification of a join's shuffle. */
+    public static Type<Object> valueType(ShuffleSpec spec, JoinSide side) {
+        ValueType both = (ValueType) spec.valueType();
+        return side == JoinSide.RIGHT ? both.build() : both.probe();
     }
 
     /** The reduce function of a join. */
@@ -164,8 +163,12 @@ public final class Join {
 
     /** Returns whether a grouping is a join of any kind. */
     public static boolean isJoin(Node.Grouping grouping) {
-        return grouping.reduction() instanceof Reduction.ByFunction reduction
-                && (Object) reduction.function() instanceof JoinReducer;
+        return isJoin(grouping.reduction());
+    }
+
+    /** Returns whether a reduction is that of a join of any kind. */
+    public static boolean isJoin(Reduction any) {
+        return any instanceof Reduction.ByFunction reduction && (Object) reduction.function() instanceof JoinReducer;
     }
 
     /** Returns the map-side transform of a merge join, which joins the values of each {@link KeyGroup}. */
@@ -208,17 +211,18 @@ public final class Join {
                 : Optional.empty();
     }
 
-    /** The build values of one key, within {@link #MAX_BUILD_BYTES_PER_KEY}. */
-    static final class BuildValues {
+    /** The build values of one key, within {@link #MAX_BUILD_BYTES_PER_KEY}. Owned by one thread. */
+    public static final class BuildValues {
         private final List<Object> values = new ArrayList<>(1);
         private long bytes;
 
-        void clear() {
+        public void clear() {
             values.clear();
             bytes = 0;
         }
 
-        void add(Object value, int encodedBytes) {
+        /** Adds a value, or throws {@link JobDefinitionException} if the values would exceed the limit. */
+        public void add(Object value, int encodedBytes) {
             bytes += encodedBytes + OVERHEAD;
             if (bytes > MAX_BUILD_BYTES_PER_KEY) {
                 throw new JobDefinitionException(
@@ -229,7 +233,7 @@ public final class Join {
             values.add(value);
         }
 
-        List<Object> list() {
+        public List<Object> list() {
             return values;
         }
     }

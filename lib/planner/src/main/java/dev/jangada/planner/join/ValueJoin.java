@@ -50,6 +50,11 @@ public record ValueJoin(Kind kind, BiMapFunction<Object, Object, Object> functio
             return side == JoinSide.RIGHT || this == INNER || this == SEMI;
         }
 
+        /** Returns whether the results depend on the right values, and not only on whether there are any. */
+        public boolean usesRightValues() {
+            return this == INNER || this == LEFT;
+        }
+
         /** Returns whether a task can compute its results from all of this side and a part of the other. */
         public boolean canBroadcast(JoinSide side) {
             return side == JoinSide.RIGHT || this == INNER;

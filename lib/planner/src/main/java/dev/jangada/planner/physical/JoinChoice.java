@@ -12,10 +12,8 @@ import java.io.IOException;
  * @param side the side that was computed and measured first
  * @param bytes the size of that side
  * @param obstacle the reason why that side is not broadcast
- * @param tableBytes the limit of the hash table in which a reduce task holds that side, or 0 if both sides are sorted
- *     and merged
  */
-public record JoinChoice(Strategy strategy, JoinSide side, long bytes, Obstacle obstacle, long tableBytes) {
+public record JoinChoice(Strategy strategy, JoinSide side, long bytes, Obstacle obstacle) {
     /** The ways to run a join once one side is known. Cursors store their names. */
     public enum Strategy {
         /** Every task loads the measured side into a hash table. The other side is not shuffled. */
@@ -43,7 +41,6 @@ public record JoinChoice(Strategy strategy, JoinSide side, long bytes, Obstacle 
         out.writeUTF(side.name());
         out.writeLong(bytes);
         out.writeUTF(obstacle.name());
-        out.writeLong(tableBytes);
     }
 
     static JoinChoice read(DataInputStream in) throws IOException {
@@ -51,8 +48,7 @@ public record JoinChoice(Strategy strategy, JoinSide side, long bytes, Obstacle 
                 Strategy.valueOf(in.readUTF()),
                 JoinSide.valueOf(in.readUTF()),
                 in.readLong(),
-                Obstacle.valueOf(in.readUTF()),
-                in.readLong());
+                Obstacle.valueOf(in.readUTF()));
     }
 
     /** Returns whether a Bloom filter applies to the given side. */

@@ -9,16 +9,15 @@ import dev.jangada.planner.physical.JoinChoice.Obstacle;
 import dev.jangada.planner.physical.JoinChoice.Strategy;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
 import dev.jangada.planner.physical.PhysicalPlan.SortSide;
-import dev.jangada.planner.shuffle.Shuffle;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Chooses the strategy of each adaptive join while the job runs. Decision record 116 gives the reasons.
  *
- * <p>The side that seems smaller runs first, in a step of its own, and is sorted as for a shuffle join. Its measured
- * size then decides. If it is small, it is broadcast. Otherwise the reduce tasks read it as it is, so no work was
- * wasted. They hold its partitions in hash tables if no order was promised, and the other side is then not sorted.
+ * <p>The side that seems smaller runs first, in a step of its own, and is partitioned as for a shuffle join. Its
+ * measured size then decides. If it is small, it is broadcast. Otherwise the reduce tasks read it as it is, so no work
+ * was wasted.
  *
  * <p>The choices depend only on the input and on the results of earlier steps. A job that rolls back makes them again
  * in the same way.
@@ -38,6 +37,12 @@ public final class JoinPlanner {
      * relational database management system", 1979).
      */
     private static final int FILTER_DIVISOR = 10;
+
+    /**
+     * A loop broadcasts a changing side only up to this fraction of the limit. A larger table misses the processor's
+     * cache for every pair, while the constant side needs to be partitioned only once.
+     */
+    private static final int LOOP_DIVISOR = 8;
 
     /** Each group of this many slots reads the source of a Bloom filter, so the filtered side must be larger. */
     private static final int SLOTS_PER_FILTER = 16;
@@ -86,7 +91,7 @@ public final class JoinPlanner {
         if (obstacle == Obstacle.NONE) {
             long bytes = results.tableBytes(state.sorted(join, side), limits.broadcastBytes());
             if (bytes + state.broadcastBytes(other.of(join).pairs()) <= limits.broadcastBytes()) {
-                return new JoinChoice(Strategy.BROADCAST, side, bytes, obstacle, 0);
+                return new JoinChoice(Strategy.BROADCAST, side, bytes, obstacle);
             }
             obstacle = bytes > limits.broadcastBytes() ? Obstacle.SIZE : Obstacle.TASK_FULL;
         }
@@ -94,27 +99,18 @@ public final class JoinPlanner {
         boolean filters = stored <= MAX_FILTER_SOURCE_BYTES
                 && !state.isComplete(join, other)
                 && isWorthFiltering(state, join, other, stored * ratio);
-
-        int partitions = state.sorted(join, side).partitions(); // 0 in a preview.
-
-        // A side that a loop keeps must be sorted, because a later iteration may choose to merge it.
-        boolean hashes = plan.mayBroadcast(join, side)
-                && state.sorted(join, other).steps().isEmpty()
-                && !plan.isLoopInvariant(join, other)
-                && (partitions == 0 || stored / partitions < 2 * limits.broadcastBytes());
-        return new JoinChoice(
-                filters ? Strategy.FILTERED_SHUFFLE : Strategy.SHUFFLE,
-                side,
-                stored,
-                obstacle,
-                hashes ? limits.broadcastBytes() : 0);
+        return new JoinChoice(filters ? Strategy.FILTERED_SHUFFLE : Strategy.SHUFFLE, side, stored, obstacle);
     }
 
     /** Returns what prevents broadcasting a side, as far as that is known without reading it. */
     private Obstacle obstacle(JoinState state, Node.Grouping join, JoinSide side, long storedBytes) {
         if (!plan.mayBroadcast(join, side)) {
             return plan.mayBroadcast(join, JoinSide.RIGHT) ? Obstacle.KIND : Obstacle.SORTED_RESULT;
-        } else if (storedBytes > 2 * limits.broadcastBytes()) { // Escaping at most doubles the size of a stored pair.
+        } else if (storedBytes > 2 * limits.broadcastBytes()) { // A stored pair is not that much larger.
+            return Obstacle.SIZE;
+        } else if (storedBytes > limits.broadcastBytes() / LOOP_DIVISOR
+                && plan.isLoopInvariant(join, side.other())
+                && !plan.isLoopInvariant(join, side)) {
             return Obstacle.SIZE;
         } else if (!state.sorted(join, side.other()).steps().isEmpty()) {
             return Obstacle.OTHER_SIDE_SORTED;
@@ -167,7 +163,7 @@ public final class JoinPlanner {
         long bytes = estimate(state, side.of(join).pairs());
         boolean isAggregated = feeders.stream()
                 .map(feeder -> (Node.Grouping) feeder.node())
-                .allMatch(grouping -> new Shuffle(grouping.spec(), grouping.reduction()).combinesOnMapSide());
+                .allMatch(grouping -> grouping.spec().combiner().isPresent());
         return (side == JoinSide.RIGHT && bytes <= limits.broadcastBytes())
                 || (!isAggregated && bytes < estimate(state, other));
     }

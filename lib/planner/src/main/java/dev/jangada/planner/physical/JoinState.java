@@ -47,17 +47,7 @@ public final class JoinState {
 
     /** Returns the shuffle of a grouping. */
     public Shuffle shuffle(Node.Grouping grouping) {
-        Shuffle sorted = new Shuffle(grouping.spec(), grouping.reduction());
-        return choice(grouping)
-                .filter(choice -> choice.tableBytes() > 0)
-                .map(choice -> new Shuffle.Hashing(
-                        choice.side() == JoinSide.RIGHT,
-                        nodes.types(choice.side().of(grouping).pairs()),
-                        nodes.types(choice.side().other().of(grouping).pairs()),
-                        cursor.partitions(sorted),
-                        choice.tableBytes()))
-                .map(hashing -> new Shuffle(grouping.spec(), grouping.reduction(), Optional.of(hashing)))
-                .orElse(sorted);
+        return plan.shuffle(grouping);
     }
 
     /** Returns whether a node is a broadcast join that has no step, because it runs in the tasks of its consumer. */
@@ -94,7 +84,7 @@ public final class JoinState {
         Node pairs = side.of(join).pairs();
         List<String> steps = new ArrayList<>(feederSteps(pairs));
         sideStep(join, side).ifPresent(steps::add);
-        return new SortedSide(steps, cursor.partitions(new Shuffle(join.spec(), join.reduction())), nodes.types(pairs));
+        return new SortedSide(steps, cursor.partitions(plan.shuffle(join)), nodes.types(pairs));
     }
 
     /** Returns whether map tasks still have to compute pairs of a side. */

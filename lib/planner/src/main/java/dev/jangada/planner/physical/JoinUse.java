@@ -18,7 +18,7 @@ import java.util.Optional;
 public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice, Fixed fixed, List<String> buildSteps) {
     /** The strategies that do not depend on sizes, with their reasons. */
     public enum Fixed {
-        MERGE("merge join; both sides are already partitioned and sorted by key"),
+        MERGE("merge join; both sides are already partitioned by key"),
         SORTED_RESULT("shuffle join, because its result must be sorted"),
         WHOLE_GROUPS("shuffle join, because it needs all values of a key together");
 
@@ -49,11 +49,10 @@ public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice,
         if (choice.isEmpty()) {
             return fixed == Fixed.MERGE ? "merge join" : "shuffle join";
         }
-        String shuffle = choice.get().tableBytes() > 0 ? "shuffle hash join" : "shuffle join";
         return switch (choice.get().strategy()) {
             case BROADCAST -> "broadcast join";
-            case FILTERED_SHUFFLE -> shuffle + " with a Bloom filter";
-            case SHUFFLE -> shuffle;
+            case FILTERED_SHUFFLE -> "shuffle join with a Bloom filter";
+            case SHUFFLE -> "shuffle join";
         };
     }
 
@@ -78,7 +77,7 @@ public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice,
             case SIZE -> ", too much to broadcast";
             case SORTED_RESULT -> ", but the result must be sorted";
             case KIND -> ", but this kind of join cannot broadcast it";
-            case OTHER_SIDE_SORTED -> ", but the other side was already sorted";
+            case OTHER_SIDE_SORTED -> ", but the other side was already partitioned";
             case TASK_FULL -> ", too much beside the earlier joins of the same tasks";
         };
         return callSite + ": " + strategy() + "; the " + side + " side " + verb + " " + ByteSizes.format(chosen.bytes())

@@ -10,6 +10,9 @@ import dev.jangada.planner.join.JoinSide;
 import dev.jangada.planner.join.ReduceSideJoin;
 import dev.jangada.planner.join.ValueJoin;
 import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.shuffle.Reduction;
+import dev.jangada.planner.shuffle.Shuffle;
+import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.transform.Transform;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,6 +38,7 @@ public final class PhysicalPlan {
     private final Set<Node> materialized = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final List<Entry> entries = new ArrayList<>();
+    private final CoPartitioning partitioning;
     /** Joins of co-partitioned inputs. They have no shuffle. */
     private final Set<Node> mergeJoins;
     /** The merge joins that run in reduce tasks, by the grouping of those tasks. */
@@ -45,7 +49,10 @@ public final class PhysicalPlan {
     /** The joins whose strategy is chosen at run time, in definition order. */
     private final List<Node.Grouping> adaptiveJoins = new ArrayList<>();
 
-    /** The nodes whose order can show in an output or in a broadcast variable without passing another grouping. */
+    /**
+     * The nodes whose order can show in an output, a broadcast variable or a user's operator, without passing another
+     * grouping, a loop, or an operator that promises no order.
+     */
     private final Set<Node> ordered = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final LocationAnalysis locations;
@@ -116,7 +123,8 @@ public final class PhysicalPlan {
     private PhysicalPlan(NodeTable nodes, boolean hasOneOutput) {
         this.nodes = nodes;
         this.hasOneOutput = hasOneOutput;
-        this.mergeJoins = CoPartitioning.joins(nodes);
+        this.partitioning = CoPartitioning.of(nodes);
+        this.mergeJoins = partitioning.joins();
         this.locations = new LocationAnalysis(nodes);
     }
 
@@ -247,11 +255,52 @@ public final class PhysicalPlan {
     private void findOrdered() {
         for (int i = nodes.all().size() - 1; i >= 0; i--) {
             Node node = nodes.all().get(i);
-            boolean carriesOrder = node instanceof Node.Transformed || node instanceof Node.Union;
-            if (carriesOrder ? ordered.contains(node) : !(node instanceof Node.Grouping)) {
+            if (nodes.promisesNoOrder(node)) {
+                ordered.remove(node);
+            } else if (showsOrderOfInputs(node)) {
                 ordered.addAll(node.inputs());
             }
         }
+    }
+
+    private boolean showsOrderOfInputs(Node node) {
+        if (node instanceof Node.Transformed step) {
+            return ordered.contains(node) || step.transform() instanceof Transform.UserDefined;
+        }
+        return node instanceof Node.Staged || (node instanceof Node.Union && ordered.contains(node));
+    }
+
+    /** Returns the shuffle of a grouping. It sorts only if the API promises an order. */
+    public Shuffle shuffle(Node.Grouping grouping) {
+        ShuffleSpec spec = grouping.spec();
+        Node result = reduceSideJoin(grouping).<Node>map(ReduceSideJoin::join).orElse(grouping);
+        boolean isSorted = ordered.contains(result)
+                || spec.partitioning() instanceof Partitioning.ByRange
+                || spec.partitioning() instanceof Partitioning.ByFunction;
+        Shuffle.Method method;
+        if (grouping.reduction() instanceof Reduction.Aggregate || Join.isJoin(grouping)) {
+            boolean hasOneKey = spec.partitioning() instanceof Partitioning.SinglePartition;
+            method = isSorted && !hasOneKey ? Shuffle.Method.SORT_IN_REDUCE : Shuffle.Method.HASH;
+        } else {
+            method = isSorted || !mapsGroups(grouping) ? Shuffle.Method.MERGE : Shuffle.Method.HASH;
+        }
+        return new Shuffle(spec, grouping.reduction(), method);
+    }
+
+    /** Returns whether a grouping calls a function for each key that is promised no order of the keys. */
+    private static boolean mapsGroups(Node.Grouping grouping) {
+        return grouping.reduction() instanceof Reduction.ByFunction
+                && grouping.spec().combiner().isEmpty()
+                && CoPartitioning.isHashPartitioned(grouping);
+    }
+
+    /**
+     * Returns whether a map task must sort the pairs of a node, which it reads or joins without a shuffle. The pairs of
+     * a loop are thereby sorted once, instead of in each iteration.
+     */
+    boolean isSortedByReader(Node node) {
+        return ordered.contains(node)
+                && (mergeJoins.contains(node) || (node instanceof Node.Loop && partitioning.isPartitioned(node)));
     }
 
     private void addSideEntries() {

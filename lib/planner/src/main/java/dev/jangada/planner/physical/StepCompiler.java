@@ -350,7 +350,9 @@ public final class StepCompiler {
         if (!plan.isOrigin(node) || joins.isFused(node) || (node instanceof Node.Read && !plan.isMaterialized(node))) {
             addWithin(node, transforms, function);
         } else if (!plan.writesShuffleOutput(node)) {
-            addBranch(branch(result(node), List.of(), transforms, function));
+            boolean isSorted = node instanceof Node.Loop && plan.isSortedByReader(node);
+            SourceKind source = new SourceKind.StepResult(step(node), types(node), isSorted);
+            addBranch(branch(source, List.of(), transforms, function));
         }
     }
 
@@ -395,7 +397,7 @@ public final class StepCompiler {
         return CoPartitioning.storedJoin(join)
                 .<SourceKind>map(stored -> stored)
                 .orElseGet(() -> new SourceKind.MergeJoin(
-                        result(join.inputs().get(0)), result(join.inputs().get(1))));
+                        result(join.inputs().get(0)), result(join.inputs().get(1)), plan.isSortedByReader(join)));
     }
 
     /** Returns the id of the step that produced a node. */

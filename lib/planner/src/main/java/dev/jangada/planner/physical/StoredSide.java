@@ -8,7 +8,7 @@ import dev.jangada.planner.shuffle.Reduction;
  * A result of an earlier step that the reduce tasks join with their own results. See {@link
  * dev.jangada.planner.join.ReduceSideJoin}.
  *
- * @param result the result, which is hash-partitioned and sorted like the shuffle
+ * @param result the result, which is hash-partitioned like the shuffle
  * @param side the side of the join that it forms
  * @param reduction the function that replaces the reduction of the shuffle
  */

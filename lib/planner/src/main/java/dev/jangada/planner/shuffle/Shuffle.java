@@ -1,31 +1,26 @@
 package dev.jangada.planner.shuffle;
 
-import dev.jangada.api.internal.ElementTypes;
-import java.util.Optional;
-
 /**
  * A shuffle together with the reduction that consumes it.
  *
  * @param spec how pairs are encoded, partitioned and combined
  * @param reduction how the values of a key are reduced
- * @param hashing present for a hash join, whose probe side is partitioned but not sorted
+ * @param method how the values of each key are brought together
  */
-public record Shuffle(ShuffleSpec spec, Reduction reduction, Optional<Hashing> hashing) {
-    /**
-     * How the reduce tasks of a hash join hold the build side.
-     *
-     * @param buildsRight whether the build side is the right side of the join
-     * @param build the types of the build side
-     * @param probe the types of the other side
-     * @param partitions the number of partitions in the run files
-     * @param tableBytes the limit of a hash table, which is the same on every worker
-     */
-    public record Hashing(
-            boolean buildsRight, ElementTypes build, ElementTypes probe, int partitions, long tableBytes) {}
+public record Shuffle(ShuffleSpec spec, Reduction reduction, Method method) {
+    /** The ways to bring the values of each key together. All keep the order of the values of a key. */
+    public enum Method {
+        /** Map tasks sort their pairs, and reduce tasks merge them. */
+        MERGE,
+        /** Map tasks append their pairs to partitions, and reduce tasks index them. Nothing is sorted. */
+        HASH,
+        /** Map tasks append their pairs, and reduce tasks sort them, because the order of the results can show. */
+        SORT_IN_REDUCE
+    }
 
-    /** Creates a shuffle that sorts. */
-    public Shuffle(ShuffleSpec spec, Reduction reduction) {
-        this(spec, reduction, Optional.empty());
+    /** Returns whether the run files of this shuffle are sorted by key. */
+    public boolean hasSortedRuns() {
+        return method == Method.MERGE;
     }
 
     /** Returns whether map tasks combine the values of a key before the shuffle. */

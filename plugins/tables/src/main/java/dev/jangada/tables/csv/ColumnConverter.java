@@ -1,6 +1,9 @@
 package dev.jangada.tables.csv;
 
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.internal.codec.DoubleParser;
+import dev.jangada.api.internal.codec.RecordBatch;
+import dev.jangada.api.internal.text.ShortNumbers;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.Conversions;
@@ -18,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the fields of one column to the values of one record component. Owned by one thread. */
 final class ColumnConverter {
+    /** Stands for null in the cache. */
+    private static final Object MISSING = new Object();
+
     private final int column;
     private final int component;
     private final Shape.Field field;
@@ -137,6 +143,53 @@ final class ColumnConverter {
         }
     }
 
+    /** Converts this column in all rows of a batch to a vector, and marks the rows in which it is bad. */
+    void parse(RowBatch batch, RecordBatch to) {
+        Class<?> type = to.vectors().type(component);
+        if (trustsDigits && (type == long.class || type == int.class)) {
+            parseWhole(batch, to, type == int.class ? Integer.MAX_VALUE : Long.MAX_VALUE);
+        } else if (trustsDigits && type == double.class) {
+            parseDoubles(batch, to);
+        } else {
+            for (int row = 0; row < batch.rows(); row++) {
+                parseValue(batch, to, row);
+            }
+        }
+    }
+
+    private void parseWhole(RowBatch batch, RecordBatch to, long max) {
+        long[] words = to.vectors().words(component);
+        for (int row = 0; row < batch.rows(); row++) {
+            int start = batch.start(row, column);
+            long number = ShortNumbers.whole(batch.bytes(), start, batch.end(row, column) - start);
+            words[row] = number;
+            if (number < 0 || number > max) {
+                parseValue(batch, to, row);
+            }
+        }
+    }
+
+    private void parseDoubles(RowBatch batch, RecordBatch to) {
+        long[] words = to.vectors().words(component);
+        for (int row = 0; row < batch.rows(); row++) {
+            int start = batch.start(row, column);
+            double number = DoubleParser.parse(batch.bytes(), start, batch.end(row, column) - start);
+            words[row] = Double.doubleToRawLongBits(number);
+            if (Double.isNaN(number)) {
+                parseValue(batch, to, row);
+            }
+        }
+    }
+
+    private void parseValue(RowBatch batch, RecordBatch to, int row) {
+        Object value = cache.get(batch.bytes(), batch.start(row, column), batch.end(row, column));
+        if (value == RowReader.INVALID) {
+            to.markBad(row);
+        } else {
+            to.vectors().set(component, row, value == MISSING ? null : value);
+        }
+    }
+
     /** Converts this column in one row of a batch. */
     void parse(RowBatch batch, int row) {
         values[row] = cache.get(batch.bytes(), batch.start(row, column), batch.end(row, column));
@@ -144,7 +197,8 @@ final class ColumnConverter {
 
     /** Returns the component for a row of the last batch, or {@link RowReader#INVALID} if the field is bad. */
     Object value(int row) {
-        return values[row];
+        Object value = values[row];
+        return isOptional && value != RowReader.INVALID ? Optional.ofNullable(value == MISSING ? null : value) : value;
     }
 
     private Object convert(byte[] bytes, int start, int end) {
@@ -157,9 +211,6 @@ final class ColumnConverter {
                 return RowReader.INVALID; // The reader parses the row again, and reports the problem.
             }
         }
-        if (isOptional) {
-            return Optional.ofNullable(value);
-        }
-        return value == null ? RowReader.INVALID : value;
+        return value != null ? value : isOptional ? MISSING : RowReader.INVALID;
     }
 }

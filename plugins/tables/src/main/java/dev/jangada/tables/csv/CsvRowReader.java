@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.ColumnNames;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,9 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
     private final ColumnConverter[] lateConverters;
     private final RowBatch batch;
     private final boolean isUtf8;
+
+    /** Null unless whole batches are converted to vectors. The position of the scanner may then lag behind it. */
+    private final @Nullable RecordBatch records;
 
     /** The next row of the batch. */
     private int batchRow;
@@ -91,6 +96,12 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                 all.stream().filter(each -> !scan.isLate(each.component())).toArray(ColumnConverter[]::new);
         this.lateConverters =
                 all.stream().filter(each -> scan.isLate(each.component())).toArray(ColumnConverter[]::new);
+        // The reader of the table applies the filters, and compares a column with its directory.
+        boolean isPlain = scan.options().filters().isEmpty()
+                && all.stream().noneMatch(each -> scan.constants().containsKey(each.component()));
+        this.records = isPlain && !all.isEmpty()
+                ? scan.newBatch(IntStream.range(0, batch.capacity()).toArray())
+                : null;
         scanner.seek(range.start());
     }
 
@@ -128,19 +139,25 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
 
     @Override
     public boolean next(Object[] row) throws IOException {
-        while (batchRow < batch.rows() || nextBatch() || nextSingleRecord()) {
+        catchUp();
+        record = null;
+        while (batchRow < batch.rows() || loadBatch() || nextSingleRecord()) {
             isInBatch = batchRow < batch.rows();
             isWellFormed = false;
             int index = batchRow;
             if (isInBatch) {
                 scanner.moveTo(batch.length(batchRow++));
                 bytesRead += scanner.length();
+                record = records == null ? null : records.take();
+            }
+            if (record != null) {
+                return true;
             }
             boolean mayRepeat = isInBatch
                     ? header.mayStartWith(batch.bytes(), batch.start(index, 0), batch.end(index, 0))
                     : scanner.syntaxError() == null;
             if (!mayRepeat || !header.isRepeatedBy(scanner.record(), splitter)) {
-                return isInBatch ? copy(converters, index, row) : split(row);
+                return (isInBatch && records == null) ? copy(converters, index, row) : split(row);
             } else if (!header.hasSameOrder(scanner.record(), splitter)) {
                 // The rows after it would have their values in the wrong columns, so rejecting this row is not enough.
                 throw new FormatException("file " + scanner.fileName() + " has a second header with another order of"
@@ -157,6 +174,24 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
             }
         }
         return false;
+    }
+
+    @Override
+    public @Nullable RecordBatch nextBatch() {
+        catchUp();
+        return records != null && (records.hasRows() || loadBatch()) && records.nextGoodRow() >= 0 ? records : null;
+    }
+
+    /** Moves the scanner to the last record that was taken from the batch. */
+    private void catchUp() {
+        if (records != null && records.taken() > batchRow) {
+            int last = records.taken() - 1;
+            scanner.moveTo(batch.start(last, 0) - batch.start(batchRow, 0));
+            bytesRead += scanner.length();
+            scanner.moveTo(batch.length(last));
+            bytesRead += scanner.length();
+            batchRow = last + 1;
+        }
     }
 
     @Override
@@ -186,15 +221,29 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         return true;
     }
 
-    private boolean nextBatch() {
+    private boolean loadBatch() {
         batchRow = 0;
-        if (!isUtf8 || scanner.fill(batch, end) == 0) {
-            return false;
+        int rows = isUtf8 ? scanner.fill(batch, end) : 0;
+        if (records != null) {
+            convert(records, rows);
+        } else if (rows > 0) {
+            for (ColumnConverter converter : converters) {
+                converter.parse(batch);
+            }
         }
-        for (ColumnConverter converter : converters) {
-            converter.parse(batch);
+        return rows > 0;
+    }
+
+    private void convert(RecordBatch to, int rows) {
+        to.start(rows);
+        for (int i = 0; rows > 0 && i < converters.length; i++) {
+            converters[i].parse(batch, to);
         }
-        return true;
+        for (int row = 0; row < rows; row++) {
+            if (header.mayStartWith(batch.bytes(), batch.start(row, 0), batch.end(row, 0))) {
+                to.markBad(row);
+            }
+        }
     }
 
     private boolean nextSingleRecord() throws IOException {
@@ -262,11 +311,13 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
 
     @Override
     public long offset() {
+        catchUp();
         return scanner.offset();
     }
 
     @Override
     public long bytesRead() {
+        catchUp();
         return bytesRead;
     }
 

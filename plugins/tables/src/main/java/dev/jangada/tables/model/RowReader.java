@@ -2,6 +2,7 @@ package dev.jangada.tables.model;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.api.internal.text.PrintableText;
 import java.io.Closeable;
 import java.io.IOException;
@@ -37,6 +38,11 @@ public abstract class RowReader implements Closeable {
      * @throws FormatException if the file is corrupt
      */
     public abstract boolean next(Object[] values) throws IOException;
+
+    /** Implements {@link RecordBatch.Source#nextBatch()}. The records of a batch satisfy the filters. */
+    public @Nullable RecordBatch nextBatch() throws IOException {
+        return null;
+    }
 
     /** Reads the fields that {@link #next} has left out because they {@linkplain Scan#isLate are late}. */
     public void readLateFields(Object[] values) throws IOException {}

@@ -2,6 +2,8 @@ package dev.jangada.tables.model;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import dev.jangada.api.internal.codec.ColumnVectors;
+import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.tables.model.Shape.Field;
 import java.time.ZoneId;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a reader of one range has to read.
@@ -44,6 +47,27 @@ public record Scan(InputRange range, Shape.Struct shape, Map<Integer, Object> co
         return !options.filters().isEmpty()
                 && !constants.containsKey(field)
                 && options.filters().stream().noneMatch(filter -> filter.field() == field);
+    }
+
+    /**
+     * Returns a batch whose columns hold the values of directories, and are missing otherwise. The result is null
+     * unless the records consist of single values.
+     *
+     * @param rows the array in which the reader lists the rows of each batch
+     */
+    public @Nullable RecordBatch newBatch(int[] rows) {
+        if (!(shape.constructor() instanceof Shape.Constructor known) || !ColumnVectors.supports(known.record())) {
+            return null;
+        }
+        RecordBatch batch = new RecordBatch(known.record(), rows);
+        for (int column = 0; column < shape.fields().size(); column++) {
+            Object constant = constants.getOrDefault(column, Optional.empty());
+            Object value = constant instanceof Optional<?> maybe ? maybe.orElse(null) : constant;
+            for (int row = 0; row < rows.length; row++) {
+                batch.vectors().set(column, row, value);
+            }
+        }
+        return batch;
     }
 
     /** Returns the exception for a file that cannot be read. {@code problem} continues the sentence "file NAME ...". */

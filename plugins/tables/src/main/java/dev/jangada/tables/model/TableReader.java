@@ -3,6 +3,7 @@ package dev.jangada.tables.model;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.api.internal.text.PrintableText;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the class of the results
  */
-public final class TableReader<T> implements ReadFormat.Reader<T> {
+public final class TableReader<T> implements ReadFormat.Reader<T>, RecordBatch.Source {
 
     private final Scan scan;
     private final RowReader rows;
@@ -40,7 +41,10 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
         BAD
     }
 
-    /** Creates a reader. {@code result} turns the current row into what the reader returns. */
+    /**
+     * Creates a reader. {@code result} turns the current row into what the reader returns. Batches bypass it, so a
+     * job's reader must return the record of a good row as it is.
+     */
     public TableReader(Scan scan, RowReader rows, Mode mode, Function<TableReader<T>, T> result) {
         this.scan = scan;
         this.rows = rows;
@@ -76,6 +80,11 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
             }
         }
         return false;
+    }
+
+    @Override
+    public @Nullable RecordBatch nextBatch() throws IOException {
+        return mode == Mode.BAD ? null : rows.nextBatch();
     }
 
     /** Refuses a file that contradicts its directory, which may have its name for another reason than partitioning. */

@@ -82,6 +82,27 @@ final class ChunkWriter {
         addEntry(repetition, column.definition);
     }
 
+    /** Adds the numbers of a column that is required and not nested. */
+    void addWords(long[] numbers, int count) {
+        values.addAll(numbers, count);
+        pageEntries += count;
+    }
+
+    /**
+     * Adds the strings of a column that is not nested, and returns their number. It stops at a string that UTF-8 cannot
+     * encode, and at a null that the column cannot hold.
+     */
+    int addStrings(@Nullable Object[] strings, int count) {
+        for (int row = 0; row < count; row++) {
+            Object text = strings[row];
+            if (text == null ? column.definition == 0 : !values.add((String) text)) {
+                return row;
+            }
+            addEntry(0, text == null ? 0 : column.definition);
+        }
+        return count;
+    }
+
     /** Adds the levels of an entry. It is a null unless the definition level is the highest. */
     void addEntry(int repetition, int definition) {
         if (column.definition > 0) {

@@ -227,6 +227,18 @@ final class ColumnCursor {
         return usesDictionary ? dictionary[index(entry)] : words[entry];
     }
 
+    /** Stores the {@link #word} of each entry of the batch. Returns false, and stores nothing, if any has no value. */
+    boolean copyWords(long[] out) {
+        if (isDense && usesDictionary) {
+            for (int entry = 0; entry < size; entry++) {
+                out[entry] = dictionary[index(entry)];
+            }
+        } else if (isDense) {
+            System.arraycopy(words, 0, out, 0, size);
+        }
+        return isDense;
+    }
+
     /** Returns the converted value of an entry of the batch, or {@link RowReader#INVALID}. It reports nothing. */
     Object value(int entry) {
         Object value = usesDictionary ? converted[index(entry)] : null;

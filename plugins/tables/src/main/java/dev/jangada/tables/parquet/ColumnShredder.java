@@ -89,6 +89,11 @@ final class ColumnShredder {
         return Stream.concat(path.stream(), Stream.of(name)).toList();
     }
 
+    /** Returns the shredder of a field of a record. */
+    ColumnShredder child(int index) {
+        return children[index];
+    }
+
     /** Copies a value into the columns. {@code repeatedAt} is the repetition level of its first entry. */
     void write(Object stored, int repeatedAt, ChunkWriter[] columns) throws FormatException {
         Object value = isOptional ? ((Optional<?>) stored).orElse(null) : stored;

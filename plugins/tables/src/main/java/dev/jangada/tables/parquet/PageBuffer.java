@@ -17,6 +17,8 @@ final class PageBuffer {
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+
     /** Has room to read a word at the start of a number, and at any byte of an array. */
     final ByteSink sink = new ByteSink(64);
 
@@ -32,6 +34,31 @@ final class PageBuffer {
         write(length, width == VARIABLE ? Integer.BYTES : 0);
         sink.write(bytes, offset, length);
         count++;
+    }
+
+    /** Adds numbers of this buffer's width. */
+    void addAll(long[] numbers, int length) {
+        sink.reserve(length * width + Long.BYTES);
+        for (int i = 0; i < length; i++) {
+            write(numbers[i], width);
+        }
+        count += length;
+    }
+
+    /** Adds a string in UTF-8. Returns false, and adds nothing, if it has an unpaired surrogate. */
+    boolean add(String text) {
+        int start = sink.length();
+        write(0, Integer.BYTES);
+        try {
+            sink.writeUtf8(text);
+        } catch (IllegalArgumentException malformed) {
+            sink.truncate(start);
+            return false;
+        }
+        sink.reserve(Long.BYTES);
+        INT.set(sink.bytes(), start, sink.length() - start - Integer.BYTES);
+        count++;
+        return true;
     }
 
     /** Appends the lowest 0 to 8 bytes of a number. */

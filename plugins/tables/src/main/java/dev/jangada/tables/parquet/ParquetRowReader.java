@@ -2,6 +2,7 @@ package dev.jangada.tables.parquet;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.tables.model.ColumnFilter;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
@@ -43,10 +44,11 @@ final class ParquetRowReader extends RowReader {
     /** In the order of the file, so that reads move forward. */
     private final List<ColumnCursor> cursors;
 
-    /** The number of rows of the file up to and including the current one. */
+    /** The number of rows of the file up to and including the current one. Only {@link #row()} is always up to date. */
     private long row;
 
-    private final RecordBatch batch;
+    private final BatchColumns batch;
+    private final @Nullable RecordBatch records;
     private final int capacity;
 
     /**
@@ -79,17 +81,19 @@ final class ParquetRowReader extends RowReader {
                 .sorted(Comparator.comparingInt(cursor -> cursor.column().index()))
                 .toList();
         this.capacity = Math.min(MAX_BATCH_ROWS, 1 + MAX_BATCH_VALUES / Math.max(1, cursors.size()));
-        this.batch = new RecordBatch(scan, fields, capacity);
+        this.batch = new BatchColumns(scan, fields, capacity);
+        this.records = batch.records();
     }
 
     @Override
     public boolean next(Object[] values) throws IOException {
         try {
-            if (takenRows == selectedRows && !nextBatch()) {
+            row();
+            if (takenRows == selectedRows && !loadBatch()) {
                 return false;
             }
-            row = batchStart + batch.moveTo(takenRows++);
-            record = batch.record();
+            row = batchStart + batch.row(takenRows++);
+            record = records == null ? null : records.take();
             if (record == null) {
                 moveCursors();
                 FieldAssembler.readFields(fields, 0, values);
@@ -98,11 +102,36 @@ final class ParquetRowReader extends RowReader {
         } catch (FormatException e) {
             throw e;
         } catch (IOException | RuntimeException | StackOverflowError e) {
-            // If the storage has failed, the framework reports that failure instead of this one.
-            throw ParquetFormat.corrupt(file, ParquetFormat.describe(e) + " (at row " + (row + 1) + ")");
+            throw corrupt(e);
         }
         row++;
         return true;
+    }
+
+    @Override
+    public @Nullable RecordBatch nextBatch() throws IOException {
+        try {
+            row();
+            return records != null && (records.hasRows() || loadBatch()) && records.nextGoodRow() >= 0 ? records : null;
+        } catch (FormatException e) {
+            throw e;
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            throw corrupt(e);
+        }
+    }
+
+    /** If the storage has failed, the framework reports that failure instead of this one. */
+    private FormatException corrupt(Throwable cause) {
+        return ParquetFormat.corrupt(file, ParquetFormat.describe(cause) + " (at row " + (row + 1) + ")");
+    }
+
+    /** Catches up with the records that were taken from the batch, and returns {@link #row}. */
+    private long row() {
+        if (records != null && records.taken() > takenRows) {
+            takenRows = records.taken();
+            row = batchStart + batch.row(takenRows - 1) + 1;
+        }
+        return row;
     }
 
     @Override
@@ -118,7 +147,7 @@ final class ParquetRowReader extends RowReader {
     }
 
     /** Moves to the next batch that has a selected row. */
-    private boolean nextBatch() throws IOException {
+    private boolean loadBatch() throws IOException {
         do {
             row = batchEnd;
             moveCursors();
@@ -234,17 +263,17 @@ final class ParquetRowReader extends RowReader {
 
     @Override
     public long offset() {
-        return row - 1;
+        return row() - 1;
     }
 
     @Override
     public String position() {
-        return "row " + row;
+        return "row " + row();
     }
 
     @Override
     public long bytesRead() {
         return finishedBytes
-                + (groupBytes == 0 ? 0 : (long) (groupBytes * (1 - (double) (groupEnd - row) / groupRows)));
+                + (groupBytes == 0 ? 0 : (long) (groupBytes * (1 - (double) (groupEnd - row()) / groupRows)));
     }
 }

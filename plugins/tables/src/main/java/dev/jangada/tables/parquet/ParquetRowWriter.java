@@ -33,6 +33,9 @@ public final class ParquetRowWriter implements RowWriter {
     private static final long MAX_GROUP_BYTES = 32 << 20;
     private static final int MAX_GROUP_ROWS = 500_000;
 
+    /** The first rows are written one at a time, because a small file is not worth generating code. */
+    private static final int SINGLE_ROWS = 256;
+
     /** The size is checked after this many rows, because that asks every column. */
     private static final int CHECK_EVERY_ROWS = 16;
 
@@ -45,10 +48,14 @@ public final class ParquetRowWriter implements RowWriter {
     private final OutputStream out;
     private final BlockCodec codec;
     private final Map<String, String> entries;
+    private final Shape.Struct shape;
     private final ColumnShredder root;
     private final List<SchemaElement> elements = new ArrayList<>();
     private final List<ChunkWriter.Column> columns = new ArrayList<>();
     private final List<RowGroup> groups = new ArrayList<>();
+
+    /** Null until {@link #SINGLE_ROWS} rows are written, and for records that have no vectors. */
+    private @Nullable VectorShredder vectors;
 
     /** Null between row groups. */
     private ChunkWriter @Nullable [] chunks;
@@ -62,6 +69,7 @@ public final class ParquetRowWriter implements RowWriter {
         this.entries = new TreeMap<>(entries);
         this.out = out;
         this.codec = codec;
+        this.shape = shape;
         this.root = new ColumnShredder(List.of(), shape, 0, 0, elements, columns);
         elements.get(0).unsetRepetition_type();
         out.write(ParquetFormat.MAGIC.getBytes(ISO_8859_1));
@@ -70,12 +78,39 @@ public final class ParquetRowWriter implements RowWriter {
 
     @Override
     public void write(Object record) throws IOException {
+        if (vectors == null) {
+            ChunkWriter[] open = takeChunks();
+            root.write(record, 0, open);
+            endRows(open, 1);
+            if (rows + groupRows == SINGLE_ROWS) {
+                vectors = VectorShredder.of(shape, root);
+            }
+        } else if (vectors.add(record) || groupRows + vectors.rows() == MAX_GROUP_ROWS) {
+            drain(vectors);
+        }
+    }
+
+    private void drain(VectorShredder batch) throws IOException {
+        int count = batch.rows();
+        ChunkWriter[] open = takeChunks();
+        batch.drainTo(open);
+        endRows(open, count);
+    }
+
+    /**
+     * The writer forgets the chunks meanwhile. If a value is refused, they are incomplete, and close must drop them.
+     */
+    private ChunkWriter[] takeChunks() {
         ChunkWriter[] open =
                 chunks == null ? columns.stream().map(ChunkWriter::new).toArray(ChunkWriter[]::new) : chunks;
-        chunks = null; // If a value is refused, the row is incomplete, and close must not write it.
-        root.write(record, 0, open);
-        groupRows++;
-        if (groupRows == MAX_GROUP_ROWS || (groupRows % CHECK_EVERY_ROWS == 0 && endRow(open) >= MAX_GROUP_BYTES)) {
+        chunks = null;
+        return open;
+    }
+
+    private void endRows(ChunkWriter[] open, int count) throws IOException {
+        groupRows += count;
+        boolean checksSize = vectors != null || groupRows % CHECK_EVERY_ROWS == 0;
+        if (groupRows == MAX_GROUP_ROWS || (checksSize && endRow(open) >= MAX_GROUP_BYTES)) {
             endGroup(open, codec);
         } else {
             chunks = open;
@@ -110,6 +145,9 @@ public final class ParquetRowWriter implements RowWriter {
 
     @Override
     public void close() throws IOException {
+        if (vectors != null && vectors.rows() > 0) {
+            drain(vectors);
+        }
         if (chunks != null) {
             boolean isTiny = codec == BlockCodec.ZSTD && groups.isEmpty() && endRow(chunks) < TINY_BYTES;
             endGroup(chunks, isTiny ? BlockCodec.NONE : codec);

@@ -30,6 +30,9 @@ public final class Programs implements JobDefinition {
             case "stations" -> stations(job);
             case "json" -> json(job);
             case "distinct" -> distinct(job);
+            case "count-distinct" -> countDistinct(job);
+            case "wide-groups" -> wideGroups(job);
+            case "equal-join" -> equalJoin(job);
             case "top" -> top(job);
             case "top-per-key" -> topPerKey(job);
             case "selective" -> selective(job);
@@ -145,6 +148,36 @@ public final class Programs implements JobDefinition {
     private static void distinct(JobBuilder job) {
         record Sale(String member, int quantity) {}
         job.read(Csv.of(Sale.class)).distinct().write(Parquet.output());
+    }
+
+    private static void countDistinct(JobBuilder job) {
+        record Visit(String page, long visitor) {}
+        record Total(String page, long count) {}
+        job.read(Csv.of(Visit.class))
+                .distinct()
+                .keyBy(Visit::page)
+                .aggregate(Total.class, all -> all.count())
+                .write(Parquet.output());
+    }
+
+    private static void wideGroups(JobBuilder job) {
+        record Line(String id1, String id2, String id3, int id4, int id5, int id6, double v3) {}
+        record Key(String id1, String id2, String id3, int id4, int id5, int id6) {}
+        record Total(String id1, String id2, String id3, int id4, int id5, int id6, double v3, long count) {}
+        job.read(Parquet.of(Line.class))
+                .keyBy(line -> new Key(line.id1(), line.id2(), line.id3(), line.id4(), line.id5(), line.id6()))
+                .aggregate(Total.class, all -> all.sum(Line::v3).count())
+                .write(Parquet.output());
+    }
+
+    private static void equalJoin(JobBuilder job) {
+        record Left(int id1, int id2, int id3, String id4, String id5, String id6, double v1) {}
+        record Right(int id3, String id4, double v2) {}
+        record Both(int id1, int id2, int id3, String id4, String id5, String id6, double v1, String tag, double v2) {}
+        job.read(Parquet.of(Left.class), "x")
+                .join(job.read(Parquet.of(Right.class), "y"), Left::id3, Right::id3)
+                .map((x, y) -> new Both(x.id1(), x.id2(), x.id3(), x.id4(), x.id5(), x.id6(), x.v1(), y.id4(), y.v2()))
+                .write(Parquet.output());
     }
 
     private static void top(JobBuilder job) {

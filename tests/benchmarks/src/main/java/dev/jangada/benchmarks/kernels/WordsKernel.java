@@ -7,8 +7,8 @@ import dev.jangada.api.type.Type;
 import dev.jangada.engine.collect.AggregatingCollector;
 import dev.jangada.engine.collect.KeyPartitioner;
 import dev.jangada.engine.collect.KeyRanges;
+import dev.jangada.engine.collect.PartitionBuffers;
 import dev.jangada.engine.run.RunFile;
-import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.planner.PhysicalStep;
 import java.io.IOException;
@@ -69,7 +69,7 @@ public class WordsKernel {
         CounterTally tally = new CounterTally();
         KeyPartitioner partitioner = KeyPartitioner.of(plan.shuffleSpec().orElseThrow(), PARTITIONS, KeyRanges.NONE);
         try (AggregatingCollector collector = new AggregatingCollector(
-                plan.shuffle().orElseThrow(), partitioner, MEMORY, directory, CancellationCheck.NEVER, tally)) {
+                plan.shuffleSpec().orElseThrow(), new PartitionBuffers(partitioner, MEMORY, directory, tally), tally)) {
             for (Utf8 line : lines) {
                 for (Utf8 word : line.words()) {
                     collector.addLong(word.bytes(), word.offset(), word.length(), 1);

@@ -1,4 +1,4 @@
-package dev.jangada.master.ratis;
+package dev.jangada.master.replication;
 
 import java.time.Duration;
 
@@ -13,5 +13,5 @@ public record ReplicaHealth(Duration diskWait, Duration diskStall, Duration loop
     /** A leader loop that has not finished a round for this long is stuck. It normally finishes five per second. */
     public static final Duration LOOP_STALLED = Duration.ofSeconds(20);
 
-    static final ReplicaHealth UNKNOWN = new ReplicaHealth(Duration.ZERO, Duration.ZERO, Duration.ZERO);
+    public static final ReplicaHealth UNKNOWN = new ReplicaHealth(Duration.ZERO, Duration.ZERO, Duration.ZERO);
 }
