@@ -141,6 +141,12 @@ PROGRAMS = [
         max_rows=10**7,
     ),
     Program(
+        "parquet-groups",
+        "Sum for 100 text keys, from Parquet",
+        ["sales.parquet"],
+        "SELECT shop, sum(quantity) AS quantity FROM sales GROUP BY shop",
+    ),
+    Program(
         "many-groups",
         "Sum and average, with a text key for every 100 rows",
         ["sales.parquet"],

@@ -90,6 +90,22 @@ public final class KeyBytes {
                 : Arrays.equals(left, leftOffset, leftOffset + length, right, rightOffset, rightOffset + length);
     }
 
+    /**
+     * Copies bytes to the end of a buffer, and may overwrite what follows them. A few bytes are copied as whole words,
+     * which is faster than a call of {@code System.arraycopy}.
+     */
+    public static void append(byte[] source, int offset, byte[] target, int at, int length) {
+        if (length <= 2 * Long.BYTES
+                && offset <= source.length - 2 * Long.BYTES
+                && at <= target.length - 2 * Long.BYTES) {
+            long second = fullWord(source, offset + Long.BYTES);
+            putWord(target, at, fullWord(source, offset));
+            putWord(target, at + Long.BYTES, second);
+        } else {
+            System.arraycopy(source, offset, target, at, length);
+        }
+    }
+
     /** Writes a word as 8 bytes. */
     public static void putWord(byte[] bytes, int offset, long word) {
         LONG.set(bytes, offset, word);

@@ -1,11 +1,13 @@
 package dev.jangada.engine;
 
-import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.run.GroupCursor;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.planner.aggregate.OneGroup;
+import dev.jangada.planner.transform.Pair;
+import java.util.List;
 
 /**
  * Merges the partial results of a key where they lie, and decodes the key once. A template for {@link StageClasses}.
@@ -13,10 +15,10 @@ import dev.jangada.planner.aggregate.OneGroup;
 final class AggregateReducer implements GroupReducer {
     private final OneGroup state;
     private final Type.Decoder<Object> keys;
-    private final Emitter<Object, Object> out;
+    private final Operator<Object, Object> out;
     private final FailureLatch latch;
 
-    AggregateReducer(OneGroup state, Type.Decoder<Object> keys, Emitter<Object, Object> out, FailureLatch latch) {
+    AggregateReducer(OneGroup state, Type.Decoder<Object> keys, Operator<Object, Object> out, FailureLatch latch) {
         this.state = state;
         this.keys = keys;
         this.out = out;
@@ -30,6 +32,14 @@ final class AggregateReducer implements GroupReducer {
         while (GroupReducer.nextValue(groups, latch)) {
             state.merge(pair.bytes(), pair.valueOffset(), pair.valueLength());
         }
-        state.finish(keys.decode(groups.key(), 0, groups.keyLength()), out);
+        Object key = state.form(keys.decode(groups.key(), 0, groups.keyLength()));
+        Object result = state.finish(key);
+        if (state.hasSeveralResults()) {
+            for (Object each : (List<?>) result) {
+                out.accept(new Pair(key, each));
+            }
+        } else {
+            out.accept(new Pair(key, result));
+        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.jangada.engine;
 
-import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
@@ -72,6 +71,14 @@ public final class ReduceRunner {
     private BiFunction<GroupCursor, FailureLatch, Type.Decoder<Object>> decoder;
 
     private Optional<ReduceResult.HotKey> hotKey = Optional.empty();
+
+    /**
+     * Two ways to the same destination of a reduction's results.
+     *
+     * @param emitter guards the destination against misuse by a user's function
+     * @param pairs takes {@link Pair} objects directly, so that the JIT compiler can inline the operators
+     */
+    private record Results(Emitter<Object, Object> emitter, Operator<Object, Object> pairs) {}
 
     private ReduceRunner(PhysicalStep plan, TaskEnvironment environment) {
         this.plan = plan;
@@ -186,8 +193,9 @@ public final class ReduceRunner {
             throws IOException, TaskException {
         try (FailureLatch latch = new FailureLatch()) {
             if (plan.reduceTransforms().isEmpty()) {
-                callFunction(
-                        reduction, grouped, emitter(reduction, output, latch), new Pipeline(List.of(), latch), latch);
+                Emitter<Object, Object> emitter = emitter(reduction, output, latch);
+                Results results = new Results(emitter, StageClasses.create(EmitStage.class, Pair.EMIT, emitter));
+                callFunction(reduction, grouped, results, new Pipeline(List.of(), latch), latch);
             } else {
                 reduceInto(
                         new PartStage((StepSink.Parts) plan.sink(), output, latch, environment.cancellation()),
@@ -206,8 +214,9 @@ public final class ReduceRunner {
         TaskContext context = new UnlocatedTaskContext(tally, latch);
         try (Pipeline pipeline =
                 new Pipeline(plan.reduceTransforms(), latch, new TaskOperators(plan.graph()::checked))) {
-            Collector<Object> first = pipeline.collector(pipeline.open(sink, context), context);
-            callFunction(reduction, grouped, reduction.emitter(first), pipeline, latch);
+            Operator<Object, Object> first = pipeline.open(sink, context);
+            Results results = new Results(reduction.emitter(pipeline.collector(first, context)), first);
+            callFunction(reduction, grouped, results, pipeline, latch);
             pipeline.finish();
         }
     }
@@ -215,13 +224,13 @@ public final class ReduceRunner {
     private void callFunction(
             Reduction.ByFunction reduction,
             RecordCursor grouped,
-            Emitter<Object, Object> emitter,
+            Results results,
             Pipeline pipeline,
             FailureLatch latch)
             throws IOException, TaskException {
         SkipMode skipMode = pipeline.restrict(environment.skipMode());
         GroupCursor groups = new GroupCursor(grouped, spec.secondarySort());
-        GroupReducer reducer = reducer(reduction, groups, emitter, latch);
+        GroupReducer reducer = reducer(reduction, groups, results, latch);
         long count = 0;
 
         boolean maySkip = skipMode.isOn();
@@ -251,8 +260,7 @@ public final class ReduceRunner {
         countInput(groups, count);
     }
 
-    private GroupReducer reducer(
-            Reduction.ByFunction reduction, GroupCursor groups, Emitter<Object, Object> out, FailureLatch latch) {
+    private GroupReducer reducer(Reduction.ByFunction reduction, GroupCursor groups, Results out, FailureLatch latch) {
         boolean isSorted = plan.shuffle().orElseThrow().method() != Shuffle.Method.HASH;
         Type.Decoder<Object> plain = TypedValues.copyingDecoder(spec.keyType());
         Type.Decoder<Object> keys = isSorted ? KeyContract.checking(plain) : plain;
@@ -262,17 +270,17 @@ public final class ReduceRunner {
             return StageClasses.create(
                     JoinReducer.class,
                     join.kind(),
-                    join.stage(StageClasses.create(EmitStage.class, Pair.EMIT, out)),
+                    join.stage(out.pairs()),
                     needsKeys ? keys : (Type.Decoder<Object>) (bytes, offset, length) -> join,
                     TypedValues.copyingDecoder(Join.valueType(spec, JoinSide.LEFT)),
                     TypedValues.copyingDecoder(Join.valueType(spec, JoinSide.RIGHT)),
                     latch,
                     environment.cancellation());
         } else if (plan.storedSide().isEmpty() && (Object) spec.valueType() instanceof Aggregation aggregation) {
-            return StageClasses.create(AggregateReducer.class, aggregation.newGroup(), keys, out, latch);
+            return StageClasses.create(AggregateReducer.class, aggregation.newGroup(), keys, out.pairs(), latch);
         }
         TypedValues values = new TypedValues(groups, decoder.apply(groups, latch), latch, environment.cancellation());
-        return new FunctionReducer(reduction.function(), keys, values, out);
+        return new FunctionReducer(reduction.function(), keys, values, out.emitter());
     }
 
     private TaskException failure(Throwable thrown, byte[] key, int length, Pipeline pipeline, FailureLatch latch)

@@ -1,5 +1,6 @@
 package dev.jangada.engine.collect;
 
+import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.Counter;
@@ -279,14 +280,18 @@ public final class AggregatingCollector implements PairCollector, PairEmitter.Gr
         private final long[] entries = new long[batch * width];
         private final int[] places =
                 IntStream.range(0, batch).map(row -> row * width).toArray();
-        private final ByteSink keys = new ByteSink(MAX_BATCH_BYTES);
+        private byte[] keys = new byte[2 * MAX_BATCH_BYTES];
         private final int[] starts = new int[batch + 1];
 
         /** Adds the key of a row whose values are staged. */
         void add(byte[] key, int offset, int length) throws IOException, TaskException {
-            keys.write(key, offset, length);
-            starts[++rows] = keys.length();
-            if (--bypassing == 0 || rows == batch || keys.length() > MAX_BATCH_BYTES) {
+            int start = starts[rows];
+            if (length > keys.length - start) {
+                keys = Arrays.copyOf(keys, Math.addExact(start, length));
+            }
+            KeyBytes.append(key, offset, keys, start, length);
+            starts[++rows] = start + length;
+            if (--bypassing == 0 || rows == batch || starts[rows] > MAX_BATCH_BYTES) {
                 flush();
             }
         }
@@ -295,16 +300,15 @@ public final class AggregatingCollector implements PairCollector, PairEmitter.Gr
             try {
                 states.update(entries, places, 0, rows);
             } catch (Throwable e) {
-                throw failure(KeyText.of(spec.keyType(), keys.bytes(), 0, starts[1]), e);
+                throw failure(KeyText.of(spec.keyType(), keys, 0, starts[1]), e);
             }
             for (int row = 0; row < rows; row++) {
                 encode(states, entries, places[row], encoded); // One value never needs a second partial result.
-                out.add(keys.bytes(), starts[row], starts[row + 1] - starts[row], encoded.bytes(), 0, encoded.length());
+                out.add(keys, starts[row], starts[row + 1] - starts[row], encoded.bytes(), 0, encoded.length());
             }
             encodedKeys += rows;
             Arrays.fill(entries, 0, rows * width, 0);
             states.clear();
-            keys.clear();
             rows = 0;
         }
     }

@@ -96,8 +96,8 @@ public final class PartitionBuffers implements PairCollector {
         int at = reserve(to, Varint.size(keyLength) + Varint.size(valueLength) + (long) keyLength + valueLength);
         byte[] chunk = to.open;
         at = Varint.write(chunk, Varint.write(chunk, at, keyLength), valueLength);
-        System.arraycopy(key, keyOffset, chunk, at, keyLength);
-        System.arraycopy(value, valueOffset, chunk, at + keyLength, valueLength);
+        KeyBytes.append(key, keyOffset, chunk, at, keyLength);
+        KeyBytes.append(value, valueOffset, chunk, at + keyLength, valueLength);
     }
 
     @Override

@@ -56,7 +56,7 @@ public final class GroupCursor {
         if (keyLength > key.length) {
             key = new byte[(int) Math.min(Integer.MAX_VALUE - 8, Math.max(keyLength, key.length * 2L))];
         }
-        System.arraycopy(records.bytes, records.keyOffset, key, 0, keyLength);
+        KeyBytes.append(records.bytes, records.keyOffset, key, 0, keyLength);
         keyWord = records.word;
         prefixLength = secondarySort == null ? keyLength : secondarySort.groupLength(key, 0, keyLength);
         inGroup = true;

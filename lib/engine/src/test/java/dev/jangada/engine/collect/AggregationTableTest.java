@@ -2,8 +2,6 @@ package dev.jangada.engine.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.function.Collector;
-import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.run.RecordCursor;
@@ -13,9 +11,6 @@ import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.aggregate.GroupStates;
 import dev.jangada.planner.aggregate.OneGroup;
 import dev.jangada.planner.transform.Erasure;
-import dev.jangada.planner.transform.LazyType;
-import dev.jangada.planner.transform.Pair;
-import dev.jangada.planner.transform.PairObjectEmitter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -23,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,24 +54,10 @@ class AggregationTableTest {
                 String key = new String(in.bytes(), in.keyOffset(), in.keyLength(), StandardCharsets.ISO_8859_1);
                 group.clear();
                 group.merge(in.bytes(), in.valueOffset(), in.valueLength());
-                Collector<Object> results = new Results(
-                        pair -> assertThat(found.put(key, (Long) pair.value())).isNull());
-                group.finish(key, new PairObjectEmitter(results, LazyType.of(Type.STRING), LazyType.of(Type.LONG)));
+                assertThat(found.put(key, (Long) group.finish(key))).isNull();
             }
         }
         return found;
-    }
-
-    private record Results(Consumer<Pair> each) implements Collector<Object> {
-        @Override
-        public void emit(Object pair) {
-            each.accept((Pair) pair);
-        }
-
-        @Override
-        public TaskContext context() {
-            throw new UnsupportedOperationException();
-        }
     }
 
     private static String text(byte[] key) {

@@ -378,7 +378,16 @@ public final class Aggregation implements Type<Object> {
 
     /** Returns the function that merges the decoded partial results of a key, and emits its results. */
     public ReduceFunction<Object, Object, Object, Object> reduce() {
-        return (key, partials, out) -> merged(partials).finish(key, out);
+        return (key, partials, out) -> {
+            OneGroup all = merged(partials);
+            Object form = all.form(key);
+            Object result = all.finish(form);
+            if (all.hasSeveralResults()) {
+                ((List<?>) result).forEach(value -> out.emit(form, value));
+            } else {
+                out.emit(form, result);
+            }
+        };
     }
 
     @Override

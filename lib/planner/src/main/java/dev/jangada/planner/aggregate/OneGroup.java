@@ -1,6 +1,5 @@
 package dev.jangada.planner.aggregate;
 
-import dev.jangada.api.function.Emitter;
 import dev.jangada.api.text.ByteSink;
 import java.util.Arrays;
 import java.util.List;
@@ -41,15 +40,19 @@ public final class OneGroup {
         return states.write(state, 0, out);
     }
 
-    /** Emits the results of a key. */
-    public void finish(Object key, Emitter<Object, Object> out) throws Exception {
-        Object form = formColumn >= 0 && key != null ? Objects.requireNonNull(result(formColumn, Object.class)) : key;
-        Object result = finisher.finish(form, this);
-        if (hasSeveralResults) {
-            ((List<?>) result).forEach(value -> out.emit(form, value));
-        } else {
-            out.emit(form, result);
-        }
+    /** Returns the key of the results, given the decoded one. It differs if equal keys may have several forms. */
+    public Object form(Object key) throws Exception {
+        return formColumn >= 0 && key != null ? Objects.requireNonNull(result(formColumn, Object.class)) : key;
+    }
+
+    /** Returns the result for the {@link #form} of a key. */
+    public Object finish(Object form) throws Exception {
+        return finisher.finish(form, this);
+    }
+
+    /** Returns whether the result of {@link #finish} is a list, each of whose values forms a pair with the key. */
+    public boolean hasSeveralResults() {
+        return hasSeveralResults;
     }
 
     @Nullable

@@ -23,6 +23,7 @@ public final class Programs implements JobDefinition {
         String program = job.arguments().string("program");
         switch (program) {
             case "few-groups", "ten-rows" -> fewGroups(job);
+            case "parquet-groups" -> parquetGroups(job);
             case "two-keys" -> twoKeys(job);
             case "many-groups" -> manyGroups(job);
             case "unique-groups" -> uniqueGroups(job);
@@ -49,6 +50,15 @@ public final class Programs implements JobDefinition {
         record Sale(String shop, int quantity) {}
         record Total(String shop, long quantity) {}
         job.read(Csv.of(Sale.class))
+                .keyBy(Sale::shop)
+                .aggregate(Total.class, all -> all.sum(Sale::quantity))
+                .write(Parquet.output());
+    }
+
+    private static void parquetGroups(JobBuilder job) {
+        record Sale(String shop, int quantity) {}
+        record Total(String shop, long quantity) {}
+        job.read(Parquet.of(Sale.class))
                 .keyBy(Sale::shop)
                 .aggregate(Total.class, all -> all.sum(Sale::quantity))
                 .write(Parquet.output());
