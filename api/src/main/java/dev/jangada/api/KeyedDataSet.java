@@ -522,7 +522,7 @@ public interface KeyedDataSet<K, V> {
      * Performs an inner join, which matches each value with each value of {@code other} that has the same key.
      *
      * <p>Pass the smaller data set as {@code other}. It is the <i>build side</i>: its values are held in memory, one
-     * key at a time, and the job fails if they take more than 64 MiB for one key. The values of this data set, the
+     * key at a time, and the job may fail if they take more than 64 MiB for one key. The values of this data set, the
      * <i>probe side</i>, are streamed.
      *
      * <p>Jangada can use a broadcast join if either side has at most 32 MiB and the result is shuffled again. It

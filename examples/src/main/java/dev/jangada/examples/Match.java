@@ -15,7 +15,8 @@ public final class Match implements JobDefinition {
         job.read(WholeFiles.documents())
                 .filter(object -> object.content().find(pattern))
                 .map(Document::name)
-                .distinct()
+                .countByValue() // Unlike distinct, it sorts.
+                .keys()
                 .writeText();
     }
 }

@@ -68,6 +68,11 @@ class ExamplesInLocalRunTest {
         EngineRun engine = new EngineRun(Files.createDirectory(directory.resolve("run")), 1, 100)
                 .run(definition, each.arguments(), base, each.inputs().toArray(String[]::new));
 
-        assertThat(local.run().bytes()).isEqualTo(engine.bytes());
+        if (each.job().equals("distinct")) { // It promises no order.
+            assertThat(new String(engine.bytes(), UTF_8).lines())
+                    .containsExactlyInAnyOrderElementsOf(local.run().output());
+        } else {
+            assertThat(local.run().bytes()).isEqualTo(engine.bytes());
+        }
     }
 }

@@ -202,7 +202,9 @@ class LauncherIT {
         String ofAll = "-XX:SharedArchiveFile=" + home.resolve("jangada-25.0.3.jsa");
         assertThat(listJobs()).contains(ofClients);
         assertThat(start("m1:7101", "run", "wordcount", "in")).contains(ofClients);
-        assertThat(start("", "run", "wordcount", "in")).contains(ofAll);
+        assertThat(start("", "run", "wordcount", "in"))
+                .contains("-XX:SharedArchiveFile=" + home.resolve("jangada-25.0.3-embedded.jsa"));
+        assertThat(start("", "run", "wordcount", "in", "--state-dir", "state")).contains(ofAll);
         assertThat(start("m1:7101", "worker")).contains(ofAll);
         assertThat(start("m1:7101", "master", "--id", "m1")).contains(ofAll);
     }

@@ -3,6 +3,7 @@ package dev.jangada.engine;
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
 import dev.jangada.data.HashPartition;
@@ -262,9 +263,12 @@ public final class ReduceRunner {
 
     private GroupReducer reducer(Reduction.ByFunction reduction, GroupCursor groups, Results out, FailureLatch latch) {
         boolean isSorted = plan.shuffle().orElseThrow().method() != Shuffle.Method.HASH;
-        Type.Decoder<Object> plain = TypedValues.copyingDecoder(spec.keyType());
-        Type.Decoder<Object> keys = isSorted ? KeyContract.checking(plain) : plain;
         ValueJoin join = Join.valueJoin(reduction).orElse(null);
+        // A hash join may divide a key among several groups. Only a custom type can break the contract unnoticed.
+        boolean checksKeys = isSorted
+                || (join == null && EngineAccess.describe(spec.keyType()).isEmpty());
+        Type.Decoder<Object> plain = TypedValues.copyingDecoder(spec.keyType());
+        Type.Decoder<Object> keys = checksKeys ? KeyContract.checking(plain) : plain;
         if (join != null) {
             boolean needsKeys = join.isSorted() || plan.reduceTransforms().isEmpty();
             return StageClasses.create(

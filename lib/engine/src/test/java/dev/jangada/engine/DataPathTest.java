@@ -184,6 +184,13 @@ class DataPathTest {
     }
 
     @Test
+    void largeKeysAreNotKeptAsObjects() throws Exception {
+        JobDefinition program =
+                job -> sales(job).keyBy(sale -> sale.shop().repeat(200)).count().discard();
+        assertThat(count(program, Counter.COMBINE_ENCODED_KEYS)).isEqualTo(ROWS);
+    }
+
+    @Test
     void keysThatHardlyRepeatBypassTheTable() throws Exception {
         Counters counters = run(
                         job -> sales(job, 200_000).keyBy(Sale::id).count().discard(), AMPLE)

@@ -8,6 +8,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
@@ -24,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that random one-step programs give the same bytes, in the same order, in the engine and in {@link LocalRun}.
- * {@code programs.DifferentialSimTest} covers programs with several steps.
+ * Checks that random one-step programs give the same bytes, in any promised order, in the engine and in {@link
+ * LocalRun}. {@code programs.DifferentialSimTest} covers programs with several steps.
  */
 @Slow
 class LocalRunSimTest {
@@ -66,7 +67,13 @@ class LocalRunSimTest {
         InMemoryStorage one = storage(inputs);
         Counters counters =
                 job(program, one, inputs, "one").splitBytes(random.nextInt(100)).run();
-        assertThat(one.output()).isEqualTo(text);
+        if (plan.shuffle()
+                .filter(shuffle -> shuffle.method() == Shuffle.Method.HASH)
+                .isEmpty()) {
+            assertThat(one.output()).isEqualTo(text);
+        } else {
+            assertThat(sorted(one.output())).isEqualTo(sorted(text));
+        }
         expected.counters()
                 .forEach((name, count) -> assertThat(counters.user().getOrDefault(name, 0L))
                         .as(name)

@@ -33,7 +33,7 @@ import dev.jangada.planner.physical.PhysicalPlan;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
 import dev.jangada.planner.physical.PhysicalPlan.EndOfIteration;
 import dev.jangada.planner.physical.PhysicalPlan.Entry;
-import dev.jangada.planner.physical.PhysicalPlan.SortSide;
+import dev.jangada.planner.physical.PhysicalPlan.ShuffleSide;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.ResultLifetimes;
 import dev.jangada.planner.physical.StagedStep;
@@ -589,7 +589,7 @@ public final class JobGraph {
             return new StepName(nodes, operators, sink.callSite(), written, false);
         }
         Node node = entries.get(index).node();
-        return entries.get(index) instanceof SortSide sort
+        return entries.get(index) instanceof ShuffleSide sort
                 ? new StepName(
                         nodes,
                         operators,
@@ -619,12 +619,14 @@ public final class JobGraph {
             return compiler.outputStep(sinks, cursor.loopOutputs());
         }
         Entry entry = entries.get(cursor.entry());
-        return entry instanceof SortSide sort ? compiler.sort(sort) : compiler.compute((Compute) entry, sinks.get(0));
+        return entry instanceof ShuffleSide sort
+                ? compiler.shuffle(sort)
+                : compiler.compute((Compute) entry, sinks.get(0));
     }
 
     /** Returns the key under which a cursor stores the result of an entry. */
     private int resultKey(Entry entry) {
-        if (entry instanceof SortSide sort) {
+        if (entry instanceof ShuffleSide sort) {
             return JoinState.sideKey(nodes, sort.node(), sort.side());
         }
         return nodes.number(((Compute) entry).chain().end().orElseThrow());

@@ -3,7 +3,7 @@ package dev.jangada.planner;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.graph.Destination;
-import dev.jangada.planner.graph.SortedSide;
+import dev.jangada.planner.graph.ShuffledSide;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.join.Join;
@@ -167,7 +167,7 @@ public final class PlanPrinter {
     /** Reports the same size for the result of every step. */
     public record AssumedSize(long size) implements StepResults {
         @Override
-        public long storedBytes(SortedSide side) {
+        public long storedBytes(ShuffledSide side) {
             return size;
         }
 

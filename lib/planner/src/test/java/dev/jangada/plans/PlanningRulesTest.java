@@ -16,7 +16,7 @@ import dev.jangada.api.type.Type;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PlanPrinter;
 import dev.jangada.planner.PlanPrinter.BuildSide;
-import dev.jangada.planner.graph.SortedSide;
+import dev.jangada.planner.graph.ShuffledSide;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
@@ -66,7 +66,7 @@ class PlanningRulesTest {
         }
 
         @Override
-        public long storedBytes(SortedSide side) {
+        public long storedBytes(ShuffledSide side) {
             return 0;
         }
     }

@@ -27,8 +27,8 @@ class FailedStartIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "io.netty.channel.MultiThreadIoEventLoopGroup",
-                "dev.jangada.master.ratis.ReplicaWatchdog",
+                "dev.jangada.master.grpc.InProcessServer",
+                "dev.jangada.master.replication.DirectReplica",
                 "dev.jangada.worker.session.Session",
                 "dev.jangada.client.internal.rpc.MasterChannels"
             })

@@ -88,7 +88,7 @@ public final class AggregatingCollector implements PairCollector, PairEmitter.Gr
 
     @Override
     public int addGroup(@Nullable Object key, byte[] bytes, int length) throws IOException, TaskException {
-        if (known == null || !KnownKeys.accepts(key)) {
+        if (known == null || !KnownKeys.accepts(key, length)) {
             return KnownKeys.NONE;
         }
         encodedKeys++;

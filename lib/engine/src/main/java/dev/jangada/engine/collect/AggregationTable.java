@@ -117,9 +117,9 @@ final class AggregationTable {
         return mask + 1;
     }
 
-    /** Returns the memory of a table with this capacity. */
+    /** Returns the memory of a table with this capacity. The arena counts twice, because it grows by doubling. */
     private long bytes(long capacity) {
-        return arenaLength + capacity * (entryLength * Long.BYTES + Integer.BYTES) + states.objectBytes();
+        return 2L * arenaLength + capacity * (entryLength * Long.BYTES + Integer.BYTES) + states.objectBytes();
     }
 
     /** Returns the number of distinct keys. Valid only after {@link #flush}. */
@@ -367,7 +367,9 @@ final class AggregationTable {
             if (needed > Integer.MAX_VALUE - 8) {
                 throw new IllegalArgumentException("a key of " + length + " bytes is too large: the limit is 1 GiB");
             }
-            arena = Arrays.copyOf(arena, (int) Math.min(Integer.MAX_VALUE - 8, Math.max(needed, arena.length * 2L)));
+            arena = Arrays.copyOf(arena, (int) Math.min(
+                    Integer.MAX_VALUE - 8,
+                    Math.max(needed, Math.min(MAX_BYTES / 2 + 2 * MAX_BATCH_BYTES, arena.length * 2L))));
         }
         int at = arenaLength + Long.BYTES;
         KeyBytes.putWord(arena, arenaLength, length);

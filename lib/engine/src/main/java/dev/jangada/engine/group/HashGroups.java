@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HashGroups extends RecordCursor {
     /** The limit of a bucket and its index. The decoded values of one key then stay below the limit of a join. */
-    private static final long MAX_BUCKET_BYTES = 32 << 20;
+    private static final long MAX_BUCKET_BYTES = 16 << 20;
 
     /** A division aims for parts of this fraction of the limit, which stay in the processor's cache. */
-    private static final int PARTS_PER_LIMIT = 16;
+    private static final int PARTS_PER_LIMIT = 8;
 
     private static final int MAX_PARTS = 256;
     private static final int AHEAD = 32;

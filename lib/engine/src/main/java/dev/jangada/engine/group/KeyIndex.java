@@ -24,9 +24,12 @@ final class KeyIndex {
     /** The slots of this many records are prefetched together, so that their cache misses overlap. */
     private static final int BATCH = 64;
 
+    /** A key is hashed and copied faster if whole words can be read. */
+    private static final int PADDING = 2 * Long.BYTES;
+
     private static final int MIN_SLOTS = 4 * BATCH;
 
-    private final ByteSink records = new ByteSink(0);
+    private ByteSink records = new ByteSink(0);
     private byte[] bytes = {};
     private int firstLength;
     private int rows;
@@ -53,11 +56,14 @@ final class KeyIndex {
     /** Replaces the content with the records of a bucket. */
     void load(Bucket bucket) throws IOException, TaskException {
         records.clear();
-        records.reserve((int) bucket.bytes());
+        int needed = (int) bucket.bytes() + PADDING;
+        if (needed > bytes.length) {
+            records = new ByteSink(needed + needed / 8); // Growing would double the array, and copy it.
+        }
         load(bucket.first());
         firstLength = records.length();
         load(bucket.second());
-        records.reserve(2 * Long.BYTES); // A key is hashed faster if whole words can be read.
+        records.reserve(PADDING);
         bytes = records.bytes();
         rows = 0;
         for (int at = 0; at < records.length(); ) {

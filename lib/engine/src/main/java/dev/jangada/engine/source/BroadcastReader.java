@@ -8,7 +8,7 @@ import dev.jangada.engine.task.IoFailures;
 import dev.jangada.engine.task.StepCache;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.planner.graph.SortedSide;
+import dev.jangada.planner.graph.ShuffledSide;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
 import java.io.IOException;
@@ -96,32 +96,32 @@ public final class BroadcastReader implements StepResults {
 
     /** Returns the approximate size of a materialized result. */
     public long storedBytes(String step) {
-        return recordingFailure(() -> new SortedSideReader(environment).storedBytes(List.of(step), 1));
+        return recordingFailure(() -> new ShuffledSideReader(environment).storedBytes(List.of(step), 1));
     }
 
     @Override
-    public long storedBytes(SortedSide side) {
-        return recordingFailure(() -> new SortedSideReader(environment).storedBytes(side.steps(), side.partitions()));
+    public long storedBytes(ShuffledSide side) {
+        return recordingFailure(() -> new ShuffledSideReader(environment).storedBytes(side.steps(), side.partitions()));
     }
 
     @Override
-    public long tableBytes(SortedSide side, long limit) {
-        return recordingFailure(() -> new SortedSideReader(environment).tableBytes(side, limit));
+    public long tableBytes(ShuffledSide side, long limit) {
+        return recordingFailure(() -> new ShuffledSideReader(environment).tableBytes(side, limit));
     }
 
     @Override
-    public BuildTable buildTable(SortedSide side, long bytes) {
-        return shared(side, JoinHashTable.class, () -> new SortedSideReader(environment).table(side, bytes))
+    public BuildTable buildTable(ShuffledSide side, long bytes) {
+        return shared(side, JoinHashTable.class, () -> new ShuffledSideReader(environment).table(side, bytes))
                 .view(side.types());
     }
 
     @Override
-    public Predicate<Object> keyFilter(SortedSide side, long bytes) {
-        return shared(side, BloomFilter.class, () -> new SortedSideReader(environment).filter(side, bytes))
+    public Predicate<Object> keyFilter(ShuffledSide side, long bytes) {
+        return shared(side, BloomFilter.class, () -> new ShuffledSideReader(environment).filter(side, bytes))
                 .view(side.types().keyType().orElseThrow());
     }
 
-    private <T> T shared(SortedSide side, Class<T> type, StepCache.Loader<T> loader) {
+    private <T> T shared(ShuffledSide side, Class<T> type, StepCache.Loader<T> loader) {
         return recordingFailure(() -> environment.steps().cache().get(side.steps(), type, loader));
     }
 

@@ -188,7 +188,7 @@ public final class StagePlanner extends StageSources implements StagePlanning {
     public OptionalLong bytes(int result) throws IOException, TaskException {
         return measured.isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(new SortedSideReader(environment).storedBytes(List.of(step(result)), 1));
+                : OptionalLong.of(new ShuffledSideReader(environment).storedBytes(List.of(step(result)), 1));
     }
 
     @Override

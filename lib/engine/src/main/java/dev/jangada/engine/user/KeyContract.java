@@ -9,7 +9,7 @@ public final class KeyContract {
 
     private KeyContract() {}
 
-    /** Returns a decoder that checks each key against the previous one. It suits keys that are sorted. */
+    /** Returns a decoder that checks each key against the previous one. */
     public static Type.Decoder<Object> checking(Type.Decoder<Object> keys) {
         Object[] previous = {keys}; // A sentinel that equals no key.
         return (bytes, offset, length) -> {

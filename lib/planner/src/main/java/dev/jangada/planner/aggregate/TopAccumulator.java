@@ -27,7 +27,7 @@ final class TopAccumulator extends ObjectAccumulator {
     /** An element of a heap is the word of a rank, and the offset of its entry. */
     private static final int ELEMENT = 2;
 
-    /** An entry starts with the lengths of its rank and its value. */
+    /** An entry starts with the lengths of its rank and its value. A value that is its own rank is left out. */
     private static final int HEADER = Long.BYTES;
 
     private static final int FIRST_CAPACITY = 2;
@@ -37,6 +37,7 @@ final class TopAccumulator extends ObjectAccumulator {
 
     private final int limit;
     private final int direction;
+    private final boolean isTagged;
     private long[] heaps = new long[ELEMENT * FIRST_CAPACITY];
     private int heapsLength;
     private int groups;
@@ -45,6 +46,7 @@ final class TopAccumulator extends ObjectAccumulator {
 
     TopAccumulator(Type<Object> values, int limit, boolean keepsLargest) {
         super(3, (Object) values instanceof TaggedValue.ValueType tagged ? tagged.values() : values);
+        this.isTagged = (Object) values instanceof TaggedValue.ValueType;
         this.limit = limit;
         this.direction = keepsLargest ? 1 : -1;
     }
@@ -65,14 +67,8 @@ final class TopAccumulator extends ObjectAccumulator {
         if (tag != null) {
             entries.write(tag.bytes(), tag.offset(), tag.length());
         }
-        int start = entries.length();
         type.encode(content, entries);
-        int length = entries.length() - start;
-        if (tag == null) {
-            entries.reserve(length);
-            entries.write(entries.bytes(), start, length);
-        }
-        offer(states, at, entry, tag == null ? length : tag.length());
+        offer(states, at, entry, tag == null ? entries.length() - entry - HEADER : tag.length());
     }
 
     /** Returns a number that is at least as large for a better rank. */
@@ -91,8 +87,7 @@ final class TopAccumulator extends ObjectAccumulator {
             siftUp((int) states[at], size, word, entry);
             states[at + SIZE]++;
         } else if (word >= states[at + WORST] && isWorse((int) states[at], word, entry)) {
-            garbageBytes += length((int) heaps[(int) states[at] + 1]);
-            siftDown((int) states[at], size, word, entry);
+            siftDown((int) states[at], size, word, replace((int) heaps[(int) states[at] + 1], entry));
             // The hash table of a map task is emptied when it is full. A reduce task has only one group.
             if (groups == 1 && 2 * garbageBytes > entries.length() + MIN_GARBAGE_BYTES) {
                 compact((int) states[at], size);
@@ -102,7 +97,21 @@ final class TopAccumulator extends ObjectAccumulator {
             return;
         }
         states[at + WORST] = heaps[(int) states[at]];
-        objectBytes = entries.length() + (long) heapsLength * Long.BYTES;
+        // The entries count twice, because their array grows by doubling.
+        objectBytes = 2L * entries.length() + (long) heapsLength * Long.BYTES;
+    }
+
+    /** Drops an entry for the last one, which takes its place if it fits there. Returns the offset of the new entry. */
+    private int replace(int old, int last) {
+        int length = length(last);
+        garbageBytes += length(old);
+        if (length > length(old)) {
+            return last;
+        }
+        System.arraycopy(entries.bytes(), last, entries.bytes(), old, length);
+        entries.truncate(last);
+        garbageBytes -= length;
+        return old;
     }
 
     /** Moves a heap to the end of the array whenever its size has doubled. */
@@ -232,7 +241,8 @@ final class TopAccumulator extends ObjectAccumulator {
         Object[] values = new Object[(int) states[at + SIZE]];
         for (int i = values.length - 1; i >= 0; i--) {
             int entry = takeWorst(states, at);
-            values[i] = decode(Arrays.copyOfRange(entries.bytes(), value(entry), entry + length(entry)));
+            int start = isTagged ? value(entry) : entry + HEADER;
+            values[i] = decode(Arrays.copyOfRange(entries.bytes(), start, entry + length(entry)));
         }
         return Arrays.asList(values);
     }

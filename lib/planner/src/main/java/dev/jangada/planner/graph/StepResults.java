@@ -28,22 +28,22 @@ public interface StepResults {
     }
 
     /** Returns the approximate size of the run files of a side, without reading them. */
-    default long storedBytes(SortedSide side) {
+    default long storedBytes(ShuffledSide side) {
         throw new IllegalStateException("the steps " + side.steps() + " have no results here");
     }
 
     /** Returns the size of a side in a hash table. The method may stop counting once the size exceeds the limit. */
-    default long tableBytes(SortedSide side, long limit) {
+    default long tableBytes(ShuffledSide side, long limit) {
         return storedBytes(side);
     }
 
     /** Loads a side into a hash table, given its {@link #tableBytes}. */
-    default BuildTable buildTable(SortedSide side, long bytes) {
+    default BuildTable buildTable(ShuffledSide side, long bytes) {
         throw new IllegalStateException("the steps " + side.steps() + " have no results here");
     }
 
     /** Returns a test that passes all keys of a side and few others, given its {@link #storedBytes}. */
-    default Predicate<Object> keyFilter(SortedSide side, long bytes) {
+    default Predicate<Object> keyFilter(ShuffledSide side, long bytes) {
         return key -> true;
     }
 

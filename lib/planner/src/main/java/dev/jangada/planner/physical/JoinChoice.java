@@ -31,7 +31,7 @@ public record JoinChoice(Strategy strategy, JoinSide side, long bytes, Obstacle 
         /** The side is the left one of a left, semi or anti join. */
         KIND,
         SIZE,
-        OTHER_SIDE_SORTED,
+        OTHER_SIDE_SHUFFLED,
         /** The tasks of the other side already hold too many hash tables or operators. */
         TASK_FULL
     }

@@ -8,7 +8,7 @@ import dev.jangada.planner.join.JoinSide;
 import dev.jangada.planner.physical.JoinChoice.Obstacle;
 import dev.jangada.planner.physical.JoinChoice.Strategy;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
-import dev.jangada.planner.physical.PhysicalPlan.SortSide;
+import dev.jangada.planner.physical.PhysicalPlan.ShuffleSide;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,10 +86,10 @@ public final class JoinPlanner {
 
     private JoinChoice choose(JoinState state, Node.Grouping join, JoinSide side) {
         JoinSide other = side.other();
-        long stored = results.storedBytes(state.sorted(join, side));
+        long stored = results.storedBytes(state.shuffled(join, side));
         Obstacle obstacle = obstacle(state, join, side, stored);
         if (obstacle == Obstacle.NONE) {
-            long bytes = results.tableBytes(state.sorted(join, side), limits.broadcastBytes());
+            long bytes = results.tableBytes(state.shuffled(join, side), limits.broadcastBytes());
             if (bytes + state.broadcastBytes(other.of(join).pairs()) <= limits.broadcastBytes()) {
                 return new JoinChoice(Strategy.BROADCAST, side, bytes, obstacle);
             }
@@ -112,15 +112,15 @@ public final class JoinPlanner {
                 && plan.isLoopInvariant(join, side.other())
                 && !plan.isLoopInvariant(join, side)) {
             return Obstacle.SIZE;
-        } else if (!state.sorted(join, side.other()).steps().isEmpty()) {
-            return Obstacle.OTHER_SIDE_SORTED;
+        } else if (!state.shuffled(join, side.other()).steps().isEmpty()) {
+            return Obstacle.OTHER_SIDE_SHUFFLED;
         }
         int operators = state.chainLength(side.other().of(join).pairs())
                 + plan.compute(join).chain().transforms().size();
         return operators > NodeTable.MAX_CHAIN ? Obstacle.TASK_FULL : Obstacle.NONE;
     }
 
-    /** A side that is the same in all iterations is not filtered, so that it needs to be sorted only once. */
+    /** A side that is the same in all iterations is not filtered, so that it needs to be shuffled only once. */
     private boolean isWorthFiltering(JoinState state, Node.Grouping join, JoinSide side, long cost) {
         return Join.valueJoin(join).orElseThrow().kind().ignoresUnmatched(side)
                 && !plan.isLoopInvariant(join, side)
@@ -131,20 +131,20 @@ public final class JoinPlanner {
     public boolean skips(PlanCursor cursor) {
         JoinState state = new JoinState(nodes, plan, cursor);
         PhysicalPlan.Entry entry = plan.entries().get(cursor.entry());
-        return entry instanceof SortSide sort ? !runs(state, sort) : state.isFused(entry.node());
+        return entry instanceof ShuffleSide sort ? !runs(state, sort) : state.isFused(entry.node());
     }
 
-    private boolean runs(JoinState state, SortSide entry) {
+    private boolean runs(JoinState state, ShuffleSide entry) {
         Node.Grouping join = entry.node();
         JoinSide side = entry.side();
         if (!state.needsMapTasks(join, side)) {
             return false;
-        } else if (entry.phase() == SortSide.Phase.LOOP_INVARIANT) {
+        } else if (entry.phase() == ShuffleSide.Phase.LOOP_INVARIANT) {
             return state.broadcastSide(join).isEmpty();
         } else if (state.choice(join).isPresent() || !isWorthMeasuring(state, join, side)) {
             return false;
         }
-        return entry.phase() == SortSide.Phase.BEFORE_FEEDERS
+        return entry.phase() == ShuffleSide.Phase.BEFORE_FEEDERS
                 ? goesBeforeFeeders(state, join, side)
                 : first(state, join).equals(Optional.of(side));
     }

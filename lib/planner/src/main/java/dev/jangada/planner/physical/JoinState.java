@@ -2,7 +2,7 @@ package dev.jangada.planner.physical;
 
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
-import dev.jangada.planner.graph.SortedSide;
+import dev.jangada.planner.graph.ShuffledSide;
 import dev.jangada.planner.join.JoinSide;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
 import dev.jangada.planner.shuffle.Shuffle;
@@ -27,7 +27,7 @@ public final class JoinState {
     }
 
     /**
-     * Returns the key under which a cursor stores the step that sorted a side of a join. It is negative, unlike node
+     * Returns the key under which a cursor stores the step that shuffled a side of a join. It is negative, unlike node
      * numbers.
      */
     public static int sideKey(NodeTable nodes, Node join, JoinSide side) {
@@ -55,7 +55,7 @@ public final class JoinState {
         return plan.writesShuffleOutput(node) && broadcastSide(node).isPresent();
     }
 
-    /** Returns the step that has sorted the pairs that map tasks compute for a side. */
+    /** Returns the step that has shuffled the pairs that map tasks compute for a side. */
     Optional<String> sideStep(Node join, JoinSide side) {
         return Optional.ofNullable(cursor.results().get(sideKey(nodes, join, side)));
     }
@@ -79,12 +79,12 @@ public final class JoinState {
                 cursor.results().get(nodes.number(feeder.chain().end().orElseThrow())));
     }
 
-    /** Returns what has been sorted of a side so far. */
-    SortedSide sorted(Node.Grouping join, JoinSide side) {
+    /** Returns what has been shuffled of a side so far. */
+    ShuffledSide shuffled(Node.Grouping join, JoinSide side) {
         Node pairs = side.of(join).pairs();
         List<String> steps = new ArrayList<>(feederSteps(pairs));
         sideStep(join, side).ifPresent(steps::add);
-        return new SortedSide(steps, cursor.partitions(plan.shuffle(join)), nodes.types(pairs));
+        return new ShuffledSide(steps, cursor.partitions(plan.shuffle(join)), nodes.types(pairs));
     }
 
     /** Returns whether map tasks still have to compute pairs of a side. */
@@ -94,7 +94,7 @@ public final class JoinState {
                         .anyMatch(origin -> !plan.writesShuffleOutput(origin) || isFused(origin));
     }
 
-    /** Returns whether all pairs of a side have been sorted. */
+    /** Returns whether all pairs of a side have been shuffled. */
     boolean isComplete(Node.Grouping join, JoinSide side) {
         return !needsMapTasks(join, side)
                 && pendingFeeders(side.of(join).pairs()).isEmpty();

@@ -77,7 +77,7 @@ public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice,
             case SIZE -> ", too much to broadcast";
             case SORTED_RESULT -> ", but the result must be sorted";
             case KIND -> ", but this kind of join cannot broadcast it";
-            case OTHER_SIDE_SORTED -> ", but the other side was already partitioned";
+            case OTHER_SIDE_SHUFFLED -> ", but the other side was already partitioned";
             case TASK_FULL -> ", too much beside the earlier joins of the same tasks";
         };
         return callSite + ": " + strategy() + "; the " + side + " side " + verb + " " + ByteSizes.format(chosen.bytes())

@@ -75,17 +75,17 @@ public final class PhysicalPlan {
     public record Compute(Node node, int order, OperatorChain chain) implements Entry {}
 
     /**
-     * An optional entry that sorts one side of a join in a map-only step, so that the side can be measured.
+     * An optional entry that shuffles one side of a join in a map-only step, so that the side can be measured.
      *
      * @param node the join
      * @param order the node number of the join
      */
-    public record SortSide(Node.Grouping node, int order, JoinSide side, Phase phase) implements Entry {
-        /** The points at which a side can be sorted. A feeder is a grouping whose reduce tasks write a side. */
+    public record ShuffleSide(Node.Grouping node, int order, JoinSide side, Phase phase) implements Entry {
+        /** The points at which a side can be shuffled. A feeder is a grouping whose reduce tasks write a side. */
         enum Phase {
             BEFORE_FEEDERS,
             AFTER_FEEDERS,
-            /** Sorts a side once for all iterations of a loop. */
+            /** Shuffles a side once for all iterations of a loop. */
             LOOP_INVARIANT
         }
     }
@@ -104,7 +104,7 @@ public final class PhysicalPlan {
      *
      * @param transforms the fused transforms, in order
      * @param end the last node that the step produces, or empty if the step writes the job's output
-     * @param target the later grouping for which the step partitions and sorts its output, if there is one
+     * @param target the later grouping for which the step partitions its output, if there is one
      */
     public record OperatorChain(List<Transform> transforms, Optional<Node> end, Optional<ShuffleTarget> target) {
         static OperatorChain endingAt(Node node) {
@@ -312,11 +312,11 @@ public final class PhysicalPlan {
             adaptiveJoins.add(join);
             for (JoinSide side : JoinSide.values()) {
                 if (!feeders(side.other().of(join).pairs()).isEmpty()) {
-                    entries.add(new SortSide(join, nodes.number(join), side, SortSide.Phase.BEFORE_FEEDERS));
+                    entries.add(new ShuffleSide(join, nodes.number(join), side, ShuffleSide.Phase.BEFORE_FEEDERS));
                 }
-                entries.add(new SortSide(join, nodes.number(join), side, SortSide.Phase.AFTER_FEEDERS));
+                entries.add(new ShuffleSide(join, nodes.number(join), side, ShuffleSide.Phase.AFTER_FEEDERS));
                 if (isLoopInvariant(join, side)) {
-                    entries.add(new SortSide(join, nodes.number(join), side, SortSide.Phase.LOOP_INVARIANT));
+                    entries.add(new ShuffleSide(join, nodes.number(join), side, ShuffleSide.Phase.LOOP_INVARIANT));
                 }
             }
         }
@@ -377,7 +377,7 @@ public final class PhysicalPlan {
 
     /** Orders the entries that belong to one join. The right side precedes the left, because it should be smaller. */
     private int rank(Entry entry) {
-        if (entry instanceof SortSide sort) {
+        if (entry instanceof ShuffleSide sort) {
             int side = sort.side() == JoinSide.RIGHT ? 0 : 1;
             return side
                     + switch (sort.phase()) {

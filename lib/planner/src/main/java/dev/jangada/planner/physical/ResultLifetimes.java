@@ -8,7 +8,7 @@ import dev.jangada.planner.join.Join;
 import dev.jangada.planner.join.JoinSide;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
 import dev.jangada.planner.physical.PhysicalPlan.EndOfIteration;
-import dev.jangada.planner.physical.PhysicalPlan.SortSide;
+import dev.jangada.planner.physical.PhysicalPlan.ShuffleSide;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -60,8 +60,8 @@ public final class ResultLifetimes {
                             .map(nodes::number)
                             .filter(number -> number < begin)
                             .forEach(needed::add);
-                    if (plan.entries().get(inLoop) instanceof SortSide sort
-                            && sort.phase() == SortSide.Phase.LOOP_INVARIANT) {
+                    if (plan.entries().get(inLoop) instanceof ShuffleSide sort
+                            && sort.phase() == ShuffleSide.Phase.LOOP_INVARIANT) {
                         needed.add(JoinState.sideKey(nodes, sort.node(), sort.side()));
                     }
                 }

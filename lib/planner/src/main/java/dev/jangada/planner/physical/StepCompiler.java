@@ -7,8 +7,8 @@ import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
 import dev.jangada.planner.graph.OutputSpec;
+import dev.jangada.planner.graph.ShuffledSide;
 import dev.jangada.planner.graph.SinkNode;
-import dev.jangada.planner.graph.SortedSide;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.join.CoPartitioning;
@@ -18,8 +18,8 @@ import dev.jangada.planner.join.JoinSide;
 import dev.jangada.planner.join.ReduceSideJoin;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
 import dev.jangada.planner.physical.PhysicalPlan.OperatorChain;
+import dev.jangada.planner.physical.PhysicalPlan.ShuffleSide;
 import dev.jangada.planner.physical.PhysicalPlan.ShuffleTarget;
-import dev.jangada.planner.physical.PhysicalPlan.SortSide;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.transform.Pair;
@@ -242,22 +242,22 @@ public final class StepCompiler {
                     filter(join, side),
                     Optional.of(side.of(join).function()));
         }
-        mergedSteps.addAll(joins.sorted(join, side).steps());
+        mergedSteps.addAll(joins.shuffled(join, side).steps());
     }
 
     /** Returns the Bloom filter for a side of a join, or no transform if it has none. */
     private List<Transform> filter(Node.Grouping join, JoinSide side) {
         return joins.choice(join).filter(choice -> choice.filters(side)).stream()
                 .<Transform>map(choice -> {
-                    SortedSide keys = joins.sorted(join, side.other());
+                    ShuffledSide keys = joins.shuffled(join, side.other());
                     return new Transform.Filter(
                             new JoinFilter(() -> results.get().keyFilter(keys, choice.bytes())));
                 })
                 .toList();
     }
 
-    /** Compiles the map-only step that sorts a side of a join. */
-    public CompiledStep sort(SortSide entry) {
+    /** Compiles the map-only step that shuffles a side of a join. */
+    public CompiledStep shuffle(ShuffleSide entry) {
         Node.GroupingInput side = entry.side().of(entry.node());
         add(side.pairs(), List.of(), Optional.empty());
         return new CompiledStep(
@@ -316,7 +316,7 @@ public final class StepCompiler {
             List<Transform> transforms,
             Optional<PairFlatMapFunction<Object, Object, Object>> function) {
         JoinChoice choice = joins.choice(join).orElseThrow();
-        SortedSide build = joins.sorted(join, choice.side());
+        ShuffledSide build = joins.shuffled(join, choice.side());
         joinUses.add(new JoinUse(join, nodes.callSite(join), Optional.of(choice), build.steps()));
         Node probe = choice.side().other().of(join).pairs();
         List<Transform> longer = new ArrayList<>();

@@ -26,7 +26,7 @@ public sealed interface StepSink {
     record MultipleOutputs(List<Parts> branches) implements StepSink {}
 
     /**
-     * A run file on the worker, partitioned and sorted for the reduce tasks of a later step.
+     * A run file on the worker, partitioned for the reduce tasks of a later step.
      *
      * @param shuffle the shuffle of the later step
      * @param function emits the pairs for that shuffle

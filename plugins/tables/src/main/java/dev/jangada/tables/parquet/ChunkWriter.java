@@ -6,6 +6,7 @@ import dev.jangada.tables.model.BlockCodec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -42,12 +43,33 @@ final class ChunkWriter {
     /** A leaf of the schema, with the {@linkplain PageBuffer#width width} of its values and its highest levels. */
     record Column(SchemaElement element, List<String> path, int width, int repetition, int definition) {}
 
+    /** Encoded pages in arrays of their own, because one growing array would need up to three times the memory. */
+    private static final class Pages {
+        private final List<byte[]> parts = new ArrayList<>();
+        private long size;
+
+        void add(byte[] bytes) {
+            parts.add(bytes);
+            size += bytes.length;
+        }
+
+        long size() {
+            return size;
+        }
+
+        void writeTo(OutputStream out) throws IOException {
+            for (byte[] part : parts) {
+                out.write(part);
+            }
+        }
+    }
+
     private final Column column;
     private final Type type;
     private final PageBuffer values;
     private final Set<Encoding> encodings = EnumSet.of(Encoding.RLE);
-    private final ByteArrayOutputStream dictionaryPage = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream pages = new ByteArrayOutputStream();
+    private final Pages dictionaryPage = new Pages();
+    private final Pages pages = new Pages();
 
     /** Null after it was abandoned or written. All further pages then have plain values. */
     private @Nullable ChunkDictionary dictionary;
@@ -221,8 +243,7 @@ final class ChunkWriter {
                         < 0;
     }
 
-    private void append(PageHeader header, PageBuffer page, BlockCodec codec, ByteArrayOutputStream out)
-            throws IOException {
+    private void append(PageHeader header, PageBuffer page, BlockCodec codec, Pages out) throws IOException {
         int size = page.sink.length();
         if (size > BlockCodec.MAX_BYTES) {
             throw new FormatException("cannot write the output: the values of column " + String.join(".", column.path)
@@ -232,11 +253,12 @@ final class ChunkWriter {
         byte[] stored = codec == BlockCodec.NONE ? plain : codec.compress(plain);
         CRC32 crc = new CRC32();
         crc.update(stored);
-        int start = out.size();
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
         header.setUncompressed_page_size(size).setCompressed_page_size(stored.length);
-        Util.writePageHeader(header.setCrc((int) crc.getValue()), out);
-        uncompressedBytes += out.size() - start + size;
-        out.writeBytes(stored);
+        Util.writePageHeader(header.setCrc((int) crc.getValue()), encoded);
+        uncompressedBytes += encoded.size() + size;
+        out.add(encoded.toByteArray());
+        out.add(stored);
     }
 
     /** Writes the chunk at an offset of the file, and returns its metadata. All its pages must have the same codec. */
@@ -254,7 +276,7 @@ final class ChunkWriter {
                 codec == BlockCodec.NONE ? CompressionCodec.UNCOMPRESSED : CompressionCodec.valueOf(codec.name()),
                 entries,
                 uncompressedBytes,
-                (long) dictionaryPage.size() + pages.size(),
+                dictionaryPage.size() + pages.size(),
                 offset + dictionaryPage.size());
         if (dictionaryPage.size() > 0) {
             metadata.setDictionary_page_offset(offset);

@@ -36,9 +36,6 @@ public final class ParquetRowWriter implements RowWriter {
     /** The first rows are written one at a time, because a small file is not worth generating code. */
     private static final int SINGLE_ROWS = 256;
 
-    /** The size is checked after this many rows, because that asks every column. */
-    private static final int CHECK_EVERY_ROWS = 16;
-
     /** A smaller file is not worth the 0.08 s that loading zstd takes. A chunk that has ended a page holds more. */
     private static final int TINY_BYTES = 8 << 10;
 
@@ -109,8 +106,7 @@ public final class ParquetRowWriter implements RowWriter {
 
     private void endRows(ChunkWriter[] open, int count) throws IOException {
         groupRows += count;
-        boolean checksSize = vectors != null || groupRows % CHECK_EVERY_ROWS == 0;
-        if (groupRows == MAX_GROUP_ROWS || (checksSize && endRow(open) >= MAX_GROUP_BYTES)) {
+        if (groupRows == MAX_GROUP_ROWS || endRow(open) >= MAX_GROUP_BYTES) {
             endGroup(open, codec);
         } else {
             chunks = open;

@@ -13,7 +13,7 @@ import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
-import dev.jangada.planner.graph.SortedSide;
+import dev.jangada.planner.graph.ShuffledSide;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.physical.JoinUse;
 import dev.jangada.planner.physical.NextStep;
@@ -165,7 +165,7 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
         }
 
         @Override
-        public long storedBytes(SortedSide side) {
+        public long storedBytes(ShuffledSide side) {
             return side.steps().stream().mapToLong(this::bytes).sum();
         }
 

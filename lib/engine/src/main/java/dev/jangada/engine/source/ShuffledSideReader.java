@@ -7,14 +7,14 @@ import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.planner.graph.SortedSide;
+import dev.jangada.planner.graph.ShuffledSide;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Measures and loads a side of a join from the shuffle output of earlier steps. Owned by one thread. */
-final class SortedSideReader {
+final class ShuffledSideReader {
     /** The size of a result with more parts is extrapolated from this many, because each costs a request. */
     private static final int MAX_MEASURED_PARTS = 64;
 
@@ -23,7 +23,7 @@ final class SortedSideReader {
 
     private final TaskEnvironment environment;
 
-    SortedSideReader(TaskEnvironment environment) {
+    ShuffledSideReader(TaskEnvironment environment) {
         this.environment = environment;
     }
 
@@ -56,7 +56,7 @@ final class SortedSideReader {
     }
 
     /** Returns the exact size of a side in a hash table, or any larger number than {@code limit} if it exceeds that. */
-    long tableBytes(SortedSide side, long limit) throws IOException, TaskException {
+    long tableBytes(ShuffledSide side, long limit) throws IOException, TaskException {
         long[] bytes = {0};
         read(side, pair -> {
             bytes[0] += JoinHashTable.bytes(pair.keyLength(), pair.valueLength() - 1);
@@ -66,7 +66,7 @@ final class SortedSideReader {
     }
 
     /** Loads a side whose {@link #tableBytes} are {@code bytes}. */
-    JoinHashTable table(SortedSide side, long bytes) throws IOException, TaskException {
+    JoinHashTable table(ShuffledSide side, long bytes) throws IOException, TaskException {
         JoinHashTable table = new JoinHashTable(bytes);
         read(side, pair -> {
             byte[] all = pair.bytes();
@@ -77,7 +77,7 @@ final class SortedSideReader {
     }
 
     /** Loads the keys of a side whose {@link #storedBytes} are {@code bytes}. */
-    BloomFilter filter(SortedSide side, long bytes) throws IOException, TaskException {
+    BloomFilter filter(ShuffledSide side, long bytes) throws IOException, TaskException {
         BloomFilter filter = new BloomFilter(bytes / STORED_BYTES_PER_FILTER_BIT);
         read(side, pair -> {
             filter.add(pair.bytes(), pair.keyOffset(), pair.keyLength());
@@ -87,7 +87,7 @@ final class SortedSideReader {
     }
 
     /** The shuffle of a join has a byte for the side before each value. */
-    private void read(SortedSide side, Predicate<RecordCursor> visitor) throws IOException, TaskException {
+    private void read(ShuffledSide side, Predicate<RecordCursor> visitor) throws IOException, TaskException {
         List<StepResultParts.Part> parts = new ArrayList<>();
         for (String step : side.steps()) {
             for (int index = 0; index < environment.steps().count(step); index++) {

@@ -10,9 +10,9 @@ import java.util.List;
  * @param partitions the number of partitions in each of their run files
  * @param types the types of the side's keys and values
  */
-public record SortedSide(List<String> steps, int partitions, ElementTypes types) {
+public record ShuffledSide(List<String> steps, int partitions, ElementTypes types) {
     /** Copies the list. */
-    public SortedSide {
+    public ShuffledSide {
         steps = List.copyOf(steps);
     }
 }
