@@ -2,7 +2,7 @@
 
 import math
 
-#: The systems in the chart. The colors are from Okabe and Ito's palette, which readers with color blindness can tell apart.
+#: The systems in the chart. The colors are from Okabe and Ito's palette for color blindness.
 COLORS = {"Jangada": "#0072b2", "DuckDB JDBC": "#e69f00", "Spark": "#999999"}
 
 _WIDTH = 760

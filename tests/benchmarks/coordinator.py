@@ -4,7 +4,6 @@
 import concurrent.futures
 import contextlib
 import os
-import re
 import subprocess
 import tempfile
 import time

@@ -47,8 +47,9 @@ INPUTS = {
     " FROM range({rows}) rows(i)",
     "edges.csv": f"SELECT {_draw(1, '{rows} // 10')} AS source, {_draw(2, '{rows} // 10')} AS target"
     " FROM range({rows} * 3 // 10) rows(i)",
-    "visits.csv": f"SELECT {_draw(1, '{rows} // 20')} AS visitor, TIMESTAMP '2025-01-01' + to_seconds({_draw(2, 2_000_000)})"
-    f" AS time, '/page/' || floor(1000 * pow({_draw(3, 10**9)} / 1e9, 3))::INT AS page FROM range({{rows}}) rows(i)",
+    "visits.csv": f"SELECT {_draw(1, '{rows} // 20')} AS visitor,"
+    f" TIMESTAMP '2025-01-01' + to_seconds({_draw(2, 2_000_000)}) AS time,"
+    f" '/page/' || floor(1000 * pow({_draw(3, 10**9)} / 1e9, 3))::INT AS page FROM range({{rows}}) rows(i)",
     "groups.parquet": _GROUPS,
     "x.parquet": _KEYS.format(i="i * 7368787 % {rows}", salt=0, value="v1"),
     "y.parquet": _KEYS.format(i="{rows} // 10 + i * 3010349 % {rows}", salt=5, value="v2"),
@@ -104,6 +105,7 @@ PROGRAMS = [
         "Sum for 100 text keys",
         ["sales.csv"],
         "SELECT shop, sum(quantity) AS quantity FROM sales GROUP BY shop",
+        max_rows=10**7,
     ),
     Program(
         "two-keys",

@@ -642,17 +642,13 @@ class PlanningRulesTest {
                   write    shuffle output, hash of (STRING, LONG or LONG)
                   retain   step 1, step 2
                 step 4: join (iteration 1 of at most 2)
-                  map      step 2 > emit
-                  merge    shuffle output of step 3
-                  shuffle  hash of (STRING, LONG or LONG)
-                  reduce   join > values > to-pairs
+                  build    step 3
+                  map      step 2 > broadcast-join > values > to-pairs
                   write    materialized (STRING, LONG)
                   retain   step 3, step 1
                 step 5: join (iteration 2 of at most 2)
-                  map      step 4 > emit
-                  merge    shuffle output of step 3
-                  shuffle  hash of (STRING, LONG or LONG)
-                  reduce   join > values > to-pairs
+                  build    step 3
+                  map      step 4 > broadcast-join > values > to-pairs
                   write    materialized (STRING, LONG)
                   retain   step 3, step 1
                 step 6: writeText

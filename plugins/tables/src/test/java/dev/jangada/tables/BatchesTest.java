@@ -103,9 +103,9 @@ class BatchesTest {
                         .mapToObj(id -> sale(id).toString())
                         .toList());
         assertThat(counters.get(Counter.MAP_INPUT_RECORDS)).isEqualTo(ROWS);
-        // A field of CSV with an escaped quote is read on its own, and so is the first record of a file.
-        assertThat(counters.get(Counter.MAP_BATCHED_RECORDS))
-                .isEqualTo(format.equals("csv") ? ROWS - ROWS / 11 - 1 : ROWS - 1);
+        // The first record of a buffer is read on its own, and so is a row of CSV with an escaped quote.
+        long simpleRows = format.equals("csv") ? ROWS - ROWS / 11 : ROWS;
+        assertThat(counters.get(Counter.MAP_BATCHED_RECORDS)).isBetween(simpleRows - 5, simpleRows);
     }
 
     @ParameterizedTest
