@@ -45,7 +45,7 @@ final class ArchitectureRules {
             worker:     api formats pipe planner data engine protocol security storage
             client:     api pipe planner data protocol security storage
             hadoop:     api pipe planner client engine protocol storage
-            embedded:   api client console master security storage worker
+            embedded:   api client console master protocol security storage worker
             cli:        api formats pipe planner client console data embedded engine exec hadoop master protocol scripts security storage tables worker
             simulator:  api core master protocol worker
             examples:   api tables
