@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
+      <artifactId>jangada-protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
       <artifactId>jangada-raft-master</artifactId>
     </dependency>
     <dependency>

@@ -1077,8 +1077,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
         Call ``map`` or ``flat_map`` on the result.
 
-        A key that is None, or a tuple that contains None, matches nothing. Pass the smaller data set as `other`. Its
-        values for one key must fit into 64 MiB.
+        A key that is None, or a tuple that contains None, matches nothing. Pass the smaller data set as `other`.
         """
         return KeyedJoined(self._join(other, "inner"))
 

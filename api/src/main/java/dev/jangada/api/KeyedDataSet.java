@@ -522,7 +522,7 @@ public interface KeyedDataSet<K, V> {
      * Performs an inner join, which matches each value with each value of {@code other} that has the same key.
      *
      * <p>Pass the smaller data set as {@code other}. It is the <i>build side</i>: its values are held in memory, one
-     * key at a time, and the job may fail if they take more than 64 MiB for one key. The values of this data set, the
+     * key at a time. Those of a very frequent key go to disk, which is slower. The values of this data set, the
      * <i>probe side</i>, are streamed.
      *
      * <p>Jangada can use a broadcast join if either side has at most 32 MiB and the result is shuffled again. It
@@ -596,8 +596,8 @@ public interface KeyedDataSet<K, V> {
     <W> KeyedDataSet<K, V> antiJoin(KeyedDataSet<K, W> other);
 
     /**
-     * Groups both data sets by key. The values of {@code other} are held in memory, at most 64 MiB for one key. As in
-     * any grouping, missing keys form one group.
+     * Groups both data sets by key. The values of {@code other} come as a read-only list, which is valid during the
+     * call. Beyond 32 MiB, its elements are read from disk. As in any grouping, missing keys form one group.
      *
      * <pre>{@code
      * KeyedDataSet<String, Integer> accounts = byUser.cogroup(users).map((mine, theirs) -> theirs.size());

@@ -210,6 +210,14 @@ public final class RecordComparisons {
         }
     }
 
+    /** Returns whether user code may decide which values of a type are equal. */
+    public static boolean mayHaveOwnEquals(Type<?> values) {
+        return EngineAccess.describe(values)
+                .map(found -> found.contains(part -> part instanceof Description.Any
+                        || (part instanceof Description.Structure && mayOverrideEquals(part.type()))))
+                .orElse(true);
+    }
+
     /** Reflection cannot tell the compiler's {@code equals} from another. Only the former needs this descriptor. */
     private static boolean mayOverrideEquals(Class<?> record) {
         if (!record.isRecord()) {

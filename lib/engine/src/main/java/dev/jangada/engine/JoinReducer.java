@@ -5,11 +5,17 @@ import dev.jangada.engine.run.GroupCursor;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.user.TypedValues;
+import dev.jangada.engine.user.ValueFile;
+import dev.jangada.planner.join.BuildValues;
 import dev.jangada.planner.join.Join;
 import dev.jangada.planner.join.JoinMatcher;
 import dev.jangada.planner.join.JoinSide;
+import dev.jangada.planner.join.SpillSpace;
 import dev.jangada.planner.join.ValueJoin;
+import dev.jangada.planner.transform.StageClasses;
 import java.util.List;
 
 /**
@@ -27,7 +33,8 @@ final class JoinReducer implements GroupReducer {
     private final Type.Decoder<Object> right;
     private final FailureLatch latch;
     private final CancellationCheck cancellation;
-    private final Join.BuildValues build = new Join.BuildValues();
+    private final BuildValues build;
+    private final SpillSpace space;
     private long matched;
 
     JoinReducer(
@@ -35,31 +42,40 @@ final class JoinReducer implements GroupReducer {
             JoinMatcher matcher,
             Type.Decoder<Object> keys,
             Type.Decoder<Object> left,
-            Type.Decoder<Object> right,
+            Type<Object> right,
             FailureLatch latch,
-            CancellationCheck cancellation) {
+            TaskEnvironment environment) {
         this.kind = kind;
         this.matcher = matcher;
         this.keys = keys;
         this.left = left;
-        this.right = right;
+        this.right = TypedValues.copyingDecoder(right);
+        this.build = new BuildValues(right);
+        this.space = ValueFile.space(environment, latch);
         this.latch = latch;
-        this.cancellation = cancellation;
+        this.cancellation = environment.cancellation();
+    }
+
+    @Override
+    public void reduce(GroupCursor groups) throws Exception {
+        try {
+            join(groups);
+        } finally {
+            build.reset();
+        }
     }
 
     /** The first byte of a value names its side. A null key has no right values, because map tasks drop them. */
-    @Override
-    public void reduce(GroupCursor groups) throws Exception {
+    private void join(GroupCursor groups) throws Exception {
         RecordCursor pair = groups.record();
-        build.clear();
-        List<Object> found = build.list();
+        List<Object> found = build;
         boolean hasValue = GroupReducer.nextValue(groups, latch);
         for (;
                 hasValue && Join.isRight(pair.bytes()[pair.valueOffset()]);
                 hasValue = GroupReducer.nextValue(groups, latch)) {
             if (kind.usesRightValues()) {
-                build.add(
-                        right.decode(pair.bytes(), pair.valueOffset() + 1, pair.valueLength() - 1), pair.valueLength());
+                Object value = right.decode(pair.bytes(), pair.valueOffset() + 1, pair.valueLength() - 1);
+                build.append(value, pair.valueLength(), space);
             } else {
                 found = SOME_VALUE;
             }

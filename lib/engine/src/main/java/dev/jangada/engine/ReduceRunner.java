@@ -3,7 +3,6 @@ package dev.jangada.engine;
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
-import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
 import dev.jangada.data.HashPartition;
@@ -262,13 +261,8 @@ public final class ReduceRunner {
     }
 
     private GroupReducer reducer(Reduction.ByFunction reduction, GroupCursor groups, Results out, FailureLatch latch) {
-        boolean isSorted = plan.shuffle().orElseThrow().method() != Shuffle.Method.HASH;
         ValueJoin join = Join.valueJoin(reduction).orElse(null);
-        // A hash join may divide a key among several groups. Only a custom type can break the contract unnoticed.
-        boolean checksKeys = isSorted
-                || (join == null && EngineAccess.describe(spec.keyType()).isEmpty());
-        Type.Decoder<Object> plain = TypedValues.copyingDecoder(spec.keyType());
-        Type.Decoder<Object> keys = checksKeys ? KeyContract.checking(plain) : plain;
+        Type.Decoder<Object> keys = KeyContract.decoder(spec.keyType());
         if (join != null) {
             boolean needsKeys = join.isSorted() || plan.reduceTransforms().isEmpty();
             return StageClasses.create(
@@ -277,13 +271,13 @@ public final class ReduceRunner {
                     join.stage(out.pairs()),
                     needsKeys ? keys : (Type.Decoder<Object>) (bytes, offset, length) -> join,
                     TypedValues.copyingDecoder(Join.valueType(spec, JoinSide.LEFT)),
-                    TypedValues.copyingDecoder(Join.valueType(spec, JoinSide.RIGHT)),
+                    Join.valueType(spec, JoinSide.RIGHT),
                     latch,
-                    environment.cancellation());
+                    environment);
         } else if (plan.storedSide().isEmpty() && (Object) spec.valueType() instanceof Aggregation aggregation) {
             return StageClasses.create(AggregateReducer.class, aggregation.newGroup(), keys, out.pairs(), latch);
         }
-        TypedValues values = new TypedValues(groups, decoder.apply(groups, latch), latch, environment.cancellation());
+        TypedValues values = new TypedValues(groups, decoder.apply(groups, latch), latch, environment);
         return new FunctionReducer(reduction.function(), keys, values, out.emitter());
     }
 

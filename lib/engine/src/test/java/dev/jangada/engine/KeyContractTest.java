@@ -137,7 +137,23 @@ class KeyContractTest {
                         .partitionBy((name, partitions) -> 0)
                         .reduceGroups(STRING, LONG, (name, ones, out) -> out.emit(name.text(), 1))
                         .writeText()))
-                .withMessageContaining("failed for key 'ann': the key equals the previous key")
+                .withMessageContaining("failed for key 'ann': the key equals an earlier key")
+                .withMessageContaining("equal keys must encode to the same bytes");
+    }
+
+    @Test
+    void equalKeysAreFoundThoughOtherKeysLieBetweenThem() {
+        storage.with("f", "ann\nBob\nCid\nDan\nEve\nAnn\n");
+        assertThatExceptionOfType(UserCodeException.class)
+                .isThrownBy(() -> new LocalJob(
+                                job -> job.read(Text.utf8())
+                                        .map(line -> new Name(line.toString()))
+                                        .distinct()
+                                        .writeText(),
+                                storage,
+                                work)
+                        .reducers(1)
+                        .run())
                 .withMessageContaining("equal keys must encode to the same bytes");
     }
 }

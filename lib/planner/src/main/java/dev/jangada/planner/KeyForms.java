@@ -21,6 +21,7 @@ import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
+import java.util.AbstractList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -76,9 +77,17 @@ record KeyForms(LazyType keyType, Type<Object> values) {
             last[0] = (KeyValue<?, ?>) each;
             return last[0].value();
         });
-        List<Object> right = build.stream()
-                .<Object>map(each -> ((KeyValue<?, ?>) each).value())
-                .toList();
+        List<Object> right = new AbstractList<>() { // A view, because the values may not fit in memory.
+                    @Override
+                    public Object get(int index) {
+                        return ((KeyValue<?, ?>) build.get(index)).value();
+                    }
+
+                    @Override
+                    public int size() {
+                        return build.size();
+                    }
+                };
         matcher.match(
                 left,
                 right,

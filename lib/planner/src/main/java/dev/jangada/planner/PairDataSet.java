@@ -627,7 +627,8 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         Node joined = join.group(
                 probe.node,
                 build.node,
-                Reduction.ByFunction.keyPreserving(keys, result, new Join.JoinReducer(matcher)));
+                Reduction.ByFunction.keyPreserving(
+                        keys, result, new Join.JoinReducer(matcher, build.valueType.type())));
         job.nodes().add(joined, Optional.of(keys), result, call);
         return job.register(new PairDataSet<>(job, joined, keys, result));
     }

@@ -14,7 +14,9 @@ import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -356,14 +358,13 @@ final class Interpreter {
         Reduction.ByFunction reduction = attempt.own(grouping).reduction().asFunction(stage);
         Collector<Object> output = attempt.output(out);
         Emitter<Object, Object> emitter = reduction.emitter(output);
-        Object[] before = {partition}; // A placeholder that equals no key.
+        Map<Object, Utf8> earlier = new HashMap<>();
         for (List<LocalShuffle.EncodedPair> group : partition) {
             Utf8 encoded = group.get(0).key();
             attempt.call(
                     bytes -> {
                         Object key = LocalShuffle.decode(stage.keyType(), encoded);
-                        checkDiffers(key, before[0]);
-                        before[0] = key;
+                        checkDiffers(LocalShuffle.decode(stage.keyType(), encoded), encoded, earlier);
                         try (GroupValues values = new GroupValues(group, stage.valueType(), attempt)) {
                             reduction.function().reduce(key, values, emitter);
                         }
@@ -373,10 +374,10 @@ final class Interpreter {
         }
     }
 
-    private static void checkDiffers(Object key, Object before) {
-        if (key != null && key.equals(before)) {
+    private static void checkDiffers(Object key, Utf8 encoded, Map<Object, Utf8> earlier) {
+        if (key != null && earlier.put(key, encoded) != null) {
             throw new IllegalArgumentException(
-                    "the key equals the previous key but has a different encoding: equal keys must"
+                    "the key equals an earlier key but has a different encoding: equal keys must"
                             + " encode to the same bytes, so equals() must compare every encoded field");
         }
     }

@@ -51,8 +51,9 @@ public final class LocalResult {
     }
 
     /**
-     * Returns the lines of the output. They are sorted by key if the job ends with a grouping. For binary output, use
-     * {@link #bytes()}.
+     * Returns the lines of the output. They are sorted by key if the job ends with a grouping, so that a test can
+     * compare them with a list. A cluster writes them in another order, unless the job asks for one. For binary output,
+     * use {@link #bytes()}.
      *
      * @return the lines without their terminators; named outputs other than {@code _rejects} are concatenated in name
      *     order

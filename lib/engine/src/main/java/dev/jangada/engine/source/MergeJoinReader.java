@@ -30,8 +30,6 @@ final class MergeJoinReader extends RecordReader {
     private final GroupCursor groups;
     private final TypedValues values;
     private final int part;
-    /** The previous decoded key. The initial value is a sentinel that equals no key. */
-    private Object lastKey = this;
 
     private long count;
     private long bytes;
@@ -46,7 +44,7 @@ final class MergeJoinReader extends RecordReader {
             throws IOException, TaskException {
         this.grouper = grouper;
         this.part = part;
-        this.keys = TypedValues.copyingDecoder(source.probe().types().keyType().orElseThrow());
+        this.keys = KeyContract.decoder(source.probe().types().keyType().orElseThrow());
         Bucket both = new Bucket(input.side(0), input.side(1));
         RecordCursor merged = source.isSorted() ? grouper.sorted(both) : grouper.hashed(List.of(both), false);
         this.groups = new GroupCursor(merged);
@@ -54,7 +52,7 @@ final class MergeJoinReader extends RecordReader {
                 merged,
                 TypedValues.copyingDecoder(source.build().types().valueType()),
                 TypedValues.copyingDecoder(source.probe().types().valueType()));
-        this.values = new TypedValues(groups, decoder, latch, environment.cancellation());
+        this.values = new TypedValues(groups, decoder, latch, environment);
     }
 
     static MergeJoinReader open(SourceKind.MergeJoin source, int part, TaskEnvironment environment, FailureLatch latch)
@@ -87,8 +85,6 @@ final class MergeJoinReader extends RecordReader {
     @Override
     public Object record() {
         Object key = keys.decode(groups.key(), 0, groups.keyLength());
-        KeyContract.checkDiffers(key, lastKey);
-        lastKey = key;
         return new KeyGroup(key, values.ofGroup());
     }
 

@@ -8,13 +8,16 @@ import dev.jangada.engine.run.GroupCursor;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.aggregate.Aggregation;
+import dev.jangada.planner.join.SpillSpace;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,21 +42,32 @@ public final class TypedValues {
     private final Type.Decoder<Object> decoder;
     private final FailureLatch latch;
     private final CancellationCheck cancellation;
+    private final @Nullable SpillSpace space;
     private @Nullable Group current;
     private long taken;
 
-    /** Creates the values of a group cursor, decoded with the given type. */
+    /** Creates the values of a combiner, decoded with the given type. */
     public TypedValues(GroupCursor groups, Type<Object> type, FailureLatch latch, CancellationCheck cancellation) {
-        this(groups, copyingDecoder(type), latch, cancellation);
+        this(groups, copyingDecoder(type), latch, cancellation, null);
     }
 
-    /** Creates the values of a group cursor. The decoder must not return views of its input. */
+    /** Creates the values of a reduction or a join. The decoder must not return views of its input. */
     public TypedValues(
-            GroupCursor groups, Type.Decoder<Object> decoder, FailureLatch latch, CancellationCheck cancellation) {
+            GroupCursor groups, Type.Decoder<Object> decoder, FailureLatch latch, TaskEnvironment environment) {
+        this(groups, decoder, latch, environment.cancellation(), ValueFile.space(environment, latch));
+    }
+
+    private TypedValues(
+            GroupCursor groups,
+            Type.Decoder<Object> decoder,
+            FailureLatch latch,
+            CancellationCheck cancellation,
+            @Nullable SpillSpace space) {
         this.groups = groups;
         this.decoder = decoder;
         this.latch = latch;
         this.cancellation = cancellation;
+        this.space = space;
     }
 
     /** Returns a decoder whose results stay valid when the input array is overwritten. */
@@ -76,8 +90,13 @@ public final class TypedValues {
     /**
      * Each group has its own instance, so an instance that user code retains cannot return the values of another key.
      */
-    private final class Group implements Values<Object> {
+    private final class Group implements Values<Object>, SpillSpace {
         private boolean iterated;
+
+        @Override
+        public SpillSpace.SpilledValues createSpill(Type<Object> type) {
+            return Objects.requireNonNull(space, "a combiner does not spill").createSpill(type);
+        }
 
         @Override
         public Iterator<Object> iterator() {

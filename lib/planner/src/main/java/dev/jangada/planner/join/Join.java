@@ -18,8 +18,6 @@ import dev.jangada.planner.transform.JoinValue;
 import dev.jangada.planner.transform.KeyGroup;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.Transform;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -32,15 +30,10 @@ import org.jspecify.annotations.Nullable;
  * Expresses a join as a grouping, and provides the transform for its merge variant.
  *
  * <p>The left input is the probe side and is streamed. The right input is the build side, and its values for one key
- * are held in memory. In a shuffle join, the first byte of each value names its side. The reduction of a key receives
- * the build values first.
+ * are held in {@link BuildValues}. In a shuffle join, the first byte of each value names its side. The reduction of a
+ * key receives the build values first.
  */
 public final class Join {
-    /** Maximum size of the build values of one key. */
-    static final long MAX_BUILD_BYTES_PER_KEY = 64L << 20;
-    /** Estimated memory overhead of one decoded value, in bytes. */
-    private static final int OVERHEAD = 64;
-
     private final ShuffleSpec spec;
 
     /** Produces the join results for one key from the values of both sides. */
@@ -111,17 +104,27 @@ public final class Join {
         return side == JoinSide.RIGHT ? both.build() : both.probe();
     }
 
-    /** The reduce function of a join. */
-    public record JoinReducer(GroupMatcher matcher) implements ReduceFunction<Object, Object, Object, Object> {
+    /**
+     * The reduce function of a join.
+     *
+     * @param buildType the type of the right values
+     */
+    public record JoinReducer(GroupMatcher matcher, Type<Object> buildType)
+            implements ReduceFunction<Object, Object, Object, Object> {
         @Override
         public void reduce(Object key, Values<Object> values, Emitter<Object, Object> out) throws Exception {
-            Sides sides = new Sides(values.iterator());
-            List<Object> build = sides.takeBuildValues(new BuildValues());
+            Sides sides = new Sides(values);
+            BuildValues build = new BuildValues(buildType);
             Consumer<Object> results = result -> out.emit(key, FunctionResults.requireNonNull("join", result));
-            if (key == null) {
-                matcher.matchNull(sides.values(JoinSide.LEFT), build, results);
-            } else {
-                matcher.match(sides.values(JoinSide.LEFT), build, results);
+            try {
+                sides.takeBuildValues(build);
+                if (key == null) {
+                    matcher.matchNull(sides.values(JoinSide.LEFT), build, results);
+                } else {
+                    matcher.match(sides.values(JoinSide.LEFT), build, results);
+                }
+            } finally {
+                build.finishKey();
             }
         }
     }
@@ -177,13 +180,16 @@ public final class Join {
         if (byValue.isPresent()) {
             return new Transform.Stateful("to-pairs", next -> {
                 JoinMatcher matcher = byValue.get().stage(next);
-                BuildValues build = new BuildValues();
+                BuildValues build = new BuildValues(valueType(join.spec(), JoinSide.RIGHT));
                 return element -> {
                     KeyGroup group = (KeyGroup) element;
-                    Sides sides = new Sides(group.values().iterator());
-                    build.clear();
-                    sides.takeBuildValues(build);
-                    byValue.get().match(group.key(), sides.values(JoinSide.LEFT), build.list(), matcher);
+                    Sides sides = new Sides(group.values());
+                    try {
+                        sides.takeBuildValues(build);
+                        byValue.get().match(group.key(), sides.values(JoinSide.LEFT), build, matcher);
+                    } finally {
+                        build.reset();
+                    }
                 };
             });
         }
@@ -211,41 +217,22 @@ public final class Join {
                 : Optional.empty();
     }
 
-    /** The build values of one key, within {@link #MAX_BUILD_BYTES_PER_KEY}. Owned by one thread. */
-    public static final class BuildValues {
-        private final List<Object> values = new ArrayList<>(1);
-        private long bytes;
-
-        public void clear() {
-            values.clear();
-            bytes = 0;
-        }
-
-        /** Adds a value, or throws {@link JobDefinitionException} if the values would exceed the limit. */
-        public void add(Object value, int encodedBytes) {
-            bytes += encodedBytes + OVERHEAD;
-            if (bytes > MAX_BUILD_BYTES_PER_KEY) {
-                throw new JobDefinitionException(
-                        "the right side of the join has more than " + (MAX_BUILD_BYTES_PER_KEY >> 20)
-                                + " MiB of values for this key, and they must fit in memory: swap"
-                                + " the two sides of the join, or filter the values first");
-            }
-            values.add(value);
-        }
-
-        public List<Object> list() {
-            return values;
-        }
-    }
-
     /** Separates the values of one key, which arrive as {@link JoinValue}s with those of the right side first. */
     static final class Sides {
         private final Iterator<Object> all;
+        private final @Nullable SpillSpace space;
         /** The value that was read ahead to find the end of the right side. */
         private @Nullable JoinValue ahead;
 
-        Sides(Iterator<Object> all) {
-            this.all = all;
+        Sides(Values<Object> values) {
+            this.all = values.iterator();
+            this.space = values instanceof SpillSpace found ? found : null;
+        }
+
+        /** Returns where right values can be spilled, or null if the values come from memory. */
+        @Nullable
+        SpillSpace space() {
+            return space;
         }
 
         /** Returns whether a side has another value. Asking for the left side skips the rest of the right side. */
@@ -268,12 +255,11 @@ public final class Join {
             return taken;
         }
 
-        List<Object> takeBuildValues(BuildValues build) {
+        void takeBuildValues(BuildValues build) {
             while (has(JoinSide.RIGHT)) {
                 JoinValue next = take(JoinSide.RIGHT);
-                build.add(next.value(), next.bytes());
+                build.append(next.value(), next.bytes(), space);
             }
-            return Collections.unmodifiableList(build.list());
         }
 
         /** Returns the remaining values of a side, which can be iterated once. */

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A merge join that runs in the reduce tasks of the grouping that computes one of its sides. That side is then not
@@ -92,7 +93,8 @@ public record ReduceSideJoin(
         private final Type<Object> type;
         private final Type.Decoder<Object> decoder;
         private final ByteSink encoded = new ByteSink(64);
-        private final Join.BuildValues build = new Join.BuildValues();
+        private final BuildValues build;
+        private @Nullable SpillSpace space;
 
         @SuppressWarnings("NullAway.Init") // Set for the first key.
         private Emitter<Object, Object> out;
@@ -107,6 +109,7 @@ public record ReduceSideJoin(
                     plan.grouping().reduction().asFunction(plan.grouping().spec());
             this.type = type;
             this.decoder = type.decoder();
+            this.build = new BuildValues(Join.valueType(plan.join().spec(), JoinSide.RIGHT));
             this.matcher = join.stage(pair -> out.emit(((Pair) pair).key(), ((Pair) pair).value()));
             Operator<Object, Object> next = side == JoinSide.LEFT ? this::match : this::keep;
             for (int i = plan.between().size() - 1; i >= 0; i--) {
@@ -122,8 +125,16 @@ public record ReduceSideJoin(
                 out = emitter;
                 reduced = reduction.emitter(new ChainInput(chain, emitter));
             }
-            Join.Sides sides = new Join.Sides(values.iterator());
-            build.clear();
+            Join.Sides sides = new Join.Sides(values);
+            space = sides.space();
+            try {
+                reduceAndJoin(key, sides);
+            } finally {
+                build.reset();
+            }
+        }
+
+        private void reduceAndJoin(Object key, Join.Sides sides) throws Exception {
             if (side == JoinSide.LEFT) {
                 sides.takeBuildValues(build);
                 if (sides.has(JoinSide.LEFT)) {
@@ -133,12 +144,12 @@ public record ReduceSideJoin(
                 if (sides.has(JoinSide.RIGHT)) {
                     reduction.function().reduce(key, sides.values(JoinSide.RIGHT), reduced);
                 }
-                join.match(key, sides.values(JoinSide.LEFT), build.list(), matcher);
+                join.match(key, sides.values(JoinSide.LEFT), build, matcher);
             }
         }
 
         private void match(Object pair) throws Exception {
-            matcher.match(((Pair) pair).key(), ((Pair) pair).value(), build.list());
+            matcher.match(((Pair) pair).key(), ((Pair) pair).value(), build);
         }
 
         /** Keeps a copy, because a reduce function may emit the same mutable object several times. */
@@ -146,7 +157,7 @@ public record ReduceSideJoin(
             encoded.clear();
             type.encode(((Pair) pair).value(), encoded);
             int length = encoded.length();
-            build.add(decoder.decode(Arrays.copyOf(encoded.bytes(), length), 0, length), length);
+            build.append(decoder.decode(Arrays.copyOf(encoded.bytes(), length), 0, length), length, space);
         }
     }
 
