@@ -199,7 +199,7 @@ async function putAll(name, objects, settings) {
     }
   }
   const plan = new Plan(`put-${name}`);
-  plan.save(plan.call('entries', plan.add('read', null, {format: 'json'}), 'put'), name, true);
+  plan.save(plan.call('entries', plan.add('read', null, {format: 'json', options: {detect_types: 'false'}}), 'put'), name, true);
   await submit(plan, settings, {rows: entries.map(([key, value]) => values.stringify({key, value}) + '\n').join('') || '\n'});
 }
 

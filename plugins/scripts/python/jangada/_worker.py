@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import collections
+import contextlib
 import importlib
 import itertools
 import json
@@ -80,18 +81,21 @@ class _Engine:
                 raise EOFError("the engine has not answered")
             self._early.append((letter, payload))
 
-    def batches(self, task: _task.Task, confirms: bool) -> Iterator[tuple[list, Sequence[int]]]:
+    def batches(self, task: _task.Task, uses_store: bool, may_stop: bool) -> Iterator[tuple[list, Sequence[int]]]:
+        """Yields the batches of a task. If a limit follows, the engine sends the next only when it is wanted."""
         count = 0
         while True:
             letter, payload = self.receive()
             if letter == b"F":
                 task.file = payload.decode("utf-8", "surrogateescape")
             elif letter == b"B":
-                if confirms:
+                if uses_store and not may_stop:
                     self.send(b"A")
                 batch = _unlisted(payload)
                 count += len(batch[0])
                 yield batch
+                if may_stop:
+                    self.send(b"A")
             elif letter == b"E" and int(payload) == count:
                 task.follow([])
                 return
@@ -228,6 +232,12 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
         text += f", at {'cell' if 'ipykernel' in source else os.path.basename(source)}:{line}"
     if hasattr(error, "_jangada_subject"):
         text += f", on {error._jangada_subject}"
+    elif hasattr(error, "_jangada_reads_ahead"):
+        text += "".join(
+            f", in map_partitions or before it; the last record read was {describe(each)}{task.place()}, but the cause"
+            " may be an earlier one"
+            for each in task.record()
+        )
     elif type(error) is not DefinitionError:
         text += "".join(
             f", on the {'key' if reads == 'groups' else 'record'} {describe(each)}{task.place()}"
@@ -252,13 +262,16 @@ def main(settings: dict) -> int:
                 _check_libraries(settings["libraries"])
                 job = _load(True)
                 state = _restore.state(job)
+                if settings["directory"] and os.path.isdir(settings["directory"]):
+                    with contextlib.suppress(OSError):
+                        os.chdir(settings["directory"])
             elif not instances:  # Each task starts with the submitter's values, unless an object must live on.
                 job = _load(False)
             chain = job.chains[header["functions"]]
             reads = chain.reads
             sides = [_unlisted(engine.receive()[1])[0] for function in chain.functions for _ in function.sides]
             _task.enter(task)
-            batches = engine.batches(task, header["store"])
+            batches = engine.batches(task, header["store"], header["may_stop"])
             count = engine.send_all(chain.run(batches, sides, {}), task)
             collections.deque(batches, 0)
             if instances or (state is not None and state != _restore.state(job)):

@@ -16,7 +16,7 @@ LAYERS = (
     "_code",
     "_definition _worker",
     "_launch _main",
-    "testing __init__",
+    "testing ibis __init__",
 )
 
 

@@ -35,6 +35,7 @@ _SHARED_RANDOM = random.random.__self__  # type: ignore[attr-defined]
 _SHIPPED_APART = ("jangada", "cloudpickle")
 _NEED_PYARROW = ("jangada._operators._arrow", "jangada._records._ipc")
 _STANDARD = tuple({os.path.join(os.path.realpath(sysconfig.get_path(name)), "") for name in ("stdlib", "platstdlib")})
+_PICKLERS = {"pickle", "pkl", "cloudpickle", "dill", "joblib", "torch", "allow_pickle"}
 #: Environment variables that describe a machine, so that a task should see its own.
 OF_THE_MACHINE = re.compile(
     r"HOME|PATH|USER|LOGNAME|HOSTNAME|PWD|TMPDIR|TZ|LANG|LC_.*|CUDA_VISIBLE_DEVICES|.*_THREADS|PYTHON.*"
@@ -229,6 +230,7 @@ class Reach:
         definitions: The classes and functions that are pickled by value and have a name, by that name.
         variables: The names that the code may look up in the environment, each with a function that does so.
         problems: Describes each variable that cannot be pickled.
+        unpickles: Whether a function of the user may load a pickle.
     """
 
     def __init__(self) -> None:
@@ -237,6 +239,7 @@ class Reach:
         self.definitions: dict[str, Any] = {}
         self.variables: dict[str, str] = {}
         self.problems: list[str] = []
+        self.unpickles = False
         self._imports: dict[str, list[str]] = {}
         self._data: dict[str, bytes] = {}
 
@@ -445,6 +448,9 @@ class _Walk:
             if is_ours or _is_library(file)
             else f"{function.__name__} ({os.path.basename(file)}:{function.__code__.co_firstlineno})"
         )
+        names = set(code.names)
+        if owner and ("read_pickle" in names or (names & {"load", "loads", "Unpickler"} and names & _PICKLERS)):
+            self._reach.unpickles = True
         values = {
             name: function.__globals__[name]
             for name in code.globals

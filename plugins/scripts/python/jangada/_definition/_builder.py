@@ -22,7 +22,7 @@ from .._errors import DefinitionError, describe
 from .._operators import _calls, _checks, _functions, _task
 from .._operators._functions import Function
 from .._operators._task import Counter
-from .._records import _text, _values
+from .._records import _values
 from . import _plan, _tables
 from ._graph import DataSet, KeyedDataSet, WriteOptions, names_of
 from ._plan import Node
@@ -52,13 +52,60 @@ class ReadOptions(TypedDict, total=False):
 
 
 class TableOptions(ReadOptions, total=False):
-    """The options of all readers of tables.
+    """The options of all readers of tables. Java, SQL and the command line have the same.
 
     Attributes:
+        types: The type of some columns, as in ``{"zip": str, "price": Decimal}``. A type may also be a name such as
+            ``"decimal(18,2)"``, or a function that converts text.
+        detect_types: If False, CSV fields are strings, and JSON rows are as the module json parses them.
+        sample: How much text decides the types, such as ``"64MiB"`` or ``"all"``. The default is 4 MiB.
+        allow_missing_columns: Whether files may have unrelated sets of columns.
+        partitions: If False, directories such as ``year=2026`` add no columns.
         file_column: The name of a further column, which has the path of each row's file.
     """
 
+    types: Mapping[str, Any] | type[str]
+    detect_types: bool
+    sample: str
+    allow_missing_columns: bool
+    partitions: bool
     file_column: str
+
+
+class CsvOptions(TableOptions, total=False):
+    """The options for CSV files.
+
+    Attributes:
+        separator: The character between fields. By default it is a comma, a semicolon, a tab or a bar.
+        header: Whether the first row has the names. By default it has, unless it looks like data.
+        columns: The names of the columns, for files without a header.
+        nulls: Further texts that stand for None, such as ``["NA"]``.
+        encoding: UTF-8, or another encoding such as ``"windows-1252"``.
+        skip_lines: The number of lines before the header.
+        comments: The character that starts a line to skip.
+        backslash_escapes: Whether a backslash escapes a quote, as in the files of Spark.
+        no_quotes: Whether quotes are ordinary characters.
+        allow_ragged_rows: Whether a row may lack its last fields.
+        repeated_headers: What happens to a row that repeats the header.
+        decimal_comma: Whether numbers have a decimal comma.
+        patterns: Patterns of dates and times, such as ``["%d/%m/%Y"]``.
+        max_record_bytes: The limit on a row, such as ``"16MiB"``. The default is 1 MiB.
+    """
+
+    separator: str
+    header: bool
+    columns: Sequence[str]
+    nulls: Sequence[str]
+    encoding: str
+    skip_lines: int
+    comments: str
+    backslash_escapes: bool
+    no_quotes: bool
+    allow_ragged_rows: bool
+    repeated_headers: Literal["fail", "skip", "keep"]
+    decimal_comma: bool
+    patterns: Sequence[str]
+    max_record_bytes: str
 
 
 class Sources:
@@ -87,6 +134,16 @@ class Sources:
             " the data set"
         )
 
+    def _ask(self, *words: str) -> Any:
+        """Returns the JSON that a command prints."""
+        raise DefinitionError(
+            f"{_plan.label()} needs a session, because define only describes a job: use jangada.connect()"
+        )
+
+    def _resolve(self, query: str, tables: list[str], options: dict[str, str]) -> dict:
+        """Finds the files that a query names. In ``define``, inputs come only from the command line."""
+        return {"text": query, "paths": {}, "options": options, "output": {}}
+
     def _add(self, op: str, *inputs: Node, form: str = "records", **members: Any) -> Node:
         return Node(op, inputs, form, self._loop, members)
 
@@ -97,25 +154,39 @@ class Sources:
         return node
 
     def _read(
-        self, kind: str, inputs: Sequence[Any], options: Mapping[str, Any], allowed: Any, **members: Any
+        self, kind: str, inputs: Sequence[Any], given: Mapping[str, Any], allowed: Any, **members: Any
     ) -> tuple[Node, Any]:
-        for name in options.keys() - allowed.__annotations__:
+        for name in given.keys() - allowed.__annotations__:
+            advice = _tables.advice_for(name) if allowed is not ReadOptions else None
             raise DefinitionError(
-                f"{_plan.label()} has no option '{name}': see help(jangada.Session.{_plan.caller()[0]})"
+                f"{_plan.label()} has no option '{name}': "
+                + (f"use {advice}" if advice else f"see help(jangada.Session.{_plan.caller()[0]})")
             )
-        rejects = _calls.Rejects.of(_plan.label(), options)
+        rejects = _calls.Rejects.of(_plan.label(), given)
         return self._add(
             "read", form="bytes", format=kind, skips=bool(rejects), **self._inputs(inputs), **members
         ), rejects
 
-    def _parsed(
-        self, kind: str, inputs: Sequence[Any], parse: Callable, options: Mapping[str, Any], **members: Any
-    ) -> DataSet[Any]:
-        source, rejects = self._read(
-            kind, inputs, options, ReadOptions if kind in ("text", "documents") else TableOptions, **members
-        )
-        stage = _functions.rows(parse, rejects, options.get("file_column"))
+    def _parsed(self, kind: str, inputs: Sequence[Any], parse: Callable, options: Mapping[str, Any]) -> DataSet[Any]:
+        source, rejects = self._read(kind, inputs, options, ReadOptions)
+        stage = _functions.rows(parse, rejects)
         return DataSet(self, self._call(source, Function(stage, _values.pack, skips=bool(rejects))))
+
+    def _table(self, kind: str, inputs: Sequence[Any], options: Mapping[str, Any]) -> DataSet[Any]:
+        texts, converters = _tables.table_options(options)
+        allowed = CsvOptions if kind in ("csv", "table") else TableOptions
+        source, rejects = self._read(kind, inputs, options, allowed, options=texts, described=True)
+        stage = _functions.rows(_functions.table_row(converters), rejects)
+        rows: DataSet[Any] = DataSet(self, self._call(source, Function(stage, _values.pack, skips=bool(rejects))))
+        if not converters:
+            rows._types = functools.partial(self._types, source, kind, None)
+        return rows
+
+    def _types(self, source: Node, kind: str, columns: list[str] | None) -> dict[str, str]:
+        options = {**source.members["options"], **({} if kind == "table" else {"format": kind})}
+        paths = [path.partition("=")[2] for path in source.members.get("paths", ())]
+        types = self._ask("schema", "--json", *(f"--read={name}={text}" for name, text in options.items()), *paths)
+        return types if columns is None else _tables.selected(columns, types)
 
     @overload
     def read_text(
@@ -141,42 +212,21 @@ class Sources:
         """Reads each file as one record of its path and its text. Each file must fit in memory."""
         return self._parsed("documents", inputs, _document, options)
 
-    def read_csv(
-        self,
-        *inputs: Input,
-        types: Mapping[str, Callable[[str], Any]] | None = None,
-        separator: str = ",",
-        columns: Sequence[str] = (),
-        encoding: str = "UTF-8",
-        backslash_escapes: bool = False,
-        **options: Unpack[TableOptions],
-    ) -> DataSet[dict[str, Any]]:
-        """Reads each row of CSV files as a dict.
+    def read_csv(self, *inputs: Input, **options: Unpack[CsvOptions]) -> DataSet[dict[str, Any]]:
+        """Reads each row of CSV files as a dict; see `CsvOptions` and `TableOptions`.
 
-        As in the module csv, the values are strings unless `types` converts them.
-
-        Args:
-            types: A type or a function for some columns, as in ``{"price": Decimal, "day": date}``. An empty value is
-                None.
-            columns: The names of the columns, for files without a header.
-            encoding: UTF-8, or an encoding with one byte for each character.
-            backslash_escapes: Whether a backslash escapes a quote, as in the files of Spark.
+        Numbers, truth values, dates and times are detected from a sample of all files. An empty field is None. A later
+        value of another type fails the job.
         """
-        parse = _functions.csv_row({name: _tables.parser_of(kind) for name, kind in (types or {}).items()})
-        return self._parsed(
-            "csv",
-            inputs,
-            parse,
-            options,
-            separator=separator,
-            columns=names_of(columns),
-            encoding=encoding,
-            backslash_escapes=backslash_escapes,
-        )
+        return self._table("csv", inputs, options)
 
     def read_json(self, *inputs: Input, **options: Unpack[TableOptions]) -> DataSet[dict[str, Any]]:
-        """Reads files with one JSON object on each line, or with one array of objects."""
-        return self._parsed("json", inputs, _functions.json_row, options)
+        """Reads files with one JSON object on each line, or with one array of objects; see `TableOptions`.
+
+        Each row has all members that a sample has shown, with None for those that it lacks. Strings in ISO 8601 become
+        dates and times.
+        """
+        return self._table("json", inputs, options)
 
     def read_parquet(
         self,
@@ -192,33 +242,48 @@ class Sources:
             use_pyarrow: Whether pyarrow decodes the files in the tasks, which is much faster. The default is True if it
                 is installed.
         """
-        wanted = None if columns is None else names_of(columns)
-        if not _tables.uses_pyarrow(use_pyarrow):
-            kept = wanted and wanted + names_of(options.get("file_column") or ())
-            rows = self._parsed("parquet", inputs, _text.loads, options)
-            return rows if kept is None else rows.map(functools.partial(_tables.selected, kept))
+        wanted = None if columns is None else names_of(columns) + names_of(options.get("file_column") or ())
+        texts, converters = _tables.table_options(options)
+        if converters or not _tables.uses_pyarrow(use_pyarrow):
+            rows = self._table("parquet", inputs, options)
+            return rows if wanted is None else rows.map(functools.partial(_tables.selected, wanted))
         from .._operators import _arrow
 
         def tables(footers: bool) -> Node:
             source, rejects = self._read(
-                "parquet-pieces", inputs, options, TableOptions, columns=wanted, footers=footers
+                "parquet-pieces", inputs, options, TableOptions, options=texts, columns=wanted, footers=footers
             )
-            stage = functools.partial(_arrow.read, wanted, rejects, options.get("file_column"), footers)
+            stage = functools.partial(_arrow.read, wanted, rejects, footers)
             source.is_optional = footers
             return self._call(source, Function(stage, _values.pack, skips=bool(rejects) and not footers))
 
         schemas = self._call(tables(True), Function(_arrow.schemas, _values.pack))
         schemas.is_optional = schemas.inputs[0].is_optional = True
-        return DataSet._of_batches(self, tables(False), _tables.Origin((schemas,), True))
+        batches = tables(False)
+        result = DataSet._of_batches(self, batches, _tables.Origin((schemas,), True))
+        result._types = functools.partial(self._types, batches.inputs[0], "parquet", wanted)
+        return result
 
-    def sql(self, query: str, /, *, options: Mapping[str, Any] | None = None, **tables: Any) -> DataSet[dict[str, Any]]:
+    def sql(
+        self,
+        query: str,
+        /,
+        *,
+        params: Mapping[str, Any] | Sequence[Any] | None = None,
+        options: Mapping[str, Any] | None = None,
+        **tables: Any,
+    ) -> DataSet[dict[str, Any]]:
         """Returns the rows of a query in the SQL dialect of DuckDB as dicts. It needs pyarrow, and is experimental.
 
+        The query may follow statements that create views, tables and macros. In a session, it may name files, as in
+        ``FROM 'sales.csv'``. If it ends in ``COPY``, it runs at once and returns no rows.
+
         Args:
+            params: The values of parameters such as ``$year``, or a list for ``$1`` or ``?``.
             tables: Each table by its name. It is a data set that `write_parquet` could write, a DataFrame or an Arrow
                 table as `of` takes them, or Parquet, CSV or JSON files. Files are much faster, because their rows do
                 not pass through Python.
-            options: The options of ``jangada sql``, such as ``{"memory": "2GiB", "sales.nullstr": "NA"}``. For a data
+            options: The options of ``jangada sql``, such as ``{"memory": "2GiB", "sales.nulls": "NA"}``. For a data
                 set, ``"TABLE.schema"`` gives the columns as for `write_parquet`. A data set that may be empty needs
                 that.
         """
@@ -246,31 +311,52 @@ class Sources:
                     f"the table '{name}' of {_plan.label()} is a {type(table).__name__}: pass files, a DataFrame, or a"
                     " data set of dicts from the same session, such as of(rows)"
                 )
+        texts = {name: _tables.option_text(value) for name, value in options.items()}
+        values = params.items() if isinstance(params, Mapping) else enumerate(params or (), 1)
+        texts.update({f"$.{name}": _tables.literal(value) for name, value in values})
+        resolved = self._resolve(query, list(tables), texts)
+        files.update({name: self._inputs([paths]) for name, paths in resolved["paths"].items()})
+        rows = self._query(resolved["text"], pieces, files, resolved["options"])
+        if not resolved["output"]:
+            return rows
+        _tables.copy(rows, resolved["output"])
+        return self.of([])
+
+    def _query(self, text: str, pieces: dict[str, Node], files: dict, options: dict[str, str]) -> DataSet[Any]:
+        from .._operators import _arrow
+
         result = self._add(
             "query",
             *pieces.values(),
             form="bytes",
             language="sql",
-            text=query,
+            text=text,
             tables=list(pieces),
             files={name: given["names"][0] for name, given in files.items()},
             paths=[path for given in files.values() for path in given.get("paths", ())],
-            options={
-                name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in options.items()
-            },
+            options=options,
         )
         batches = self._call(result, Function(_arrow.query_result, _values.pack))
         schemas = self._call(batches, Function(_arrow.schemas, _values.pack))
         schemas.is_optional = True
-        return DataSet._of_batches(self, batches, _tables.Origin((schemas,), True))
+        rows = DataSet._of_batches(self, batches, _tables.Origin((schemas,), True))
+
+        def limited(count: int) -> DataSet[Any]:
+            result.is_optional = batches.is_optional = True
+            return self._query(
+                text, pieces, files, {**options, "limit": str(min(count, int(options.get("limit", count))))}
+            )
+
+        rows._limited = limited
+        return rows
 
     def read_avro(self, *inputs: Input, **options: Unpack[TableOptions]) -> DataSet[dict[str, Any]]:
         """Reads each row of Avro files as a dict, with the same types as `read_parquet`."""
-        return self._parsed("avro", inputs, _text.loads, options)
+        return self._table("avro", inputs, options)
 
-    def read_table(self, *inputs: Input, **options: Unpack[TableOptions]) -> DataSet[dict[str, Any]]:
+    def read_table(self, *inputs: Input, **options: Unpack[CsvOptions]) -> DataSet[dict[str, Any]]:
         """Reads CSV, JSON lines, Parquet and Avro, and recognizes the format of each file."""
-        return self._parsed("table", inputs, _text.loads, options)
+        return self._table("table", inputs, options)
 
     def load(self, name: str, keys: Iterable[Any] | None = None) -> KeyedDataSet[Any, Any]:
         """Reads a named data set. A Java record becomes a dict.

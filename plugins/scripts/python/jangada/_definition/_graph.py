@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import itertools
 import os
 import re
 from typing import (
@@ -30,7 +31,7 @@ from .._operators import _calls, _checks, _functions, _task
 from .._operators._calls import Needs, Options, finished
 from .._operators._functions import Function, Stage, as_dict, check, check_condition
 from .._operators._task import Counter
-from .._records import _columns, _keys, _text, _values
+from .._records import _columns, _display, _keys, _text, _values
 from . import _aggregates, _plan, _tables
 from ._aggregates import Aggregates
 from ._plan import Node
@@ -95,10 +96,9 @@ _EQUIVALENTS = {
     "random_sample": "sample(fraction, seed)",
     "pluck": "map(lambda record: record[name])",
     "foldby": "key_by(f).reduce(merge)",
-    "show": "limit(20).to_pandas()",
     "head": "limit(n).to_pandas()",
     "take_batch": "limit(n).to_arrow()",
-    "schema": "limit(1).to_arrow().schema",
+    **dict.fromkeys(("print_schema", "dtypes", "columns"), "schema()"),
     "to_textfiles": "write_text(path)",
     "to_dataframe": "to_pandas()",
     "foreach": "map(f).discard()",
@@ -130,7 +130,7 @@ class Owner(Protocol):
     def of(self, records: Iterable[T]) -> DataSet[T]: ...
 
 
-class WriteOptions(TypedDict, total=False):
+class JobOptions(TypedDict, total=False):
     """The options of a write method in a session, where it runs a job and returns its `JobHandle`.
 
     Attributes:
@@ -144,6 +144,16 @@ class WriteOptions(TypedDict, total=False):
     overwrite: bool
     resume: str
     options: Sequence[str]
+
+
+class WriteOptions(JobOptions, total=False):
+    """The options of the methods that write text or Avro in a session; see `JobOptions`.
+
+    Attributes:
+        compression: How the files are compressed. By default, text is not.
+    """
+
+    compression: Literal["gzip", "zstd"]
 
 
 class Broadcast(_Value, Generic[T]):
@@ -236,6 +246,10 @@ class _Elements:
         self._origin = origin
         #: A node with the same records as Arrow tables, if they come from such tables.
         self._batches: Node | None = None
+        #: Returns the types of the columns without a job, if the records are the rows of a table.
+        self._types: Callable[[], dict[str, str]] | None = None
+        #: Returns the first records, if the source can stop early by itself.
+        self._limited: Callable[[int], Any] | None = None
 
     def _watched(self: E, watch: _checks.Watch) -> E:
         if self._node.function and (self._node.function.caller is None or self._node.function.caller.is_plain()):
@@ -367,9 +381,18 @@ class _Elements:
             (source if source.op == "read" else node.inputs[0] if node.op == "end" else node).members["title"] = name
         return self
 
-    def write_json(self, output: Output = None, **options: Unpack[WriteOptions]) -> Any:
-        """Writes each record or pair as one line of JSON; see `DataSet.write_text`. A tuple becomes an array."""
-        return self._job._finish(self._sink("json", _text.dumps), output, options)
+    def write_json(
+        self, output: Output = None, *, partition_by: Sequence[str] = (), **options: Unpack[WriteOptions]
+    ) -> Any:
+        """Writes each record or pair as one line of JSON; see `DataSet.write_text`. A tuple becomes an array.
+
+        Args:
+            partition_by: Members of dicts whose values become directories such as ``country=BR``.
+        """
+        sink = (
+            _tables.write_lines(self, None, names_of(partition_by)) if partition_by else self._sink("json", _text.dumps)
+        )
+        return self._job._finish(sink, output, options)
 
     def discard(self, **options: Unpack[WriteOptions]) -> Any:
         """Computes the data set and writes nothing. Use it for a job that is run for its counters or side effects."""
@@ -560,9 +583,14 @@ class DataSet(_Elements, Generic[T]):
 
         def stage(records: Iterator[Any], *sides: Any) -> Iterator[Any]:
             task = _task.current()
-            for result in _functions.several("map_partitions", function(records, *sides)):
-                task.ticks += 1
-                yield result
+            try:
+                for result in _functions.several("map_partitions", function(records, *sides)):
+                    task.ticks += 1
+                    yield result
+            except Exception as error:
+                if not hasattr(error, "_jangada_subject"):
+                    error._jangada_reads_ahead = True  # type: ignore[attr-defined]
+                raise
             for _ in records:  # Earlier functions may count their records.
                 pass
 
@@ -699,10 +727,20 @@ class DataSet(_Elements, Generic[T]):
         return DataSet(self._job, self._job._add("sort", keyed, descending=bool(reverse), limit=limit), self._origin)
 
     def limit(self, count: int) -> DataSet[T]:
-        """Keeps the first records. The whole input is read in any case."""
+        """Keeps the first records.
+
+        If they come from one reader without a shuffle, the job starts with one task and the first MiB, and reads more
+        only while it has too few. Functions then do not see the rest.
+        """
         if type(count) is not int or count < 0:
             raise DefinitionError(f"limit needs a number of at least 0, not {describe(count)}")
-        return self._then("limit", count=count)
+        if self._limited:
+            return self._limited(count)
+        if self._node.op != "call":
+            return self._then("limit", count=count)
+        first = self._call(lambda records: itertools.islice(records, count), self._PACK, self._FORM)
+        first.members["may_stop"] = True
+        return DataSet(self._job, first, self._origin)._then("limit", count=count)
 
     def iterate(self, limit: int, body: Callable[[DataSet[T], Iteration], DataSet[T]]) -> DataSet[T]:
         """Applies a loop body up to `limit` times, each time to the result of the previous iteration.
@@ -725,7 +763,7 @@ class DataSet(_Elements, Generic[T]):
         return self._job._collect(self._node)
 
     def take(self, count: int) -> list[T]:
-        """Like `collect`, for the first records. The whole input is read in any case."""
+        """Like `collect`, for the first records. It reads only as much as it needs; see `limit`."""
         return self.limit(count).collect()
 
     def first(self) -> T:
@@ -733,6 +771,24 @@ class DataSet(_Elements, Generic[T]):
         for record in self.take(1):
             return record
         raise ValueError("the data set has no records")
+
+    def show(self, count: int = 20) -> None:
+        """Prints the first records, as a table if they are dicts; see `take`."""
+        print(_display.table(self.take(count)))
+
+    def schema(self) -> dict[str, str]:
+        """Returns the name of each column's type, such as ``{"zip": "string", "n": "long"}``. It needs a session.
+
+        For a reader, it runs no job. For a query, it reads no rows of files. Otherwise it computes the first 20
+        records, and describes them. A record that has no columns is the column ``value``.
+        """
+        if self._types:
+            return self._types()
+        if self._limited:
+            from .._operators import _arrow
+
+            return {field.name: _arrow.type_name(field.type) for field in self._limited(0).to_arrow().schema}
+        return _display.types(self.take(20))
 
     def to_arrow(self) -> Any:
         """Like `collect`, but returns a ``pyarrow.Table``. The records must be dicts, dataclasses or named tuples."""
@@ -780,12 +836,14 @@ class DataSet(_Elements, Generic[T]):
         self,
         output: Output = None,
         *,
-        schema: Any,
+        schema: Any = None,
         separator: str = ",",
         partition_by: Sequence[str] = (),
         **options: Unpack[WriteOptions],
     ) -> Any:
-        """Writes CSV files with a header; see `write_parquet`."""
+        """Writes CSV files with a header; see `write_parquet`. Without a schema, another pass finds the columns."""
+        if schema is None:
+            return self._job._finish(_tables.write_lines(self, separator, names_of(partition_by)), output, options)
         return self._job._finish(
             _tables.write_rows(self, "csv", schema, names_of(partition_by), separator=separator), output, options
         )
@@ -804,7 +862,7 @@ class DataSet(_Elements, Generic[T]):
         partition_by: Sequence[str] = (),
         compression: str = "zstd",
         use_pyarrow: bool | None = None,
-        **options: Unpack[WriteOptions],
+        **options: Unpack[JobOptions],
     ) -> Any:
         """Writes Parquet files; see `write_text`.
 

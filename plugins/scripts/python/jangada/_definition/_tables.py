@@ -7,14 +7,109 @@ import datetime
 import decimal
 import functools
 import importlib.util
+import json
+import os
+import uuid
 from typing import Any, Callable, Iterator, Mapping, NamedTuple, Sequence
 
 from .._errors import DefinitionError, describe
+from .._operators import _lines
 from .._operators._functions import Function
 from .._records import _columns, _text, _values
 from ._plan import Node
 
-_TRUTHS = {"true": True, "false": False, "1": True, "0": False}
+#: The engine converts to these types. It has no type for both times with and without a zone.
+_TYPE_NAMES = {
+    str: "string",
+    int: "long",
+    float: "double",
+    bool: "boolean",
+    bytes: "bytes",
+    decimal.Decimal: "decimal",
+    datetime.date: "date",
+    datetime.time: "time",
+}
+#: What users of pandas, DuckDB and Spark try first.
+_OTHER_NAMES = {
+    **dict.fromkeys(("sep", "delim", "delimiter"), "separator"),
+    **dict.fromkeys(("dtype", "dtypes", "converters", "parse_dates", "schema"), "types"),
+    **dict.fromkeys(("na_values", "nullstr"), "nulls"),
+    **dict.fromkeys(("skiprows", "skip"), "skip_lines"),
+    **dict.fromkeys(("ignore_errors", "on_bad_lines"), 'on_error="skip"'),
+    **dict.fromkeys(("include_paths", "filename"), "file_column"),
+    **dict.fromkeys(("date_format", "dateformat"), "patterns"),
+    "names": "columns",
+    "comment": "comments",
+    "decimal": "decimal_comma=True",
+    "nrows": "limit(n)",
+    "usecols": "map, after reading",
+    "lines": "no option: both layouts are read",
+    "union_by_name": "allow_missing_columns",
+}
+
+
+def advice_for(option: str) -> str | None:
+    return _OTHER_NAMES.get(option)
+
+
+def option_text(value: Any) -> str:
+    """Returns an option as the engine takes it. A list or a dict is JSON."""
+    if isinstance(value, Mapping):
+        names = {**_TYPE_NAMES, datetime.datetime: "date_time"}
+        return json.dumps({column: names.get(kind, kind) for column, kind in value.items()}, default=str)
+    if isinstance(value, (list, tuple, set)):
+        return json.dumps(sorted(value) if isinstance(value, set) else list(value))
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def table_options(options: Mapping[str, Any]) -> tuple[dict[str, str], dict[str, Callable[[str], Any]]]:
+    """Returns the options for the engine, and the functions that convert the text of some columns afterwards."""
+    given = {name: value for name, value in options.items() if name not in ("on_error", "max_errors")}
+    if "header" in given and type(given["header"]) is not bool:
+        if given["header"] not in (None, 0):
+            raise DefinitionError("header must be True or False: for lines before it, use skip_lines")
+        given["header"] = given["header"] == 0  # As in pandas.
+    for name in ("nulls", "patterns", "columns"):
+        if isinstance(given.get(name), str):
+            given[name] = [given[name]]
+    types = given.pop("types", None) or {}
+    if types is str:
+        types, given["detect_types"] = {}, False
+    if not isinstance(types, Mapping):
+        raise DefinitionError(f'types needs a dict such as {{"zip": str}}, or str for all, not {describe(types)}')
+    converters = {}
+    for name, kind in types.items():
+        if kind is datetime.datetime and not given.get("patterns"):
+            converters[name] = _text.parse_date_time
+        elif not isinstance(kind, str) and not callable(kind):
+            raise DefinitionError(f"types needs a type or a function for each column, not {describe(kind)}")
+        elif not isinstance(kind, str) and kind not in (*_TYPE_NAMES, datetime.datetime):
+            converters[name] = kind
+    given["types"] = {name: str if name in converters else kind for name, kind in types.items()}
+    return {name: option_text(value) for name, value in given.items() if value not in (None, {}, [], ())}, converters
+
+
+def literal(value: Any) -> str:
+    """Returns the value of a parameter as SQL."""
+    if type(value).__module__ == "numpy":
+        value = value.tolist()
+    if value is None or isinstance(value, (bool, int)):
+        return "NULL" if value is None else str(value)
+    if isinstance(value, decimal.Decimal) and value.is_finite():
+        return f"{value:f}"
+    if isinstance(value, (list, tuple)):
+        return f"[{', '.join(map(literal, value))}]"
+    if isinstance(value, Mapping):
+        return "{" + ", ".join(f"{literal(str(name))}: {literal(each)}" for name, each in value.items()) + "}"
+    if isinstance(value, bytes):
+        return f"unhex('{value.hex()}')"
+    if isinstance(value, datetime.timedelta):
+        return f"to_microseconds({value // datetime.timedelta(microseconds=1)})"
+    casts = {"double": "DOUBLE", "date": "DATE", "time": "TIME", "date_time": "TIMESTAMP", "instant": "TIMESTAMPTZ"}
+    cast = "DOUBLE" if isinstance(value, float) else casts.get(_columns.type_of(value))
+    if cast is None and not isinstance(value, (str, os.PathLike, uuid.UUID)):
+        raise DefinitionError(f"a parameter cannot be the {type(value).__name__} {describe(value)}: convert it")
+    return "'" + str(value).replace("'", "''") + "'" + (f"::{cast}" if cast else "")
 
 
 class Origin(NamedTuple):
@@ -37,15 +132,6 @@ def uses_pyarrow(wanted: bool | None) -> bool:
     if wanted and not is_installed:
         raise DefinitionError("this needs pyarrow, which is not installed: install it with pip install pyarrow")
     return is_installed if wanted is None else wanted
-
-
-def parser_of(kind: Any) -> Callable[[str], Any]:
-    """Returns the function that converts the text of a CSV column. ``bool("false")`` would be True."""
-    if kind in (datetime.date, datetime.time, datetime.datetime):
-        return kind.fromisoformat
-    if not callable(kind):
-        raise DefinitionError(f"types needs a type or a function for each column, not {describe(kind)}")
-    return (lambda text: _TRUTHS[text.lower()]) if kind is bool else kind
 
 
 def selected(columns: list[str], row: dict) -> dict:
@@ -141,8 +227,47 @@ def write_with_pyarrow(
     pieces = job._call(tables, Function(write, bytes), "bytes")
     empty = base64.b64encode(_arrow.empty_file(schema)).decode()
     return lambda output: job._add(
-        "write", pieces, format="parquet-pieces", output=output, empty=empty, directories=bool(partition_by)
+        "write",
+        pieces,
+        format="pieces",
+        extension=".parquet",
+        output=output,
+        empty=empty,
+        directories=bool(partition_by),
     )
+
+
+def write_lines(rows: Any, separator: str | None, partition_by: list[str]) -> Callable[[str | None], Node]:
+    """Prepares CSV files without a declared schema, or with no separator partitioned JSON files."""
+    job, source = rows._job, rows._node
+    if separator is not None and (len(separator) != 1 or separator in '"\r\n'):
+        raise DefinitionError(f"{describe(separator)} cannot separate fields: use one character other than a quote")
+    sides = (
+        [] if separator is None else [job._add("collect", job._call(source, Function(_lines.positions, _values.pack)))]
+    )
+    write: Any = functools.partial(_lines.write_csv, separator)
+    if partition_by:
+        keyed = Function(functools.partial(_lines.partition, partition_by), _values.pack_pair)
+        source = job._add("group", job._call(source, keyed, "pairs"), form="groups")
+        write = (
+            functools.partial(_lines.write_csv_groups, separator, partition_by) if sides else _lines.write_json_groups
+        )
+    pieces = job._call(source, Function(write, bytes, (_lines.columns_of,) * len(sides)), "bytes", sides)
+    extension = ".json" if separator is None else ".tsv.csv" if separator == "\t" else ".csv"
+    return lambda output: job._add(
+        "write", pieces, format="pieces", extension=extension, output=output, empty="", directories=bool(partition_by)
+    )
+
+
+def copy(rows: Any, output: dict) -> None:
+    """Writes the output that the COPY of a query describes."""
+    codec = {"uncompressed": "none"}.get(output["compression"], output["compression"])
+    options = {"partition_by": output["partitions"], "overwrite": output["overwrites"]}
+    if codec and (codec != "none" or output["format"] == "parquet"):
+        options["compression"] = codec
+    if output["format"] == "csv":
+        options["separator"] = output["separator"]
+    getattr(rows, f"write_{output['format']}")(output["path"], **options)
 
 
 def conformed(rows: Any, schema: Any) -> tuple[Node, Function, str, Sequence[Node]]:
@@ -159,7 +284,9 @@ def conformed(rows: Any, schema: Any) -> tuple[Node, Function, str, Sequence[Nod
             (),
         )
     if rows._batches and not origin.is_unchanged:
-        return source, Function(_arrow.agree, _values.pack, uses_store=True), "records", ()
+        seen = job._add("collect", job._call(source, Function(_arrow.column_types, _values.pack)))
+        stage = functools.partial(_arrow.conform_to_side, False)
+        return source, Function(stage, _values.pack, (_arrow.unified_columns,)), "records", [seen]
     stored = (
         [job._add("collect", functools.reduce(lambda *both: job._add("union", *both), origin.schemas))]
         if origin.schemas

@@ -1,26 +1,31 @@
-"""Takes the place of the engine's readers and writers in `testing.run_local`, and gives the records the same form."""
+"""Reads the inputs and returns the outputs of `testing.run_local`.
+
+The engine reads tables, so that a test sees the rows and types of a job. Text needs no Java.
+"""
 
 from __future__ import annotations
 
 import base64
 import bz2
-import csv
 import datetime
 import decimal
 import glob
 import gzip
 import io
+import itertools
 import json
 import lzma
 import math
 import os
 import pathlib
-import re
-import urllib.parse
+import subprocess
+import tempfile
 from typing import Any, Iterator, Mapping
 
 from .._errors import DefinitionError, describe
+from .._operators import _lines as _rows
 from .._records import _text, _values
+from . import _submit
 
 _DECOMPRESSORS = {".gz": gzip.decompress, ".bz2": bz2.decompress, ".xz": lzma.decompress}
 
@@ -59,66 +64,48 @@ def _paths(source: Any) -> Iterator[str]:
                     yield str(file)
 
 
-def _directories(paths: list[str]) -> list[dict]:
-    """Returns the values of each file's key=value directories."""
-    unquote = urllib.parse.unquote
-    names = [[name.split("=", 1) for name in path.split(os.sep)[:-1] if "=" in name[1:]] for path in paths]
-    found = [{unquote(key): unquote(text) for key, text in each} for each in names]
-    missing = ("__HIVE_DEFAULT_PARTITION__", "NULL")
-    texts = {
-        key
-        for each in found
-        for key, text in each.items()
-        if text not in missing and not re.fullmatch("0|-?[1-9][0-9]{0,17}", text)
-    }
-    return [
-        {key: None if text in missing else text if key in texts else int(text) for key, text in each.items()}
-        for each in found
-    ]
-
-
 def _lines(content: bytes) -> list[bytes]:
     lines = content.removeprefix(b"\xef\xbb\xbf").replace(b"\r\n", b"\n").split(b"\n")
     return lines[:-1] if lines[-1] == b"" else lines
 
 
-def _pieces(content: bytes, footers: bool) -> list[bytes]:
+def _from_engine(node: dict, paths: list[str]) -> list[tuple[str, list[bytes]]]:
+    """Returns the name and the records of each file."""
+    members = {name: value for name, value in node.items() if name not in ("line", "method")}
+    ended = subprocess.run(
+        [_submit.launcher(), "package-read", json.dumps(members), *paths], capture_output=True, check=False
+    )
+    if ended.returncode != 0:
+        raise ValueError(ended.stderr.decode("utf-8", "replace").strip().removeprefix("jangada: "))
+    files: list[tuple[str, list[bytes]]] = []
+    for line in ended.stdout.splitlines():
+        if line[:1] == b"F":
+            files.append((base64.b64decode(line[1:]).decode(), []))
+        else:
+            files[-1][1].append(base64.b64decode(line[1:]))
+    return files
+
+
+def _content(node: dict, source: Any) -> bytes:
+    """Returns a file with the rows of a test."""
+    kind = node["format"]
+    if isinstance(source, str):
+        if kind not in ("json", "csv"):
+            raise DefinitionError("the input of this format must be a list of dicts, or a pathlib.Path")
+        return _text.line(source)
+    if kind == "json":
+        return b"".join(_text.dumps(row) + b"\n" for row in source)
+    if kind == "csv":
+        names = list(dict.fromkeys(name for row in source for name in row))
+        pieces = _rows.write_csv(node["options"].get("separator", ","), iter(source), names)
+        return b"".join([_values.split(piece)[1] for piece in pieces][1 if "columns" in node["options"] else 0 :])
     import pyarrow.parquet as pq  # type: ignore
 
-    metadata = pq.read_metadata(io.BytesIO(content))
-    pieces = [b"F" + content[-8 - int.from_bytes(content[-8:-4], "little") :]]
-    for index in range(0 if footers else metadata.num_row_groups):
-        rows = metadata.row_group(index).num_rows
-        pieces += [b"D" + bytes(8) + content, b"G%d 0 %d" % (index, rows)] if rows else []
-    return pieces
+    from .._operators import _arrow
 
-
-def _records(node: dict, path: str, content: bytes) -> list[bytes]:
-    kind = node["format"]
-    if kind == "documents":
-        return [_values.joined(path.encode(), content)]
-    if kind == "parquet-pieces":
-        return _pieces(content, node["footers"])
-    if kind == "json" and content.lstrip()[:1] == b"[":
-        return [_text.dumps(row) for row in json.loads(content)]
-    if kind in ("text", "json"):
-        return _lines(content)
-    if kind != "csv":
-        raise DefinitionError(
-            f"run_local cannot read files for {node['method']}: pass the rows as a list of dicts, or use a session"
-        )
-    text = io.StringIO(content.decode(node["encoding"]).removeprefix("\ufeff"), newline="")
-    rows = filter(
-        None, csv.reader(text, delimiter=node["separator"], escapechar="\\" if node["backslash_escapes"] else None)
-    )
-    names = node["columns"] or next(rows, [])
-    records = [
-        _text.dumps(dict(zip(names, row))) if len(row) == len(names) else f"\nRthe row has {len(row)} fields".encode()
-        for row in rows
-    ]
-    if not node["skips"] and any(record[:1] == b"\n" for record in records):
-        raise ValueError(f"a row of {path} does not have {len(names)} fields")
-    return records
+    file = io.BytesIO()
+    pq.write_table(_arrow.table_of(source), file, math.ceil(len(source) / 3) or 1)
+    return file.getvalue()
 
 
 def _given(node: dict, source: Any) -> list[bytes]:
@@ -128,73 +115,94 @@ def _given(node: dict, source: Any) -> list[bytes]:
         if not isinstance(source, Mapping):
             raise DefinitionError("read_documents needs a dict from the name of each file to its text as its input")
         return [_values.joined(name.encode(), _text.line(text)) for name, text in source.items()]
-    if isinstance(source, str):
-        if kind not in ("text", "json", "csv"):
-            raise DefinitionError("the input of this format must be a list of dicts, or a pathlib.Path")
-        return _records(node, "input", _text.line(source))
-    if kind == "parquet-pieces":
-        import pyarrow.parquet as pq
-
-        from .._operators import _arrow
-
-        file = io.BytesIO()
-        pq.write_table(_arrow.table_of(source), file, math.ceil(len(source) / 3) or 1)
-        return _pieces(file.getvalue(), node["footers"])
-    if kind == "csv":
-        return [_text.dumps({name: _text.line(value).decode() for name, value in row.items()}) for row in source]
-    return [(_text.line if kind == "text" else _text.dumps if kind == "json" else tagged)(record) for record in source]
+    if kind == "text":
+        return _lines(_text.line(source)) if isinstance(source, str) else [_text.line(record) for record in source]
+    if kind in ("parquet", "avro", "table") and not isinstance(source, str):
+        return [tagged(record) for record in source]
+    with tempfile.TemporaryDirectory(prefix="jangada-") as directory:
+        path = pathlib.Path(directory, "input")
+        path.write_bytes(_content(node, source))
+        options = {**node["options"], "partitions": "false"}
+        if kind == "csv" and not isinstance(source, str):
+            options["encoding"] = "UTF-8"
+        return [record for _, records in _from_engine({**node, "options": options}, [str(path)]) for record in records]
 
 
-def _parts(node: dict, records: list[bytes], tasks: int, file: str, directories: dict) -> Iterator[_Part]:
-    head = [b"\nP" + _text.dumps(directories)] if directories and node["format"] not in ("text", "documents") else []
-    step = 1
-    if node["format"] == "parquet-pieces" and records[0][:1] == b"F":
-        head, records, step = head + records[:1], records[1:], 2
-    size = step * max(1, math.ceil(len(records) / step / tasks))
-    for start in range(0, len(records) or len(head), size):
-        part = _Part(head + records[start : start + size])
+def _parts(node: dict, records: list[bytes], tasks: int, file: str) -> Iterator[_Part]:
+    """Divides the records of a file. Each part starts with the description of the table and any footer."""
+    starts = (b"\nT", b"F") if node["format"] == "parquet-pieces" else (b"\nT",)
+    head = list(itertools.takewhile(lambda record: record.startswith(starts), records[:2])) if "options" in node else []
+    units: list[list[bytes]] = [[]]
+    for record in records[len(head) :]:
+        units[-1].append(record)
+        if node["format"] != "parquet-pieces" or record[:1] == b"G":
+            units.append([])
+    units = list(filter(None, units))
+    size = max(1, math.ceil(len(units) / tasks))
+    for start in range(0, len(units) or len(head[:1]), size):
+        part = _Part(itertools.chain(head, *units[start : start + size]))
         part.file = file
         yield part
+
+
+def _text_records(node: dict, path: str) -> list[bytes]:
+    suffix = os.path.splitext(path)[1]
+    if suffix in (".zst", ".lz4"):
+        return [record for _, records in _from_engine(node, [path]) for record in records]
+    try:
+        content = _DECOMPRESSORS.get(suffix, bytes)(pathlib.Path(path).read_bytes())  # type: ignore[operator]
+    except (EOFError, OSError, ValueError, lzma.LZMAError) as error:
+        if not node.get("skips"):
+            raise
+        return [f"\nDfile {path} is damaged: {error}".encode()]
+    return _lines(content) if node["format"] == "text" else [_values.joined(path.encode(), content)]
 
 
 def read(node: dict, source: Any, tasks: int) -> list[list]:
     """Returns the input of each task that reads a source."""
     source = [source] if isinstance(source, os.PathLike) else source
     if not isinstance(source, list) or not source or not all(isinstance(each, os.PathLike) for each in source):
-        return list(_parts(node, _given(node, source), tasks, "input", {}))
+        return list(_parts(node, _given(node, source), tasks, "input"))
     paths = list(_paths(source))
-    parts: list[list] = []
-    for path, directories in zip(paths, _directories(paths)):
-        suffix = os.path.splitext(path)[1]
-        if suffix in (".zst", ".lz4"):
-            raise DefinitionError(f"run_local cannot decompress {path}: use gzip, or a session")
-        content = pathlib.Path(path).read_bytes()
-        try:
-            records = _records(node, path, _DECOMPRESSORS.get(suffix, bytes)(content))  # type: ignore[operator]
-        except (EOFError, OSError, ValueError, lzma.LZMAError) as error:
-            if not node.get("skips"):
-                raise
-            records = [f"\nDfile {path} is damaged: {error}".encode()]
-        parts += _parts(node, records, tasks, path, directories)
-    return parts
+    if node["format"] in ("text", "documents"):
+        files = [(path, _text_records(node, path)) for path in paths]
+    else:
+        files = _from_engine(node, [os.fspath(each) for each in source])
+    return [part for path, records in files for part in _parts(node, records, tasks, path)]
+
+
+def _read_back(node: dict, pieces: list[bytes]) -> list[dict]:
+    """Stores the files of an output, and reads them as a later job would."""
+    from .._operators import _task
+
+    with tempfile.TemporaryDirectory(prefix="jangada-") as root:
+        count = 0
+        for heading, piece in map(_values.split, pieces):
+            position, _, name = heading.decode().split(" ", 2)
+            directory, _, suffix = name.partition("/.")
+            count += position == "0"
+            path = pathlib.Path(root, directory, f"part-r-{count:05}{'.' * bool(suffix)}{suffix}{node['extension']}")
+            path.parent.mkdir(parents=True, exist_ok=True)
+            with path.open("ab") as file:
+                file.write(piece)
+        if not any(path.is_file() for path in pathlib.Path(root).rglob("*")):
+            return []
+        if node["extension"] != ".parquet":
+            return [_text.loads(row) for _, rows in _from_engine({"format": "table"}, [root]) for row in rows]
+        from .._operators import _arrow
+
+        records = [row for _, rows in _from_engine({"format": "parquet-pieces"}, [root]) for row in rows]
+    _task.enter(_task.Task(lambda name, content: content, {}, ""))
+    try:
+        return [row for table in _arrow.read(None, None, False, iter(records)) for row in table.to_pylist()]
+    finally:
+        _task.enter(None)
 
 
 def written(node: dict, records: list[bytes]) -> list:
     """Returns the lines or rows of an output."""
-    if node["format"] == "parquet-pieces":
-        import pyarrow.parquet as pq
-
-        files: list[tuple[str, list]] = []
-        for heading, piece in map(_values.split, records):
-            position, _, directory = heading.decode().split(" ", 2)
-            files += [(directory + os.sep, [])] if position == "0" else []
-            files[-1][1].append(piece)
-        tables = [pq.ParquetFile(io.BytesIO(b"".join(pieces))).read() for _, pieces in files]
-        return [
-            {**row, **added}
-            for table, added in zip(tables, _directories([name for name, _ in files]))
-            for row in table.to_pylist()
-        ]
+    if node["format"] == "pieces":
+        return _read_back(node, records)
     if node["format"] != "text":
         return [json.loads(record) for record in records]
     for line in records:

@@ -1,4 +1,4 @@
-"""Runs a plan in the calling process, without Java. `jangada.testing` exports this module."""
+"""Runs a plan in the calling process. Only tables need Java. `jangada.testing` exports this module."""
 
 from __future__ import annotations
 

@@ -12,10 +12,12 @@ import re
 import sys
 import threading
 import time
+import warnings
 from typing import Any, Callable, Iterable, Mapping, Sequence
 
 from .._definition import _plan
-from .._definition._builder import Input, Sources, check_write_options
+from .._definition._builder import Input, Sources, T, check_write_options
+from .._definition._graph import DataSet
 from .._definition._plan import Node
 from .._errors import DefinitionError, JobFailed, describe
 from .._operators._functions import Function
@@ -28,6 +30,7 @@ _QUIET_SECONDS = 1.0
 _CLOSE_SECONDS = 60
 _BAR_WIDTH = 24
 _MAX_MESSAGES = 1000
+_CHECKED_PATHS = 20
 
 
 def connect(
@@ -60,14 +63,14 @@ def connect(
     _submit.check_not_in_task()
     own = [f"--masters={masters}"] if masters else []
     own += [f"--resource={name}={count}" for name, count in (resources or {}).items()]
-    own += [f"--warehouse={_absolute(warehouse)}"] if warehouse else []
-    words = [f"--file={_absolute(file)}" for file in ([files] if isinstance(files, (str, os.PathLike)) else files)]
+    own += [f"--warehouse={absolute(warehouse)}"] if warehouse else []
+    words = [f"--file={absolute(file)}" for file in ([files] if isinstance(files, (str, os.PathLike)) else files)]
     words += [f"--python={python}"] if python else []
-    words += [f"--environment={_absolute(environment)}"] if environment else []
+    words += [f"--environment={absolute(environment)}"] if environment else []
     return Session(own, [*words, *options], progress)
 
 
-def _absolute(path: Input) -> str:
+def absolute(path: Input) -> str:
     text = os.fspath(path)
     return text if re.match(r"\w\w+:/", text) else os.path.abspath(os.path.expanduser(text))
 
@@ -316,13 +319,41 @@ class Session(Sources):
         self.close()
 
     def _inputs(self, inputs: Sequence[Any]) -> dict[str, Any]:
-        paths = [_absolute(path) for each in inputs for path in (each if isinstance(each, (list, tuple)) else [each])]
+        paths = [absolute(path) for each in inputs for path in (each if isinstance(each, (list, tuple)) else [each])]
         if not paths:
             raise DefinitionError(f"{_plan.label()} needs the path of its input")
         name = re.sub(r"[^A-Za-z0-9]+", "-", os.path.basename(paths[0]))[:20].strip("-")
         title = "".join(filter(str.isprintable, os.path.basename(paths[0]))).strip()[:30] or None
         name = f"in-{name}-{hashlib.sha256(ascii(paths).encode()).hexdigest()[:8]}"
         return {"names": [name], "paths": [f"{name}={path}" for path in paths], "title": title}
+
+    def _ask(self, *words: str) -> Any:
+        return json.loads(self._command(*words).check())
+
+    def _resolve(self, query: str, tables: list[str], options: dict[str, str]) -> dict:
+        request = {"language": "sql", "text": query, "tables": tables, "options": options}
+        try:
+            return self._ask("package-query", json.dumps(request))
+        except JobFailed as failure:
+            raise DefinitionError(str(failure)) from None
+
+    def of(self, records: Iterable[T]) -> DataSet[T]:
+        if (
+            self._is_remote
+            and isinstance(records, (list, tuple))
+            and not any(word.startswith("--file") for word in self._job_options)
+        ):
+            for path in (each for each in records[:_CHECKED_PATHS] if isinstance(each, (str, os.PathLike))):
+                if os.sep in os.fspath(path) and not os.path.isabs(path) and os.path.exists(path):
+                    warnings.warn(
+                        f"tasks on a cluster will not find the relative path {os.fspath(path)!r}: use absolute paths on"
+                        " shared storage, or ship the files with connect(files=...)",
+                        stacklevel=2,
+                    )
+                    break
+        return super().of(records)
+
+    of.__doc__ = Sources.of.__doc__
 
     def _start(self, sink: Node, words: list[str]) -> tuple[JobHandle, dict]:
         import shutil
@@ -364,8 +395,9 @@ class Session(Sources):
             raise DefinitionError(
                 f"{_plan.label()} names its files itself: pass a directory without *, not {os.fspath(output)!r}"
             )
-        words = [] if output is NotImplemented else [f"--output={_absolute(output)}"]
+        words = [] if output is NotImplemented else [f"--output={absolute(output)}"]
         words += ["--overwrite"] if options.get("overwrite") else []
+        words += [f"--compress={options['compression']}"] if options.get("compression") else []
         words += [f"--resume={options['resume']}"] if options.get("resume") else []
         handle, _ = self._start(sink(None), [*words, *options.get("options", ())])
         if options.get("wait", True):

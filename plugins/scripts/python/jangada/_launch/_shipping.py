@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import decimal
 import json
 import os
@@ -50,6 +51,7 @@ class Shipment:
         self._reach = reach = _reach.Reach()
         paths = [file if os.path.exists(file) else file.rpartition("#")[0] for file in files]
         shipped = [_reach.file_digest(path) for path in paths if os.path.exists(path)]
+        self._moves_files = any(not os.path.exists(file) or not _is_here(file) for file in files)
         context = decimal.getcontext()
         settings = context.prec, context.rounding, os.environ.get("TZ")
         identities: list[str] = []
@@ -63,7 +65,10 @@ class Shipment:
                     caller.identity = (
                         f"{identities[-1]}-{identities.count(identities[-1])}"  # Two operators may have equal keys.
                     )
+                reach.unpickles = False
                 node["code"] = reach.digest((chain.reads, chain.functions, shipped, settings))
+                if reach.unpickles:
+                    node["code"] = reach.digest((node["code"], _script_classes()))
         for name, path in reach.modules.items():
             _reach.check_unedited(name, path)
         self.definitions = reach.definitions
@@ -107,6 +112,8 @@ class Shipment:
             "path": _reach.library_paths() if is_same else [],
             "reads_environment": bool(self._reach.variables),
             "ships_package": not is_same,
+            # On this machine, a relative path means what it means in the script.
+            "directory": None if is_elsewhere or self._moves_files else os.getcwd(),
             "environment": None
             if is_remote
             else _write(directory, "environment.json", json.dumps(_environment()).encode()),
@@ -145,6 +152,22 @@ class Shipment:
                 _link(path, os.path.join(os.path.dirname(target), os.path.basename(path)))
             elif not package:
                 os.makedirs(target, exist_ok=True)
+
+
+def _is_here(path: str) -> bool:
+    """Returns whether a file that is shipped has the same name in a task as in the working directory."""
+    return os.path.dirname(os.path.abspath(path)) == os.getcwd()
+
+
+def _script_classes() -> list[type]:
+    """Returns the classes of the script that can be pickled. A file that a function unpickles may name any of them."""
+    classes = []
+    for value in list(vars(sys.modules["__main__"]).values()):
+        if isinstance(value, type) and value.__module__ == "__main__":
+            with contextlib.suppress(Exception):
+                cloudpickle.dumps(value)
+                classes.append(value)
+    return classes
 
 
 def _finder(directory: str, words: list[str]) -> str:

@@ -8,12 +8,10 @@ from __future__ import annotations
 
 import datetime
 import decimal
-import functools
 import itertools
 import re
 import sys
 import types
-import urllib.parse
 from typing import Any, Iterable, Iterator, Mapping
 
 import pyarrow as pa  # type: ignore
@@ -21,7 +19,7 @@ import pyarrow.parquet as pq  # type: ignore
 
 from .. import _versions
 from .._errors import DefinitionError, advise, describe
-from .._records import _columns, _values
+from .._records import _columns, _paths, _values
 from . import _calls, _functions, _task
 
 _versions.check(pa, DefinitionError)
@@ -33,6 +31,9 @@ _ROWS_AT_ONCE = 1000
 _ROW_GROUP_BYTES = 64 << 20
 _ROW_GROUP_ROWS = 1 << 20
 _PIECE_BYTES = 1 << 20
+_MAX_SCHEMAS = 1000
+#: NumPy has no missing float. As in R, one of the many NaNs stands for it, and arithmetic passes that NaN on.
+_MISSING_BITS = {4: 0x7FC5_5000, 8: 0x7FF8_AA00_0000_0000}
 _ERRORS = (pa.ArrowException, TypeError, ValueError, OverflowError)
 _PLAIN_TYPES = {
     "string": pa.string(),
@@ -40,6 +41,9 @@ _PLAIN_TYPES = {
     "int": pa.int32(),
     "double": pa.float64(),
     "float": pa.float32(),
+    "short": pa.int16(),
+    "byte": pa.int8(),
+    "time": pa.time64("us"),
     "boolean": pa.bool_(),
     "bytes": pa.binary(),
     "date": pa.date32(),
@@ -72,23 +76,84 @@ class _SentBytes:
         return b"".join(parts)
 
 
-def read(
-    columns: list | None, rejects: Any, file_column: str | None, footers: bool, pieces: Iterator[bytes]
-) -> Iterator[Any]:
+def named_type(name: str) -> Any:
+    """Returns the Arrow type of single values that the engine has named, or None."""
+    size = re.fullmatch(r"decimal\((\d+), ?(\d+)\)", name)
+    return pa.decimal128(int(size[1]), int(size[2])) if size and int(size[1]) <= 38 else _PLAIN_TYPES.get(name)
+
+
+def type_name(kind: Any) -> str:
+    """Returns the name that the engine has for an Arrow type."""
+    kind = kind.value_type if pa.types.is_dictionary(kind) else kind
+    word = _kind(kind)
+    if word == "list":
+        return f"list({type_name(kind.value_type)})"
+    if word == "map":
+        return f"map({type_name(kind.key_type)},{type_name(kind.item_type)})"
+    if word == "struct":
+        return f"record({','.join(f'{field.name}:{type_name(field.type)}' for field in kind)})"
+    if word == "decimal" or kind == pa.uint64():
+        return f"decimal({kind.precision},{kind.scale})" if word == "decimal" else "decimal(20,0)"
+    others = {"int": "long", "binary": "bytes", "timestamp": "date_time"}
+    return next((name for name, each in _PLAIN_TYPES.items() if each == kind), others.get(word, word))
+
+
+def _completed(table: Any, columns: list[dict], wanted: list | None, file: str | None) -> Any:
+    """Gives a table from one file the columns and the types that all files have."""
+    arrays = {}
+    for column in (each for each in columns if wanted is None or each["name"] in wanted):
+        name, kind = column["name"], named_type(column["type"])
+        if column["conflict"]:
+            raise DefinitionError(column["conflict"])
+        if name not in table.schema.names:
+            value = column.get("value")
+            arrays[name] = (
+                pa.nulls(len(table), kind or pa.null())
+                if value is None
+                else pa.repeat(pa.scalar(value, kind), len(table))
+            )
+            continue
+        arrays[name] = table[name]
+        if "value" in column and set(table[name].unique().to_pylist()) - {column["value"]}:
+            raise DefinitionError(
+                f"the file {file} has other values in the column '{name}' than its key=value directory: rename the"
+                " directory, or read with partitions=False"
+            )
+        own = table[name].type
+        if kind and type_name(own) != column["type"] and not pa.types.is_unsigned_integer(own):
+            if _kind(own) in ("int", "float", "decimal", "null") or (_kind(own), kind) == ("binary", pa.string()):
+                arrays[name] = table[name].cast(kind)
+    for name in set(wanted or table.schema.names) - set(arrays):
+        raise DefinitionError(
+            f"the table has no column '{name}': its columns are {describe([each['name'] for each in columns])}"
+            if wanted
+            else f"the file {file} has the column '{name}', which the sampled files lack: read with sample=\"all\""
+        )
+    if list(arrays) == table.schema.names and all(table[name].type == arrays[name].type for name in arrays):
+        return table if wanted is None else table.select(wanted)
+    fields = [
+        table.schema.field(name).with_type(array.type).with_nullable(True)
+        if name in table.schema.names
+        else (name, array.type)
+        for name, array in arrays.items()
+    ]
+    result = pa.Table.from_arrays(list(arrays.values()), schema=pa.schema(fields, table.schema.metadata))
+    return result if wanted is None else result.select(wanted)
+
+
+def read(columns: list | None, rejects: Any, footers: bool, pieces: Iterator[bytes]) -> Iterator[Any]:
     """Decodes the pieces of Parquet files.
 
     It yields a table without rows for each file, and then tables of a few megabytes.
     """
-    notices = _functions.Notices(None if footers else rejects, file_column)
+    notices = _functions.Notices(None if footers else rejects)
     task, sent = notices.task, _SentBytes()
-    added: dict = {}
     file = names = None
 
     def completed(table: Any) -> Any:
-        for name, value in added.items():
-            if name not in table.schema.names:
-                table = table.append_column(name, pa.repeat(pa.scalar(value), len(table)))
-        return table if columns is None else table.select([*columns, *filter(None, [file_column])])
+        if not notices.columns or len(set(table.schema.names)) < table.num_columns:
+            return table
+        return _completed(table, notices.columns, columns, task.file)
 
     for piece in pieces:
         letter = piece[:1]
@@ -101,11 +166,6 @@ def read(
                 metadata = pq.read_metadata(pa.BufferReader(b"PAR1" + piece[1:]))
                 file = pq.ParquetFile(sent, metadata=metadata, pre_buffer=False, page_checksum_verification=True)
                 schema = file.schema_arrow
-                added = notices.columns(schema.names)
-                for name in set(columns or ()) - {*schema.names, *added}:
-                    raise DefinitionError(
-                        f"the file {task.file} has no column '{name}': its columns are {describe(schema.names)}"
-                    )
                 names = None if columns is None else [name for name in columns if name in schema.names]
                 yield completed(pa.Table.from_batches([], schema))
             elif file is not None:
@@ -224,9 +284,23 @@ def _check_alike(values: list) -> None:
             _check_alike(part)
 
 
+def _unsigned(kind: Any) -> Any:
+    """Returns a type with unsigned 64-bit integers in the place of signed ones, also in lists."""
+    return (
+        pa.list_(_unsigned(kind.value_type)) if pa.types.is_list(kind) else pa.uint64() if kind == pa.int64() else kind
+    )
+
+
+def _small(value: Any) -> Any:
+    return [_small(each) for each in value] if isinstance(value, (list, tuple)) else 0 if type(value) is int else value
+
+
 def _infer(values: list) -> Any:
     _check_alike(values)
-    return pa.array(values)
+    try:
+        return pa.array(values)
+    except OverflowError:  # A hash may need all 64 bits.
+        return pa.array(values, _unsigned(pa.array(_small(values)).type))
 
 
 def _has_fraction(value: Any) -> bool:
@@ -301,7 +375,13 @@ def _by_column(records: list) -> dict[str, list]:
 
 
 def table_of(records: list) -> Any:
-    return pa.table({name: _column(name, values, None, False) for name, values in _by_column(records).items()})
+    """A column without values gets the type that it has in the table that the task reads."""
+    hints = _task.current().column_types if _task.is_running() else {}
+    columns = {name: _column(name, values, None, False) for name, values in _by_column(records).items()}
+    for name, column in columns.items():
+        if pa.types.is_null(column.type) and name in hints:
+            columns[name] = pa.nulls(len(column), named_type(hints[name]) or pa.null())
+    return pa.table(columns)
 
 
 def _keeps(name: str, values: list, wanted: Any) -> bool:
@@ -333,6 +413,17 @@ def infer(records: Iterator[Any], stored: Iterable[Any] = ()) -> Iterator[Any]:
 def _unify(all_schemas: list) -> Any:
     if all(each.equals(all_schemas[0]) for each in all_schemas):
         return all_schemas[0] if all_schemas else pa.schema([])
+    kinds = {(field.name, field.type) for field in itertools.chain.from_iterable(all_schemas)}
+    all_schemas = [
+        pa.schema(
+            [
+                field.with_type(_unsigned(field.type)) if (field.name, _unsigned(field.type)) in kinds else field
+                for field in each
+            ],
+            each.metadata,
+        )
+        for each in all_schemas
+    ]
     try:
         result = pa.unify_schemas([each for each in all_schemas if each.names], promote_options="permissive")
         for field in itertools.chain.from_iterable(all_schemas):
@@ -361,7 +452,8 @@ def _cast(table: Any, schema: Any, is_declared: bool) -> Any:
         )
     columns = []
     for field in schema:
-        column = table[field.name] if field.name in names else pa.nulls(len(table), field.type)
+        has_values = field.name in names and table[field.name].null_count < len(table)
+        column = table[field.name] if has_values else pa.nulls(len(table), field.type)
         if not _fits(column.type, field.type, True) and (_kind(column.type), _kind(field.type)) != ("float", "int"):
             raise DefinitionError(
                 f"the column '{field.name}' has the type {column.type} instead of {field.type}: convert it"
@@ -395,23 +487,40 @@ def conform_to_side(are_records: bool, items: Iterator[Any], schema: Any) -> Ite
     return conform(are_records, False, schema, items)
 
 
-def agree(tables: Iterator[Any]) -> Iterator[Any]:
-    """Gives a task's tables the schema of its first row group, and fails unless all tasks find the same one."""
-    tables = (table for table in tables if len(table))
-    first = _gather(tables)
-    if not first:
-        return
-    task, schema = _task.current(), _unify([table.schema for table in first]).remove_metadata()
-    other = pa.ipc.read_schema(pa.py_buffer(task.store(f"schema-{task.code}", schema.serialize().to_pybytes())))
-    if not schema.equals(other):
-        one, two = [
-            sorted(f"{each.name}: {each.type}" for each in a if each not in list(b))
-            for a, b in ((schema, other), (other, schema))
+def column_types(tables: Iterator[Any]) -> Iterator[tuple]:
+    """Yields each different schema of a task's tables, whether they have rows, and which columns have values."""
+    seen = set()
+    for table in tables:
+        filled = tuple(column.null_count < len(table) for column in table.columns)
+        identity = table.schema.serialize().to_pybytes(), len(table) > 0, filled
+        if identity not in seen:
+            if len(seen) < _MAX_SCHEMAS:
+                seen.add(identity)
+            yield table.schema, len(table) > 0, filled
+
+
+def _common_schema(found: list) -> Any:
+    """Only values decide a type, because pandas and NumPy choose any type for a column that has none."""
+    found = [each for each in found if each[1]] or found
+    typed = {field.name for schema, _, filled in found for field, is_filled in zip(schema, filled) if is_filled}
+    first: dict = {}
+    for field in (field for schema, _, _ in found for field in schema if not pa.types.is_null(field.type)):
+        first.setdefault(field.name, field.type)
+    return _unify(
+        [
+            pa.schema(
+                field
+                if is_filled
+                else (field.name, pa.null() if field.name in typed else first.get(field.name, pa.null()))
+                for field, is_filled in zip(schema, filled)
+            )
+            for schema, _, filled in found
         ]
-        raise DefinitionError(
-            f"the batches of two tasks have different columns, {one} and {two}: pass a schema to write_parquet"
-        )
-    yield from conform(False, False, schema, itertools.chain(first, tables))
+    )
+
+
+def unified_columns(records: list) -> Any:
+    return _common_schema(unpacked(records))
 
 
 def _gather(tables: Iterator[Any]) -> list:
@@ -514,27 +623,18 @@ def query_input(name: str, tables: Iterator[Any]) -> Iterator[bytes]:
 
 
 def query_result(pieces: Iterator[bytes]) -> Iterator[Any]:
-    return read(None, None, None, False, pieces)
+    """Parquet has no durations, so an interval comes as a struct."""
+    for table in read(None, None, False, pieces):
+        result = table
+        for index, field in enumerate(table.schema):
+            if pa.types.is_struct(field.type) and [each.name for each in field.type] == ["__microseconds"]:
+                result = result.set_column(index, field.name, table.column(index).flatten()[0].cast(pa.duration("us")))
+        yield result
 
 
 def write_groups(compression: str, groups: Iterator[tuple]) -> Iterator[bytes]:
     for directory, tables in groups:
         yield from write(compression, (table for table in tables), directory)
-
-
-def _directory(name: str, value: Any) -> str:
-    """Names a directory as Hive and Spark do."""
-    text = "__HIVE_DEFAULT_PARTITION__" if value is None else str(value).lower() if type(value) is bool else str(value)
-    if isinstance(value, (bytes, list, dict)) or (
-        value is not None and text in ("", "NULL", "__HIVE_DEFAULT_PARTITION__")
-    ):
-        raise DefinitionError(
-            f"the value {describe(value)} of the column '{name}' cannot name a directory: replace it, or use None"
-        )
-    escape = functools.partial(
-        re.sub, r"""[\0-\x1f\x7f"#%'*/:=?\\{[\]^]""", lambda match: urllib.parse.quote(match[0], safe="")
-    )
-    return f"{escape(name)}={escape(text)}"
 
 
 def partition(names: list[str], tables: Iterator[Any]) -> Iterator[tuple]:
@@ -548,8 +648,9 @@ def partition(names: list[str], tables: Iterator[Any]) -> Iterator[tuple]:
         for index, key in enumerate(zip(*[table[name].to_pylist() for name in names])):
             indexes.setdefault(key, []).append(index)
         rest = table.drop_columns(names).replace_schema_metadata()
+        types_of_keys = [type_name(table[name].type) for name in names]
         for key, own in indexes.items():
-            yield "/".join(map(_directory, names, key)), rest.take(own)
+            yield _paths.directories(names, key, types_of_keys), rest.take(own)
 
 
 def empty_file(schema: Any) -> bytes:
@@ -568,12 +669,7 @@ def schema_of(declared: Any) -> Any:
             return pa.list_(convert(kind[0]))
         if isinstance(kind, pa.DataType):
             return kind
-        size = re.fullmatch(r"decimal\((\d+), ?(\d+)\)", _columns.schema_of(kind))
-        return (
-            pa.decimal128(int(size[1]), int(size[2]))
-            if size and int(size[1]) <= 38
-            else _PLAIN_TYPES[_columns.schema_of(kind)]
-        )
+        return named_type(_columns.schema_of(kind)) or _PLAIN_TYPES[_columns.schema_of(kind)]
 
     if isinstance(declared, pa.Schema):
         return declared
@@ -621,7 +717,12 @@ def _to_numpy(column: Any) -> Any:
         "map",
     ):
         return np.fromiter(column.to_pylist(), object, len(column))
-    return np.array(column.to_numpy(zero_copy_only=False))
+    array = np.array(column.to_numpy(zero_copy_only=False))
+    if column.null_count and array.dtype.kind == "f" and array.itemsize in _MISSING_BITS:
+        array.view(f"u{array.itemsize}")[column.is_null().to_numpy(zero_copy_only=False)] = _MISSING_BITS[
+            array.itemsize
+        ]
+    return array
 
 
 def _from_column(name: str, values: Any) -> Any:
@@ -635,6 +736,10 @@ def _from_column(name: str, values: Any) -> Any:
         )
     if isinstance(values, (list, tuple)) or values.dtype == object:
         return _column(name, list(values), None, False)
+    if values.ndim == 1 and values.dtype.kind == "f" and values.itemsize in _MISSING_BITS:
+        unsigned = values.copy().view(f"u{values.itemsize}")
+        unsigned <<= unsigned.dtype.type(1)  # Arithmetic may change the sign.
+        return pa.array(values.copy(), mask=unsigned == unsigned.dtype.type(_MISSING_BITS[values.itemsize] << 1))
     if values.ndim == 1:
         return pa.array(values.copy())
     import numpy as np
@@ -713,13 +818,18 @@ def map_batches(
     caller: _calls.Caller, size: int, form: str, are_records: bool, items: Iterator[Any], *sides: Any
 ) -> Iterator[Any]:
     kind = {"arrow": Tables, "pandas": Frames, "numpy": Arrays}[form]
+    has_sent_columns = False
     for _, tables in caller.results(batches(size, are_records, items), sides, as_tables, kind):
         for table in tables:
             rows_of_piece = max(1, _BATCH_BYTES * len(table) // max(1, table.nbytes))  # A record has a limited size.
             yield from (table.slice(start, rows_of_piece) for start in range(0, len(table), rows_of_piece))
+            if not len(table) and table.num_columns and not has_sent_columns:  # An empty result has its columns.
+                has_sent_columns = True
+                yield table
 
 
 def concatenate(tables: list) -> Any:
     filled = [table for table in tables if len(table)] or tables
-    schema = _unify([table.schema for table in filled])
+    is_uniform = all(table.schema.equals(filled[0].schema) for table in filled)
+    schema = filled[0].schema if filled and is_uniform else _common_schema(list(column_types(iter(filled))))
     return pa.concat_tables([_cast(table, schema, False) for table in filled]) if filled else pa.table({})

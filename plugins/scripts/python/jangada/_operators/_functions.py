@@ -7,7 +7,6 @@ input.
 from __future__ import annotations
 
 import itertools
-import json
 from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 
 from .._errors import DefinitionError, advise, describe
@@ -149,7 +148,7 @@ def _groups(pieces: Iterator[Any]) -> Iterator[tuple]:
     task.follow([])
 
 
-def rows(parse: Callable[[bytes], Any], rejects: _calls.Rejects | None, file_column: str | None = None) -> Stage:
+def rows(parse: Callable[[bytes], Any], rejects: _calls.Rejects | None) -> Stage:
     """Returns the first function after a reader. It acts on the reader's notices, and parses the other records.
 
     Args:
@@ -157,7 +156,7 @@ def rows(parse: Callable[[bytes], Any], rejects: _calls.Rejects | None, file_col
     """
 
     def stage(records: Iterator[bytes]) -> Iterator[Any]:
-        notices = Notices(rejects, file_column)
+        notices = Notices(rejects)
         for record in records:
             if record[:1] == b"\n":
                 notices.take(record)
@@ -170,8 +169,6 @@ def rows(parse: Callable[[bytes], Any], rejects: _calls.Rejects | None, file_col
                     raise
                 notices.reject(error, record.decode("utf-8", "surrogateescape"), notices.task.place())
                 continue
-            if type(row) is dict:
-                row.update(notices.columns(row))
             if row is not None:
                 yield row
 
@@ -181,53 +178,36 @@ def rows(parse: Callable[[bytes], Any], rejects: _calls.Rejects | None, file_col
 class Notices:
     """Acts on the notices of the engine's reader; see docs/internals/formats/scripts.md."""
 
-    def __init__(self, rejects: _calls.Rejects | None, file_column: str | None) -> None:
+    def __init__(self, rejects: _calls.Rejects | None) -> None:
         self.task = _task.current()
         self.reject = rejects.recorder() if rejects else None
-        self._file_column = file_column
-        self._file: str | None = None
-        self._directories: dict = {}
+        #: The columns of the table. Those that the path of the current file provides have a value.
+        self.columns: list[dict] = []
 
     def take(self, notice: bytes) -> None:
         text = notice[2:].decode("utf-8", "replace")
-        if notice[1:2] == b"P":
-            self._file, self._directories = self.task.file, json.loads(text)
+        if notice[1:2] == b"T":
+            self.columns = _text.loads(notice[2:])
+            self.task.column_types = {column["name"]: column["type"] for column in self.columns}
         elif self.reject:
             self.reject(text, None, self.task.place() if notice[1:2] == b"R" else _task.Place(self.task.file))
 
-    def columns(self, stored: Any) -> dict:
-        """Returns the columns that the path of the current file adds to those that are stored in it."""
-        added = self._directories if self._file == self.task.file else {}
-        if self._file_column is None:
-            return added
-        if self._file_column in stored:
-            raise DefinitionError(f"the table has a column '{self._file_column}' already: choose another file_column")
-        return {**added, self._file_column: self.task.file}
 
+def table_row(converters: Mapping[str, Callable[[str], Any]]) -> Callable[[bytes], dict | None]:
+    """Returns the parser of the rows of a table. Without detected types, the engine passes on JSON lines unchecked."""
 
-def json_row(line: bytes) -> dict | None:
-    if not line.strip():
-        return None
-    row = json.loads(line.decode())
-    if type(row) is not dict:
-        raise ValueError("the row is not a JSON object")
-    return row
-
-
-def csv_row(types: Mapping[str, Callable[[str], Any]]) -> Callable[[bytes], dict]:
-    def parse(line: bytes) -> dict:
-        row = _text.loads(line)
-        for name, convert in types.items():
-            if name not in row:
-                raise DefinitionError(
-                    f"types names the column '{name}', but the file has the columns {describe(list(row))}"
-                )
+    def parse(line: bytes) -> dict | None:
+        if not line.strip():
+            return None
+        row = _text.loads(line, "strict")
+        if type(row) is not dict:
+            raise ValueError("the row is not a JSON object")
+        for name in converters.keys() & row.keys():
             try:
-                row[name] = None if row[name] in ("", None) else convert(row[name])
+                row[name] = None if row[name] in ("", None) else converters[name](row[name])
             except (ArithmeticError, KeyError, ValueError) as error:
-                reason = "it is not a decimal number" if type(error).__name__ == "InvalidOperation" else error
                 raise ValueError(
-                    f"the value {describe(row[name])} of the column '{name}' cannot be converted: {reason}"
+                    f"the value {describe(row[name])} of the column '{name}' cannot be converted: {error}"
                 ) from None
         return row
 

@@ -40,11 +40,13 @@ class Task:
         file: The file from which the current records come.
         first_row: The index in that file of the first row of the current Arrow table.
         code: The hash of the task's functions.
+        column_types: The types of the columns of the table that the task reads, by their names.
     """
 
     def __init__(self, store: Store, instances: dict, code: str) -> None:
         self.code = code
         self.first_row = 0
+        self.column_types: dict[str, str] = {}
         self.store = store
         self.instances = instances
         self.counters: dict[str, int] = {}

@@ -34,6 +34,17 @@ _OTHER_FORMS: dict[type, tuple] = {
 }
 
 
+def type_of(value: Any) -> str:
+    """Returns the name that the engine has for the type of a value, or else the name of its class."""
+    if isinstance(value, datetime.datetime):
+        return "date_time" if value.utcoffset() is None else "instant"
+    if type(value).__module__ == "numpy" and value.shape == ():
+        value = value.item()
+    if type(value) is int and value.bit_length() > 63:
+        return "decimal(38,0)"
+    return {**_SCHEMAS, datetime.time: "time"}.get(type(value), type(value).__name__.lower())
+
+
 def declared(kind: Any) -> Any:
     """Turns annotations and the classes of records into plain types, lists and dicts."""
     origin, arguments = typing.get_origin(kind), [each for each in typing.get_args(kind) if each is not type(None)]

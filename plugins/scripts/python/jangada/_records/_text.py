@@ -75,6 +75,8 @@ def _iso(parse: Callable[[str], Any]) -> Callable[[str], Any]:
     return lambda text: parse(_FRACTION.sub(fraction, text).replace("Z", "+00:00"))
 
 
+parse_date_time = _iso(datetime.datetime.fromisoformat)
+
 #: The tags of the engine; see docs/internals/formats/scripts.md. The results are those of pyarrow.
 _TAGS: dict[str, Callable[[Any], Any]] = {
     "\0decimal": decimal.Decimal,
@@ -84,8 +86,8 @@ _TAGS: dict[str, Callable[[Any], Any]] = {
     "\0float": lambda text: struct.unpack("f", struct.pack("f", float(text)))[0],
     "\0date": datetime.date.fromisoformat,
     "\0time": _iso(datetime.time.fromisoformat),
-    "\0date_time": _iso(datetime.datetime.fromisoformat),
-    "\0instant": _iso(datetime.datetime.fromisoformat),
+    "\0date_time": parse_date_time,
+    "\0instant": parse_date_time,
     "\0map": lambda entries: [tuple(entry) for entry in entries],
 }
 
@@ -98,18 +100,18 @@ def _untag(members: dict) -> Any:
     return members
 
 
-def loads(row: bytes) -> Any:
+def loads(row: bytes, errors: str = "surrogateescape") -> Any:
     """Parses JSON that the engine has written."""
-    text = row.decode("utf-8", "surrogateescape")
+    text = row.decode("utf-8", errors)
     return json.loads(text, object_hook=_untag) if '{"\\u0000' in text else json.loads(text)
 
 
 def line(record: Any) -> bytes:
     """Returns the line that ``write_text`` writes for a record."""
     if not isinstance(record, (tuple, list)):
-        return _column(record).encode("utf-8", "surrogateescape")
+        return column(record).encode("utf-8", "surrogateescape")
     columns = _columns(record, [])
-    if any("\t" in column for column in columns):
+    if any("\t" in each for each in columns):
         raise ValueError(f"a column of {describe(record)} has a tab: replace it, or use write_json")
     return "\t".join(columns).encode("utf-8", "surrogateescape")
 
@@ -125,11 +127,11 @@ def _columns(record: Any, columns: list[str]) -> list[str]:
         if isinstance(item, (tuple, list)):
             _columns(item, columns)
         else:
-            columns.append(_column(item))
+            columns.append(column(item))
     return columns
 
 
-def _column(value: Any) -> str:
+def column(value: Any) -> str:
     if type(value) is str:
         return value
     if value is None:
@@ -139,13 +141,13 @@ def _column(value: Any) -> str:
     if isinstance(value, bytes):
         return value.decode("utf-8", "surrogateescape")
     if isinstance(value, enum.Enum):
-        return _column(value.value)
+        return column(value.value)
     if isinstance(value, (str, int, float, decimal.Decimal, uuid.UUID, pathlib.PurePath)):
         return str(value)
     if isinstance(value, (datetime.date, datetime.time)):
         return value.isoformat()
     if type(value).__module__ == "numpy" and value.shape == ():
-        return _column(bool(value)) if value.dtype.kind == "b" else str(value)
+        return column(bool(value)) if value.dtype.kind == "b" else str(value)
     raise TypeError(
         f"the {type(value).__name__} {describe(value)} has no text form: format it with map, or use write_json"
     )

@@ -352,7 +352,10 @@ public interface DataSet<T> {
 
     /**
      * Keeps the first records. After {@link #orderBy}, these are the first in that order; a limit of up to 100,000 then
-     * needs no sort. Otherwise they are the first in input order. The whole input is read in any case.
+     * needs no sort. Otherwise they are the first in input order.
+     *
+     * <p>If the records come from one {@code read} without a shuffle, the job starts with one task and the first MiB,
+     * and reads more only while it has too few. Functions then do not see the rest, and counters do not count it.
      *
      * <pre>{@code
      * DataSet<Visit> slowest = visits.orderBy(by -> by.desc(Visit::millis)).limit(10);

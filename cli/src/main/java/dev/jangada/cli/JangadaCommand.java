@@ -13,6 +13,8 @@ import dev.jangada.cli.admin.TopCommand;
 import dev.jangada.cli.admin.UploadsCommand;
 import dev.jangada.cli.admin.WorkersCommand;
 import dev.jangada.cli.file.CatCommand;
+import dev.jangada.cli.file.PackageQueryCommand;
+import dev.jangada.cli.file.PackageReadCommand;
 import dev.jangada.cli.file.SchemaCommand;
 import dev.jangada.cli.init.InitCommand;
 import dev.jangada.cli.job.DataCommand;
@@ -92,6 +94,8 @@ public final class JangadaCommand {
         commands.put("hadoop", terminal -> new HadoopCommand(terminal).commandLine());
         commands.put("plan", PlanCommand::new);
         commands.put("cat", CatCommand::new);
+        commands.put("package-read", PackageReadCommand::new);
+        commands.put("package-query", PackageQueryCommand::new);
         commands.put("schema", SchemaCommand::new);
         commands.put("jobs", JobsCommand::new);
         commands.put("status", StatusCommand::new);

@@ -52,7 +52,8 @@ public interface WriteFormat<T> {
 
     /**
      * Returns a function that chooses a subdirectory of the output for each record. The framework then groups the
-     * records by directory, which needs a shuffle, and writes one file into each.
+     * records by directory, which needs a shuffle, and writes one file into each. If the last segment of a path
+     * starts with a dot, it is no directory, but is inserted before the extension of that file.
      *
      * @param type the type of the records
      * @return a function that returns a relative path such as {@code country=BR/year=2026}, or empty (the default)

@@ -1,18 +1,23 @@
 package dev.jangada.cli.file;
 
+import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.engine.input.FormatReader;
+import dev.jangada.engine.user.LocatedTaskContext;
 import dev.jangada.storage.InputFile;
-import dev.jangada.tables.inspect.GuessingView;
+import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.inspect.FileView;
+import dev.jangada.tables.inspect.JsonView;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,9 +27,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cat",
         description =
-                "Print CSV, JSON, Parquet, Avro or text files as JSON lines. CSV values are strings, and a line of"
-                        + " plain text is the member \"line\". Guesses the CSV options that you leave out, and says so on"
-                        + " standard error. Does not need a cluster.",
+                "Print CSV, JSON, Parquet, Avro or text files as JSON lines, with the columns and types that a job"
+                        + " reads. A line of plain text is the member \"line\". Does not need a cluster.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada cat report --limit 10",
@@ -37,7 +41,6 @@ public final class CatCommand implements Callable<Integer> {
 
     private final Terminal terminal;
     private final ByteSink lines = new ByteSink(FLUSH_BYTES);
-    private final Set<String> reported = new HashSet<>();
     private long printed;
 
     @Parameters(
@@ -61,14 +64,18 @@ public final class CatCommand implements Callable<Integer> {
         if (limit < 0) {
             throw CommandException.usage("--limit must be at least 0, not " + limit);
         }
-        GuessingView view = new GuessingView(options.view(), options.given(), this::report);
-        List<InputFile> files = new ArrayList<>();
+        TableOptions table = options.table();
+        List<LocalFiles> tables = new ArrayList<>();
         for (String input : inputs) {
-            files.addAll(FileOptions.list(input));
+            FileOptions.list(input).stream()
+                    .collect(Collectors.groupingBy(CatCommand::tableOf, LinkedHashMap::new, Collectors.toList()))
+                    .values()
+                    .forEach(files -> tables.add(new LocalFiles(files)));
         }
+        FileView view = new FileView(new JsonView(table, false));
         try {
-            for (InputFile file : files) {
-                if (limit == 0 || !FileOptions.read(view, file, Utf8.class, this::print)) {
+            for (LocalFiles files : tables) {
+                if (limit == 0 || !files.read(view, (reader, file) -> print(reader, table.skipsBadRows()))) {
                     break;
                 }
             }
@@ -78,10 +85,23 @@ public final class CatCommand implements Callable<Integer> {
         return ExitCode.SUCCEEDED;
     }
 
-    /** Reports a guess for the first file that needs it, because the files of a table are usually alike. */
-    private void report(String file, String guess) {
-        if (reported.add(guess)) {
-            terminal.printMessage(file + ": " + guess);
+    /** The named outputs of a job are different tables, and the partitions of a table are not. */
+    private static List<String> tableOf(InputFile file) {
+        List<String> names = List.of(file.displayName().split("/", -1));
+        return names.subList(0, names.size() - 1).stream()
+                .filter(name -> name.indexOf('=') <= 0)
+                .toList();
+    }
+
+    private boolean print(FormatReader reader, boolean skipsBadRows) {
+        try {
+            return print((Utf8) reader.record());
+        } catch (BadRecordException e) {
+            if (!skipsBadRows) {
+                throw e;
+            }
+            terminal.printMessage("skipped " + LocatedTaskContext.describe(reader) + ": " + e.getMessage());
+            return true;
         }
     }
 

@@ -1,41 +1,30 @@
 package dev.jangada.cli.file;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.format.BadRecordException;
-import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.api.type.JsonValue;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
-import dev.jangada.engine.input.FileRange;
-import dev.jangada.engine.input.FormatReader;
-import dev.jangada.engine.input.Split;
-import dev.jangada.engine.task.TaskException;
 import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
-import dev.jangada.tables.avro.AvroFormat;
 import dev.jangada.tables.csv.CsvDialect;
-import dev.jangada.tables.csv.CsvDialect.Quoting;
-import dev.jangada.tables.csv.CsvSniffer.Choice;
-import dev.jangada.tables.detect.DetectedFormat;
-import dev.jangada.tables.inspect.JsonView;
-import dev.jangada.tables.json.JsonFormat;
-import dev.jangada.tables.model.FileFormat;
-import dev.jangada.tables.parquet.ParquetFormat;
-import java.io.IOException;
+import dev.jangada.tables.describe.TableOption;
+import dev.jangada.tables.describe.TableOptions;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Stack;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -72,10 +61,10 @@ final class FileOptions {
     private boolean backslashEscapes;
 
     @Option(
-            names = "--charset",
+            names = "--encoding",
             converter = CharsetName.class,
             paramLabel = "NAME",
-            description = "the encoding of CSV files (default: a guess)")
+            description = "the encoding of CSV files (default: UTF-8)")
     private @Nullable Charset charset;
 
     @Option(names = "--no-quotes", description = "read quotes in CSV files as ordinary characters")
@@ -108,54 +97,78 @@ final class FileOptions {
             description = "let a CSV row lack its last fields, or have further empty ones")
     private boolean isRagged;
 
-    @Option(names = "--header", description = "the first row of a CSV file is a header, even if it looks like data")
-    private boolean hasHeader;
+    @Option(
+            names = "--header",
+            arity = "0..1",
+            fallbackValue = "true",
+            paramLabel = "true|false",
+            preprocessor = OnlyWithEquals.class,
+            description = "whether the first row of a CSV file is a header (default: unless it looks like data)")
+    private @Nullable Boolean hasHeader;
 
-    /** Returns the options that the user has decided. */
-    Set<Choice> given() {
-        if (hasHeader && !columns.isEmpty()) {
-            throw CommandException.usage("--columns is for a file without a header: remove it or --header");
+    @Option(
+            names = "--types",
+            paramLabel = "COLUMN:TYPE,...",
+            description = "the types of some columns, such as zip:string")
+    private @Nullable String types;
+
+    @Option(
+            names = "--sample",
+            paramLabel = "SIZE",
+            description = "how much text decides the types, or all (default: 4MiB)")
+    private @Nullable String sample;
+
+    @Option(
+            names = "--read",
+            paramLabel = "OPTION=VALUE",
+            description = "any option of a table, such as detect_types=false; may be repeated")
+    private Map<String, String> others = new TreeMap<>();
+
+    /** Keeps {@code --header FILE} from taking the file for its value. */
+    static final class OnlyWithEquals implements IParameterPreprocessor {
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli passes a Stack.
+        public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+            if (words.isEmpty() || !List.of("true", "false").contains(words.peek())) {
+                words.push("true");
+            }
+            return false;
         }
-        return Stream.of(Choice.values())
-                .filter(choice -> switch (choice) {
-                    case SEPARATOR -> separator != null;
-                    case QUOTING -> noQuotes || backslashEscapes;
-                    case PREAMBLE -> skippedLines != null || comment != 0;
-                    case HEADER -> hasHeader || !columns.isEmpty();
-                    case CHARSET -> charset != null;
-                })
-                .collect(Collectors.toSet());
     }
 
-    /** Returns the format that reads rows as JSON. */
-    JsonView view() {
-        String character =
-                separator == null ? "," : separator.equals("tab") || separator.equals("\\t") ? "\t" : separator;
-        if (character.length() != 1) {
-            throw CommandException.usage("--separator takes one character, or the word tab");
-        }
-        CsvDialect strict;
+    /** Returns the options of the table. */
+    TableOptions table() {
+        Map<String, String> texts = new TreeMap<>(others);
+        BiConsumer<TableOption, Optional<?>> put =
+                (option, value) -> value.ifPresent(each -> texts.put(option.id(), each.toString()));
+        put.accept(TableOption.FORMAT, Optional.ofNullable(format));
+        put.accept(TableOption.SEPARATOR, Optional.ofNullable(separator));
+        put.accept(TableOption.COLUMNS, asList(columns));
+        put.accept(TableOption.BACKSLASH_ESCAPES, Optional.of(backslashEscapes).filter(isOn -> isOn));
+        put.accept(TableOption.ENCODING, Optional.ofNullable(charset));
+        put.accept(TableOption.NO_QUOTES, Optional.of(noQuotes).filter(isOn -> isOn));
+        put.accept(TableOption.SKIP_LINES, Optional.ofNullable(skippedLines));
+        put.accept(TableOption.COMMENTS, Optional.of(comment).filter(start -> start != 0));
+        put.accept(TableOption.NULLS, asList(nulls));
+        put.accept(TableOption.REPEATED_HEADERS, Optional.of(repeats).filter(each -> each != CsvDialect.Repeats.FAIL));
+        put.accept(TableOption.ALLOW_RAGGED_ROWS, Optional.of(isRagged).filter(isOn -> isOn));
+        put.accept(TableOption.HEADER, Optional.ofNullable(hasHeader));
+        put.accept(TableOption.TYPES, Optional.ofNullable(types));
+        put.accept(TableOption.SAMPLE, Optional.ofNullable(sample));
         try {
-            strict = CsvDialect.DEFAULT
-                    .withSeparator(character.charAt(0))
-                    .withColumns(columns)
-                    .withSkippedLines(skippedLines == null ? 0 : skippedLines)
-                    .withComments(comment)
-                    .withNulls(nulls)
-                    .with(repeats)
-                    .with(noQuotes ? Quoting.NONE : backslashEscapes ? Quoting.BACKSLASH : Quoting.DOUBLED)
-                    .withCharset(charset == null ? UTF_8 : charset);
+            return TableOptions.parse(texts);
         } catch (JobDefinitionException e) {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
-        CsvDialect dialect = isRagged ? strict.withRaggedRows() : strict;
-        Optional<FileFormat> given = Optional.ofNullable(format).map(named -> switch (named) {
-            case CSV -> dialect;
-            case JSON -> JsonFormat.INSTANCE;
-            case PARQUET -> ParquetFormat.INSTANCE;
-            case AVRO -> AvroFormat.INSTANCE;
-        });
-        return new JsonView(new DetectedFormat(dialect), given);
+    }
+
+    private static Optional<String> asList(List<String> texts) {
+        return texts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(texts.stream()
+                        .map(text -> JsonValue.ofString(text).toString())
+                        .toList()
+                        .toString());
     }
 
     /** Lists the files of an input in the order in which a job reads them. */
@@ -166,32 +179,7 @@ final class FileOptions {
         return Storages.byPath().list(AbsolutePaths.of(input), input);
     }
 
-    /**
-     * Passes the records of a file to {@code each}, until that returns false. Returns whether it always returned true.
-     */
-    static <T> boolean read(ReadFormat<T> format, InputFile file, Class<T> type, Predicate<T> each) throws IOException {
-        Split whole = new Split(0, List.of(FileRange.of(file, 0, file.length())));
-        try (FormatReader reader = new FormatReader(format, whole, Storages.byPath(), () -> {})) {
-            while (reader.next()) {
-                try {
-                    if (!each.test(type.cast(reader.record()))) {
-                        return false;
-                    }
-                } catch (BadRecordException e) {
-                    throw new CommandException(
-                            ExitCode.FAILED,
-                            "bad record in file " + file.displayName() + ", " + reader.position() + ": "
-                                    + e.getMessage(),
-                            e);
-                }
-            }
-            return true;
-        } catch (TaskException e) {
-            throw new CommandException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    /** Converts the value of {@code --charset}. */
+    /** Converts the value of {@code --encoding}. */
     static final class CharsetName implements ITypeConverter<Charset> {
         @Override
         public Charset convert(String name) {

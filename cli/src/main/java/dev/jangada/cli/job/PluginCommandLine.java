@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.jangada.api.internal.plugin.JobCommand;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Job;
+import dev.jangada.client.internal.JobOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -72,10 +73,23 @@ public final class PluginCommandLine extends JobCommandLine {
         Optional<String> output = Optional.ofNullable(line.getCommandSpec().findOption("--output"))
                 .flatMap(option -> option.stringValues().stream().findFirst());
         Job job = Job.of(plugin.definition()).named(plugin.name());
-        for (var argument : plugin.arguments(command.equals("run") && output.isEmpty(), output.orElse(""))
-                .entrySet()) {
+        JobCommand.Prepared prepared = plugin.prepare(command.equals("run") && output.isEmpty(), output.orElse(""));
+        prepared.warnings().forEach(terminal::printMessage);
+        for (var argument : prepared.arguments().entrySet()) {
             job = job.arg(argument.getKey(), argument.getValue());
         }
-        return complete(job, plugin.inputs(), List.of(), terminal);
+        if (prepared.output().isPresent() && command.equals("run")) {
+            JobCommand.Output chosen = prepared.output().get();
+            job = job.output(chosen.path());
+            job = chosen.overwrites() ? job.overwrite() : job;
+            boolean isPlain = List.of("", "none", "uncompressed").contains(chosen.compression());
+            job = isPlain ? job : JobOption.COMPRESS.apply(job, chosen.compression());
+        }
+        return complete(job, prepared.inputs(), List.of(), terminal);
+    }
+
+    /** Returns whether the user's text asks for the plan of its job. */
+    boolean asksForPlan() {
+        return plugin.asksForPlan();
     }
 }

@@ -231,6 +231,9 @@ public class RunCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         Job job;
         try {
+            if (jobCommandLine instanceof PluginCommandLine plugin && plugin.asksForPlan()) {
+                return new PlanCommand(terminal, plugin).call();
+            }
             job = job();
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);

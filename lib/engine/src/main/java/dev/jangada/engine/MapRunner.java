@@ -131,6 +131,7 @@ public final class MapRunner {
                 StepResultWriter output = StepResultWriter.start(plan, environment, tally)) {
             RecordLocation location = Pipeline.locationAfter(branch.transforms(), reader);
             process(reader, output.stage(location, new LocatedTaskContext(location, tally, latch), latch));
+            tally.add(Counter.MAP_OUTPUT_RECORDS, plan.window().isPresent() ? output.pairs() : 0);
             RunFile run = output.finish();
             environment.progress().progress(1);
             return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot(), output.measure(run));
@@ -209,7 +210,8 @@ public final class MapRunner {
         if (!maySkip) { // To find a record that crashes the JVM, the listener must know the current one.
             pipeline.enableBatches(tracker);
         }
-        while (reader.next()) {
+        boolean mayStop = plan.window().isPresent();
+        while (!(mayStop && pipeline.isSatisfied()) && reader.next()) {
             if (maySkip && skipMode.skipsRecord(records, reader)) {
                 skipped++;
                 records++;
@@ -228,7 +230,7 @@ public final class MapRunner {
             if ((++records & (CHECK_EVERY - 1)) == 0) {
                 reportProgress(reader);
             }
-            RecordBatch batch = maySkip ? null : reader.nextBatch();
+            RecordBatch batch = maySkip || mayStop ? null : reader.nextBatch();
             records += batch == null ? 0 : readBatches(batch, records, reader, pipeline, first);
         }
         try {

@@ -210,6 +210,7 @@ class CommonMethodsTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // A null value is not counted.
     void distinctValuesAreCountedBesideOtherAggregates() throws Exception {
         record Page(String page, long events, long users, long prices, int tags, long known, long max, long late) {}
 

@@ -28,11 +28,13 @@ import dev.jangada.planner.physical.JoinLimits;
 import dev.jangada.planner.physical.JoinPlanner;
 import dev.jangada.planner.physical.JoinPlanner.InputSizes;
 import dev.jangada.planner.physical.JoinState;
+import dev.jangada.planner.physical.LimitPlanner;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PhysicalPlan;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
 import dev.jangada.planner.physical.PhysicalPlan.EndOfIteration;
 import dev.jangada.planner.physical.PhysicalPlan.Entry;
+import dev.jangada.planner.physical.PhysicalPlan.ReadWindow;
 import dev.jangada.planner.physical.PhysicalPlan.ShuffleSide;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.ResultLifetimes;
@@ -69,6 +71,9 @@ import org.jspecify.annotations.Nullable;
  * the same graph every time. Not thread-safe: the graph holds user functions and is owned by one attempt.
  */
 public final class JobGraph {
+    /** The label of the engine's counter. */
+    private static final String MAP_OUTPUT_RECORDS = "map.output.records";
+
     private final NodeTable nodes;
     private final List<SinkNode> sinks;
 
@@ -323,6 +328,9 @@ public final class JobGraph {
                 counts.merge(counter.name(), counted.get(counter.name()), Math::addExact);
             }
         }
+        if (from.entry() > 0 && entries.get(from.entry() - 1) instanceof ReadWindow) {
+            LimitPlanner.addFound(counts, counted.getOrDefault(MAP_OUTPUT_RECORDS, 0L));
+        }
         return advance(from.withCounters(counts), results, inputs, (end, cursor) -> {
             bind(cursor, results);
             return isLastIteration(end.node(), cursor) ? afterLoop(end, cursor) : nextIteration(end, cursor);
@@ -352,7 +360,12 @@ public final class JobGraph {
                 continue;
             }
             cursor = joins.choose(isBeforeLoop(cursor) ? cursor.withCounters(new TreeMap<>()) : cursor);
-            if (!joins.skips(cursor)) {
+            if (entries.get(cursor.entry()) instanceof ReadWindow window) {
+                Optional<PlanCursor> reading = LimitPlanner.enter(nodes, physicalPlan, window, cursor, inputs);
+                if (reading.isPresent()) {
+                    return reading.get();
+                }
+            } else if (!joins.skips(cursor)) {
                 break;
             }
             cursor = cursor.movedTo(cursor.entry() + 1, cursor.iteration(), cursor.results(), cursor.loopOutputs())
@@ -487,7 +500,10 @@ public final class JobGraph {
                 compiled.sink(),
                 isLast ? Optional.empty() : Optional.of(next(cursor, step, compiler.staged())),
                 label(cursor.entry(), compiler),
-                compiler.staged());
+                compiler.staged(),
+                cursor.entry() < entries.size() && entries.get(cursor.entry()) instanceof ReadWindow read
+                        ? Optional.of(read.window())
+                        : Optional.empty());
     }
 
     /** Returns the stage at a resolved cursor, if its entry is a staged operator. */
@@ -589,6 +605,9 @@ public final class JobGraph {
             return new StepName(nodes, operators, sink.callSite(), written, false);
         }
         Node node = entries.get(index).node();
+        if (entries.get(index) instanceof ReadWindow) {
+            return new StepName(nodes, operators, callSite(node), StepName.inputsOf(node), true);
+        }
         return entries.get(index) instanceof ShuffleSide sort
                 ? new StepName(
                         nodes,
@@ -619,6 +638,9 @@ public final class JobGraph {
             return compiler.outputStep(sinks, cursor.loopOutputs());
         }
         Entry entry = entries.get(cursor.entry());
+        if (entry instanceof ReadWindow window) {
+            return compiler.window(window);
+        }
         return entry instanceof ShuffleSide sort
                 ? compiler.shuffle(sort)
                 : compiler.compute((Compute) entry, sinks.get(0));
@@ -628,6 +650,8 @@ public final class JobGraph {
     private int resultKey(Entry entry) {
         if (entry instanceof ShuffleSide sort) {
             return JoinState.sideKey(nodes, sort.node(), sort.side());
+        } else if (entry instanceof ReadWindow read) {
+            return LimitPlanner.resultKey(nodes, read.node(), read.window().number());
         }
         return nodes.number(((Compute) entry).chain().end().orElseThrow());
     }

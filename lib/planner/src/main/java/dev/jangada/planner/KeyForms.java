@@ -13,6 +13,7 @@ import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.GroupingOptions;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
+import dev.jangada.planner.join.BuildValues;
 import dev.jangada.planner.join.Join;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
@@ -90,7 +91,7 @@ record KeyForms(LazyType keyType, Type<Object> values) {
                 };
         matcher.match(
                 left,
-                right,
+                build instanceof BuildValues ? right : right.stream().toList(),
                 result -> out.accept(new KeyValue<>(last[0].key(), FunctionResults.requireNonNull("join", result))));
     }
 

@@ -2,6 +2,7 @@ package dev.jangada.planner;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.planner.physical.LimitWindow;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.ProbeSide;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  * @param next the state of the job after this step, or empty in the last step
  * @param label the description that is shown to users
  * @param staged the stage that the map tasks run in place of a reader, if the step belongs to a staged operator
+ * @param window the part of the input to read, if the step looks for the first records of a {@code limit}
  */
 public record PhysicalStep(
         JobGraph graph,
@@ -45,7 +47,8 @@ public record PhysicalStep(
         StepSink sink,
         Optional<NextStep> next,
         StepLabel label,
-        Optional<StagedStep> staged) {
+        Optional<StagedStep> staged,
+        Optional<LimitWindow> window) {
 
     /** Copies the lists. */
     public PhysicalStep {

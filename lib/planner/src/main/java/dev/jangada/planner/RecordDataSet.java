@@ -50,6 +50,7 @@ import dev.jangada.planner.shuffle.SortOrder;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.LimitOperator;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.PipeTransforms;
@@ -293,18 +294,10 @@ final class RecordDataSet<T> implements DataSet<T> {
         if (count < 0) {
             throw new JobDefinitionException("limit(" + count + "): the count must be at least 0");
         } else if (sort == null || count == 0 || count > Aggregation.MAX_TOP) {
-            Transform firstOfTask = new Transform.Stateful("limit " + count, next -> {
-                long[] seen = {0};
-                return record -> {
-                    if (seen[0]++ < count) {
-                        next.accept(record);
-                    }
-                };
-            });
-            return unchanged(this.<T>then(firstOfTask, type)
-                    .asOneGroup()
-                    .firstValues(count)
-                    .values());
+            PairDataSet<Long, T> first = (PairDataSet<Long, T>)
+                    this.<T>then(LimitOperator.of(count), type).asOneGroup().firstValues(count);
+            job.nodes().markLimit(first.use(), count);
+            return unchanged(first.values());
         }
         job.use(this);
         LazyType tagged = LazyType.of(job.nodes().types(sort.tagged()).valueType());

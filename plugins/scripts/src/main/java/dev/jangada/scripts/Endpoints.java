@@ -6,6 +6,7 @@ import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Text;
 import dev.jangada.api.WholeFiles;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
@@ -17,22 +18,25 @@ import dev.jangada.planner.transform.Pair;
 import dev.jangada.scripts.json.JsonStrings;
 import dev.jangada.scripts.streaming.Lines;
 import dev.jangada.scripts.table.JsonLinesOutput;
-import dev.jangada.scripts.table.JsonRows;
 import dev.jangada.scripts.table.SchemaJson;
 import dev.jangada.scripts.table.ScriptInput;
 import dev.jangada.tables.Avro;
 import dev.jangada.tables.Csv;
 import dev.jangada.tables.Parquet;
 import dev.jangada.tables.TableOutput;
-import dev.jangada.tables.csv.CsvDialect;
+import dev.jangada.tables.describe.TableOption;
+import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.inspect.JsonView;
 import dev.jangada.tables.parquet.ParquetPieces;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Interprets the nodes of a plan that read and write files and named data sets. */
-final class Endpoints {
+public final class Endpoints {
     private Endpoints() {}
 
     static Elements read(JobBuilder job, PlanNode node) {
@@ -43,46 +47,48 @@ final class Endpoints {
             return new Elements.Records(named(job.read(Text.utf8(), names), node)
                     .flatMap(Type.TEXT, (line, out) -> out.emit(Lines.withoutCr(line))));
         }
-        ScriptInput<?> input = switch (format) {
-            case "text" -> new ScriptInput<>(Text.utf8(), Lines::withoutCr, false, skips);
+        return new Elements.Records(named(job.read(format(node), names), node));
+    }
+
+    /** Returns the format of a node that reads, given as JSON. A package can thereby read files without a job. */
+    public static ReadFormat<Utf8> format(String node) {
+        return format(new PlanNode(0, JsonValue.parse(node).members()));
+    }
+
+    private static ScriptInput<?> format(PlanNode node) {
+        boolean skips = node.flag("skips");
+        String format = node.get("format").text();
+        SortedMap<String, String> given =
+                new TreeMap<>(node.find("options").isPresent() ? node.texts("options") : Map.of());
+        return switch (format) {
+            case "text" -> new ScriptInput<>(Text.utf8(), Lines::withoutCr, Optional.empty(), skips);
             case "documents" ->
                 new ScriptInput<>(
                         WholeFiles.documents(),
                         file -> Frames.pair(Utf8.of(file.name()), file.content()),
-                        false,
+                        Optional.empty(),
                         skips);
             case "parquet-pieces" ->
                 new ScriptInput<>(
                         new ParquetPieces(
-                                node.find("columns").map(given -> node.strings("columns")), node.flag("footers")),
+                                node.find("columns").map(names -> node.strings("columns")), node.flag("footers")),
                         piece -> piece,
-                        true,
+                        Optional.of(TableOptions.parse(given).with(TableOption.FORMAT, "parquet")),
                         skips);
-            default -> new ScriptInput<>(JsonRows.of(format, dialect(node)).typed(), row -> row, true, skips);
+            default -> {
+                given.put("on_error", skips ? "skip" : "fail");
+                if (!format.equals("table")) {
+                    given.put("format", format);
+                }
+                JsonView rows = new JsonView(TableOptions.parse(given), true);
+                yield new ScriptInput<>(
+                        rows, row -> row, Optional.of(rows.options()).filter(each -> node.flag("described")), skips);
+            }
         };
-        return new Elements.Records(named(job.read(input, names), node));
     }
 
     private static DataSet<Utf8> named(DataSet<Utf8> source, PlanNode node) {
         return node.title().map(source::named).orElse(source);
-    }
-
-    private static CsvDialect dialect(PlanNode node) {
-        CsvDialect csv = CsvDialect.DEFAULT
-                .withSeparator(separator(node))
-                .withColumns(node.strings("columns"))
-                .withCharset(charset(node));
-        return node.flag("backslash_escapes") ? csv.with(CsvDialect.Quoting.BACKSLASH) : csv;
-    }
-
-    private static Charset charset(PlanNode node) {
-        String name = node.find("encoding").map(JsonValue::text).orElse("UTF-8");
-        try {
-            return Charset.forName(name);
-        } catch (IllegalArgumentException e) {
-            throw new JobDefinitionException(
-                    node + " names the unknown encoding '" + name + "': write, for example, windows-1252", e);
-        }
     }
 
     private static char separator(PlanNode node) {
@@ -154,8 +160,12 @@ final class Endpoints {
             output.ifPresentOrElse(records::writeText, records::writeText);
         } else if (format.equals("json")) {
             write(records, JsonLinesOutput.INSTANCE, output);
-        } else if (format.equals("parquet-pieces")) {
-            write(records, new PiecesOutput(node.get("empty").text(), node.flag("directories")), output);
+        } else if (format.equals("pieces")) {
+            write(
+                    records,
+                    new PiecesOutput(
+                            node.get("extension").text(), node.get("empty").text(), node.flag("directories")),
+                    output);
         } else {
             TableOutput table = switch (format) {
                 case "csv" -> Csv.output(separator(node));

@@ -67,13 +67,16 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
      * @param sideInputs supplies the records of each side input
      * @param readsFiles whether the records come straight from files
      * @param store the job's store, if the functions use it
+     * @param mayStop whether a limit follows. Each batch is then finished before the next is read, so that timing does
+     *     not decide how much is read
      */
     record Call(
             Command command,
             String header,
             List<Supplier<List<Utf8>>> sideInputs,
             boolean readsFiles,
-            Optional<Broadcast<WriteOnceStore>> store) {}
+            Optional<Broadcast<WriteOnceStore>> store,
+            boolean mayStop) {}
 
     FunctionOperator(Call call) {
         this.call = call;
@@ -141,9 +144,9 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
         lengths.clear();
         records.clear();
         offsets.clear();
-        if (call.store().isPresent()) {
+        if (call.store().isPresent() || call.mayStop()) {
             batchesAhead++;
-            serveUntil(process, () -> batchesAhead < MAX_BATCHES_AHEAD);
+            serveUntil(process, () -> batchesAhead < (call.mayStop() ? 1 : MAX_BATCHES_AHEAD));
         } else {
             process.sendIfFull();
         }

@@ -14,26 +14,22 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Stores Parquet files that a language package has encoded. A record is a {@link Frames#pair} of a heading and the next
+ * Stores files that a language package has encoded. A record is a {@link Frames#pair} of a heading and the next
  * bytes of a file. The heading has the position of these bytes, the number of rows that they add, and the directory,
  * separated by spaces.
  *
+ * @param extension the extension of the files
  * @param empty the file for a part without records, in Base64
  * @param hasDirectories whether the files belong into subdirectories
  */
-record PiecesOutput(String empty, boolean hasDirectories) implements WriteFormat<Utf8> {
+record PiecesOutput(String extension, String empty, boolean hasDirectories) implements WriteFormat<Utf8> {
     private static String[] heading(Utf8 piece) {
         return Frames.first(piece).toString(StandardCharsets.UTF_8).split(" ", 3);
     }
 
     @Override
     public String id() {
-        return "parquet-pieces";
-    }
-
-    @Override
-    public String extension() {
-        return ".parquet";
+        return extension.substring(1) + "-pieces";
     }
 
     @Override
@@ -43,11 +39,14 @@ record PiecesOutput(String empty, boolean hasDirectories) implements WriteFormat
 
     @Override
     public WriteFormat<Utf8> withoutDirectories() {
-        return new PiecesOutput(empty, false);
+        return new PiecesOutput(extension, empty, false);
     }
 
     @Override
     public Optional<WriteFormat<Utf8>> withCodec(Codec codec) {
+        if (!extension.equals(".parquet")) {
+            return Optional.empty();
+        }
         throw new JobDefinitionException(
                 "pyarrow compresses this output: remove --compress, and use write_parquet(compression=...)");
     }
@@ -60,7 +59,7 @@ record PiecesOutput(String empty, boolean hasDirectories) implements WriteFormat
             @Override
             public void write(Utf8 piece) throws IOException {
                 if (Long.parseLong(heading(piece)[0]) != position) {
-                    throw new IllegalStateException("the pieces of two Parquet files have reached one part");
+                    throw new IllegalStateException("the pieces of two files have reached one part");
                 }
                 Utf8 bytes = Frames.second(piece);
                 part.write(bytes.bytes(), bytes.offset(), bytes.length());

@@ -177,7 +177,8 @@ final class PlanInterpreter {
                         .<Supplier<List<Utf8>>>map(side -> side::records)
                         .toList(),
                 nodes.get(node.inputs().get(0)).op().equals("read"),
-                node.flag("store") ? Optional.of(job.writeOnceStore()) : Optional.empty());
+                node.flag("store") ? Optional.of(job.writeOnceStore()) : Optional.empty(),
+                node.flag("may_stop"));
         DataSet<Utf8> output = input.transform(Type.TEXT, () -> new FunctionOperator(call));
         return new Elements.Records(node.resources().map(output::withResources).orElse(output));
     }
@@ -218,6 +219,7 @@ final class PlanInterpreter {
                                 header,
                                 List.of(() -> value.toRecords().apply(tested)),
                                 false,
-                                Optional.empty())));
+                                Optional.empty(),
+                                false)));
     }
 }

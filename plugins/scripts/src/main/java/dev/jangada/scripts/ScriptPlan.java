@@ -121,7 +121,7 @@ public final class ScriptPlan {
     String header(PlanNode node) {
         return "{\"context\":" + member("context") + ",\"functions\":"
                 + node.get("functions") + ",\"code\":" + node.get("code") + ",\"store\":"
-                + node.flag("store") + "}";
+                + node.flag("store") + ",\"may_stop\":" + node.flag("may_stop") + "}";
     }
 
     boolean flag(String name) {

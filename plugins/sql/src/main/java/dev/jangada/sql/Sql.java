@@ -14,15 +14,17 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.DataSetTypes;
 import dev.jangada.planner.graph.CallSite;
+import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.job.Blocks;
+import dev.jangada.sql.job.Queries;
 import dev.jangada.sql.job.Query;
-import dev.jangada.sql.job.QueryOperator;
 import dev.jangada.sql.result.RecordResult;
 import dev.jangada.tables.Parquet;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -62,7 +64,7 @@ public final class Sql {
      * {@return a query without tables}
      *
      * @param job the job that runs the query
-     * @param text one {@code SELECT} statement
+     * @param text a query, which may follow statements that create views, tables and macros
      */
     public static Sql query(JobBuilder job, String text) {
         return new Sql(job, text);
@@ -99,7 +101,7 @@ public final class Sql {
     }
 
     /**
-     * Adds the Parquet, CSV or JSON files of an input as a table. That is much faster than reading them into records.
+     * Adds the Parquet, CSV, JSON or Avro files of an input as a table. That is much faster than reading them into records.
      *
      * @param name the name of the table, and of the input that is given as {@code name=PATH}
      * @return this query
@@ -113,12 +115,31 @@ public final class Sql {
      * Sets an option, as the command {@code jangada sql} does.
      *
      * @param name {@code memory}, {@code broadcast-limit}, {@code time-zone}, or an option of an input such as
-     *     {@code users.delim}
+     *     {@code users.separator}
      * @param value its value, such as {@code 2GiB}
      * @return this query
      */
     public Sql option(String name, String value) {
         options.put(name, value);
+        return this;
+    }
+
+    /**
+     * Sets the value of a parameter.
+     *
+     * @param name {@code year} for {@code $year}, or {@code 1} for {@code $1} and for the first {@code ?}
+     * @param value a number, a {@code Boolean}, a {@code LocalDate}, or another value, which is passed as its text
+     * @return this query
+     */
+    public Sql param(String name, Object value) {
+        String text = SqlText.literal(value);
+        options.put(
+                Query.PARAMETER + name,
+                value instanceof Double || value instanceof Float
+                        ? text + "::DOUBLE"
+                        : value instanceof Number || value instanceof Boolean
+                                ? value.toString()
+                                : value instanceof LocalDate ? "DATE " + text : text);
         return this;
     }
 
@@ -132,11 +153,11 @@ public final class Sql {
     public <R> DataSet<R> as(Class<R> record) {
         ReadFormat<R> format = Parquet.of(record);
         Query query = new Query(text, new TreeMap<>(inputs), new TreeMap<>(schemas), new TreeMap<>(options));
-        QueryOperator operator = new QueryOperator(query, new RecordResult(format));
         return CallSite.as(
                 "query",
                 CallSite.lineOfCaller(),
-                () -> job.runStages(operator, List.copyOf(dataSets.values()), format.type()));
+                () -> Queries.result(
+                        job, query, List.copyOf(dataSets.values()), new RecordResult(format, false), format.type()));
     }
 
     private static JobDefinitionException refusal(String table, Exception cause) {

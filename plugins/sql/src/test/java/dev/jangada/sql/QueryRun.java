@@ -12,8 +12,9 @@ import dev.jangada.engine.task.ProgressSink;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.sql.job.Queries;
 import dev.jangada.sql.job.Query;
-import dev.jangada.sql.job.QueryOperator;
+import dev.jangada.sql.job.ResultSink;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.routing.Storages;
@@ -76,11 +77,11 @@ record QueryRun(int buckets, long splitBytes, Map<String, String> options) {
             inputs.put(name, "t" + patterns.size());
             patterns.add(new InputPattern("t" + patterns.size(), path.toString(), path.toString()));
         });
-        QueryOperator operator = new QueryOperator(
-                new Query(text, inputs, new TreeMap<>(), new TreeMap<>(options)), (duck, query, columns, task) -> {
-                    rows.addAll(duck.rows(Oracle.asText("(" + query + ")")));
-                    return 0;
-                });
+        Query script = new Query(text, inputs, new TreeMap<>(), new TreeMap<>(options));
+        ResultSink sink = (duck, query, columns, task) -> {
+            rows.addAll(duck.rows(Oracle.asText("(" + query + ")")));
+            return 0;
+        };
         Path work = data.directory().resolve("work");
         Storage storage = Storages.forPath(work.toString());
         TaskEnvironment environment = new TaskEnvironment(
@@ -93,10 +94,13 @@ record QueryRun(int buckets, long splitBytes, Map<String, String> options) {
         List<StagePlan> stages = new ArrayList<>();
         SequentialJob job = new SequentialJob(
                         environment, new SplitRequest(patterns, buckets, splitBytes, 2), segments -> segments)
-                .observe(step -> stages.add(step.staged().orElseThrow().stage()));
+                .observe(step -> step.staged().ifPresent(each -> stages.add(each.stage())));
         try {
             job.run(() -> JobGraph.of(
-                    builder -> builder.runStages(operator, List.of(), Type.TEXT).discard(), Arguments.none()));
+                    builder -> Queries.run(
+                                    builder, script, script.script().queries().size() - 1, List.of(), sink, Type.TEXT)
+                            .discard(),
+                    Arguments.none()));
         } catch (TaskException e) {
             Files.move(work, data.directory().resolve("failed-" + UUID.randomUUID()));
             throw e;

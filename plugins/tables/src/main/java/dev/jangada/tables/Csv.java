@@ -3,6 +3,7 @@ package dev.jangada.tables;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvRowWriter;
+import dev.jangada.tables.csv.CsvSniffer;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TimePattern;
 import java.nio.charset.Charset;
@@ -21,7 +22,7 @@ import java.util.function.UnaryOperator;
  * text unless it is {@code @Nullable} or in an {@code Optional}. Blank lines are skipped, unless the file has only one
  * column.
  *
- * <p>A column without a name is named by its position, as in {@code column3}. Columns with the same name {@code a} are
+ * <p>A column without a name is named by its position, from {@code column0}. Columns with the same name {@code a} are
  * named {@code a_1}, {@code a_2} and so on.
  *
  * @param <R> {@link Row} or the record class, whose components are single values
@@ -81,7 +82,12 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
     }
 
     private Csv<R> change(UnaryOperator<CsvDialect> change) {
-        return with(source.with(change.apply((CsvDialect) source.format())));
+        return with(source.with(source.table().with(change.apply(source.table().csv()))));
+    }
+
+    /** Keeps a survey of {@link Row}s from guessing an option. */
+    private Csv<R> deciding(CsvSniffer.Choice choice) {
+        return with(source.with(source.table().deciding(choice, true)));
     }
 
     /**
@@ -92,7 +98,7 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
      * @throws JobDefinitionException if the character is a quote or a line break, or is not ASCII
      */
     public Csv<R> separator(char separator) {
-        return change(dialect -> dialect.withSeparator(separator));
+        return change(dialect -> dialect.withSeparator(separator)).deciding(CsvSniffer.Choice.SEPARATOR);
     }
 
     /**
@@ -106,11 +112,12 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
             throw new JobDefinitionException("columns() needs the names of all columns to read rows");
         }
         return change(dialect -> dialect.withColumns(
-                names.length > 0
-                        ? List.of(names)
-                        : source.shape().fields().stream()
-                                .map(Shape.Field::column)
-                                .toList()));
+                        names.length > 0
+                                ? List.of(names)
+                                : source.shape().fields().stream()
+                                        .map(Shape.Field::column)
+                                        .toList()))
+                .deciding(CsvSniffer.Choice.HEADER);
     }
 
     /**
@@ -244,7 +251,7 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
      * @return the changed format
      * @throws JobDefinitionException if the encoding is not supported
      */
-    public Csv<R> charset(Charset charset) {
+    public Csv<R> encoding(Charset charset) {
         return change(dialect -> dialect.withCharset(charset));
     }
 

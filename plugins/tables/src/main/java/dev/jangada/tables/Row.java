@@ -25,15 +25,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row with all columns of its file, for a table that has no record class.
+ * A row with all columns of its table, for a table that has no record class.
  *
  * <pre>{@code
  * job.read(Csv.rows()).filter(row -> row.getLong("n") > 1).map(row -> row.drop("note")).write(Parquet.output());
  * }</pre>
  *
- * <p>Columns have the names, the order and the types that they have in the file. Those of CSV files and of {@code
- * key=value} directories are strings. A getter converts a value as reading it into a record component would. Names must
- * match exactly. Methods throw {@link IllegalArgumentException} for an unknown name, or if a value cannot be converted.
+ * <p>Columns have the names and the types that Python, SQL and {@code jangada cat} see. Those of CSV, JSON and {@code
+ * key=value} directories are detected from their values. A getter converts a value as reading it into a record component
+ * would, and any single value has a text. Names must match exactly. Methods throw {@link IllegalArgumentException} for an unknown name, or if a value cannot be converted.
  *
  * <p>Rows are equal if they have the same values under the same names, apart from missing values. A row cannot be a key
  * or a record component. It is immutable and thread-safe.
@@ -102,6 +102,8 @@ public final class Row {
         } else if (value instanceof String || value instanceof JsonValue) {
             String text = value instanceof JsonValue json ? json.text() : (String) value;
             return TextValues.parser(wanted, Optional.empty()).apply(Utf8.of(text));
+        } else if (wanted.kind() == Primitive.STRING && wanted.isText() && scalar.kind() != Primitive.BYTES) {
+            return TextValues.format(scalar, value);
         } else {
             return Conversions.between(scalar.kind(), wanted, Optional.empty())
                     .orElseThrow(() -> new IllegalArgumentException(
@@ -290,22 +292,24 @@ public final class Row {
         return RowWriter.present(columns.field(index).shape(), values[index]);
     }
 
-    /** Returns the name of the {@code key=value} directory for a column. */
-    String directory(String column) {
-        int index = columns.find(column);
-        Optional<Object> value = Optional.ofNullable(index < 0 ? null : present(index));
-        Shape stored = value.isEmpty()
-                ? RowScanner.MEMBER
-                : columns.field(index).shape().content();
-        if (!(stored instanceof Shape.Scalar scalar) || scalar.kind() == Primitive.JSON) {
-            stored = Shape.Scalar.of(Primitive.STRING);
-            value = find(column, (Shape.Scalar) stored);
+    /** Returns the {@code key=value} directories for some columns. */
+    String directories(List<String> names) {
+        List<Shape.Field> fields = new ArrayList<>();
+        List<Object> keys = new ArrayList<>();
+        for (String column : names) {
+            int index = columns.find(column);
+            Optional<Object> value = Optional.ofNullable(index < 0 ? null : present(index));
+            Shape stored = value.isEmpty()
+                    ? RowScanner.MEMBER
+                    : columns.field(index).shape().content();
+            if (!(stored instanceof Shape.Scalar scalar) || scalar.kind() == Primitive.JSON) {
+                stored = Shape.Scalar.of(Primitive.STRING);
+                value = find(column, (Shape.Scalar) stored);
+            }
+            fields.add(Shape.Field.of(column, new Shape.Maybe(stored)));
+            keys.add(value);
         }
-        try {
-            return PartitionPath.name(Shape.Field.of(column, new Shape.Maybe(stored)), value);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("column " + PrintableText.quoted(column) + " " + e.getMessage(), e);
-        }
+        return PartitionPath.withTypes(fields, keys);
     }
 
     JsonValue json(int index) {
@@ -317,7 +321,7 @@ public final class Row {
                         : JsonValue.parse(json(columns.field(index).shape(), values[index]));
     }
 
-    private static String json(Shape shape, Object value) {
+    static String json(Shape shape, Object value) {
         StringWriter text = new StringWriter();
         try (JsonGenerator out = JsonFormat.FACTORY.createGenerator(text)) {
             JsonRowWriter.write(out, shape, "", value);

@@ -1,13 +1,10 @@
 package dev.jangada.tables;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
-import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.ShapeCodec;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -58,7 +55,7 @@ final class RowColumns {
         ByteBuffer in = ByteBuffer.wrap(encoded);
         this.encoded = encoded;
         this.absence = Absence.values()[in.get()];
-        this.shape = (Shape.Struct) readShape(in);
+        this.shape = (Shape.Struct) ShapeCodec.readShape(in);
         this.names = shape.fields().stream().map(Shape.Field::column).toList();
         for (String name : names) {
             if (indexes.put(name, indexes.size()) != null) {
@@ -72,7 +69,7 @@ final class RowColumns {
     static RowColumns of(List<Shape.Field> fields, Absence absence) {
         ByteSink out = new ByteSink(256);
         out.write((byte) absence.ordinal());
-        writeShape(Shape.Struct.ofArrays(fields), out);
+        ShapeCodec.writeShape(Shape.Struct.ofArrays(fields), out);
         return new RowColumns(Arrays.copyOf(out.bytes(), out.length()), Map.of());
     }
 
@@ -125,75 +122,5 @@ final class RowColumns {
             }
         }
         return costs[second.length()];
-    }
-
-    static void writeShape(Shape shape, ByteSink out) {
-        if (shape instanceof Shape.Scalar scalar) {
-            out.write((byte) scalar.kind().ordinal());
-            writeCount(scalar.precision(), out);
-            writeCount(scalar.scale(), out);
-            writeText(scalar.form(), out);
-        } else if (shape instanceof Shape.Maybe maybe) {
-            out.write((byte) '?');
-            writeShape(maybe.content(), out);
-        } else if (shape instanceof Shape.ListOf list) {
-            out.write((byte) 'L');
-            writeShape(list.element(), out);
-        } else if (shape instanceof Shape.MapOf map) {
-            out.write((byte) 'M');
-            writeShape(map.key(), out);
-            writeShape(map.value(), out);
-        } else {
-            out.write((byte) 'S');
-            writeCount(((Shape.Struct) shape).fields().size(), out);
-            for (Shape.Field field : ((Shape.Struct) shape).fields()) {
-                writeText(field.column(), out);
-                writeShape(field.shape(), out);
-            }
-        }
-    }
-
-    static Shape readShape(ByteBuffer in) {
-        byte tag = in.get();
-        return switch (tag) {
-            case '?' -> new Shape.Maybe(readShape(in));
-            case 'L' -> new Shape.ListOf(readShape(in));
-            case 'M' -> new Shape.MapOf(readShape(in), readShape(in), true);
-            case 'S' -> {
-                List<Shape.Field> fields = new ArrayList<>();
-                for (int left = readCount(in); left > 0; left--) {
-                    fields.add(Shape.Field.of(readText(in), readShape(in)));
-                }
-                yield Shape.Struct.ofArrays(List.copyOf(fields));
-            }
-            default -> new Shape.Scalar(Primitive.values()[tag], Map.of(), readCount(in), readCount(in), readText(in));
-        };
-    }
-
-    /** Writes seven bits in each byte, the lowest first. */
-    static void writeCount(int count, ByteSink out) {
-        int rest = count;
-        for (; rest >>> 7 != 0; rest >>>= 7) {
-            out.write((byte) (rest | 0x80));
-        }
-        out.write((byte) rest);
-    }
-
-    static int readCount(ByteBuffer in) {
-        byte low = in.get();
-        return low >= 0 ? low : (low & 0x7f) | readCount(in) << 7;
-    }
-
-    static void writeText(String text, ByteSink out) {
-        ByteSink bytes = new ByteSink(Math.max(1, text.length()));
-        bytes.writeUtf8(text);
-        writeCount(bytes.length(), out);
-        out.write(bytes.bytes(), 0, bytes.length());
-    }
-
-    private static String readText(ByteBuffer in) {
-        byte[] bytes = new byte[readCount(in)];
-        in.get(bytes);
-        return new String(bytes, UTF_8);
     }
 }

@@ -12,7 +12,9 @@ import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.api.type.Type;
+import dev.jangada.tables.csv.CsvRowWriter;
 import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.ShapeCodec;
 import dev.jangada.tables.model.TextValues;
 import dev.jangada.tables.model.Times;
 import java.math.BigDecimal;
@@ -43,6 +45,8 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
 
     /** The type of a column without any values. */
     static final Shape.Scalar NULL = Shape.Scalar.of(Primitive.STRING).withForm("null");
+
+    private static final Shape.Scalar TEXT = Shape.Scalar.of(Primitive.STRING);
 
     /**
      * The columns of some rows.
@@ -76,12 +80,12 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
 
         static Found of(int position, boolean isOptional, Shape content) {
             ByteSink type = new ByteSink(16);
-            RowColumns.writeShape(content, type);
+            ShapeCodec.writeShape(content, type);
             return new Found(position, isOptional, Arrays.copyOf(type.bytes(), type.length()));
         }
 
         Shape content() {
-            return RowColumns.readShape(ByteBuffer.wrap(type));
+            return ShapeCodec.readShape(ByteBuffer.wrap(type));
         }
 
         Shape shape() {
@@ -114,7 +118,7 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
                     Summary one = of(row, Objects.requireNonNull(task).hasLocation() ? task.file() : "");
                     all = all == null ? one : merge(all, one);
                     boolean dependsOnValues = row.columns.shape.fields().stream()
-                            .anyMatch(field -> !isText && isMember(field.shape().content()));
+                            .anyMatch(field -> isMember(field.shape().content()));
                     previous = dependsOnValues ? null : row.columns;
                 }
             }
@@ -133,13 +137,19 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
         for (Shape.Field field : row.columns.shape.fields()) {
             Shape type = field.shape().content();
             if (type instanceof Shape.Scalar scalar && !scalar.form().startsWith(Times.DURATION)) {
-                type = isText
-                        ? Shape.Scalar.of(Primitive.STRING)
-                        : isMember(scalar) ? typeOf((JsonValue) row.present(columns.size())) : scalar;
+                Shape.Scalar exact = isMember(scalar) ? typeOf((JsonValue) row.present(columns.size())) : scalar;
+                type = isText ? asText(exact) : exact;
             }
             columns.put(field.column(), Found.of(columns.size(), field.shape().isOptional(), type));
         }
         return new Summary(origin, row.columns.absence == RowColumns.Absence.REFUSED, columns, row.columns.metadata);
+    }
+
+    private static Shape.Scalar asText(Shape.Scalar type) {
+        if (type.equals(NULL)) {
+            return NULL;
+        }
+        return type.kind() == Primitive.STRING || type.kind() == Primitive.TEXT ? TEXT : CsvRowWriter.UNQUOTED;
     }
 
     private static boolean isMember(Shape shape) {
@@ -213,6 +223,9 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
         Shape type = left.content();
         if (Arrays.equals(left.type(), right.type()) || right.content().equals(NULL) || type.equals(NULL)) {
             type = type.equals(NULL) ? right.content() : type;
+        } else if (List.of(type, right.content()).contains(CsvRowWriter.UNQUOTED)
+                && List.of(type, right.content()).contains(TEXT)) {
+            type = TEXT;
         } else if (!isMember(type) || !isMember(right.content())) {
             return Optional.empty();
         } else {

@@ -1,7 +1,7 @@
 package dev.jangada.tables;
 
-import static dev.jangada.tables.RowColumns.readCount;
-import static dev.jangada.tables.RowColumns.writeCount;
+import static dev.jangada.tables.model.ShapeCodec.readCount;
+import static dev.jangada.tables.model.ShapeCodec.writeCount;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.ReadFormat;
@@ -15,6 +15,7 @@ import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.api.type.Type;
 import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.ShapeCodec;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -139,8 +140,8 @@ enum RowType implements DynamicType<Row> {
         for (String name : row.columns().stream().sorted().toList()) {
             int index = row.columns.indexOf(name);
             if (row.present(index) != null) {
-                RowColumns.writeText(name, out);
-                RowColumns.writeText(text(row.json(index)), out);
+                ShapeCodec.writeText(name, out);
+                ShapeCodec.writeText(text(row.json(index)), out);
             }
         }
         return Arrays.copyOf(out.bytes(), out.length());

@@ -8,6 +8,8 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.RejectOutput;
 import dev.jangada.api.format.Splitting;
 import dev.jangada.api.type.Type;
+import dev.jangada.tables.describe.TableOption;
+import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.model.ColumnFilter;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
@@ -83,7 +85,30 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
      * @throws JobDefinitionException if this format does not read rows, or a component is nested, an enum or a Utf8
      */
     public final F types(Class<?> types) {
-        return with(source.with(RowScanner.declaring(source.shape(), RecordShapes.of(types)), source.rejects()));
+        return with(source.with(source.table().declaring(RowScanner.declared(source.shape(), RecordShapes.of(types)))));
+    }
+
+    /**
+     * Sets an option of a format that reads {@link Row}s, by the name that it has in Python, in SQL and on the command
+     * line.
+     *
+     * <pre>{@code
+     * job.read(AnyTable.rows().option("nulls", "NA").option("types", "zip:string").option("sample", "all"));
+     * }</pre>
+     *
+     * @param name a name such as {@code separator}, {@code types}, {@code detect_types} or {@code on_error}
+     * @param value its value; a list has commas, or is JSON
+     * @return the changed format
+     * @throws JobDefinitionException if this format does not read rows, or the name or the value is invalid
+     */
+    public final F option(String name, String value) {
+        if (!RowScanner.isRows(source.shape())) {
+            throw new JobDefinitionException("option(...) needs a format from rows(): a record class declares its"
+                    + " types itself, and its format has a method for each option");
+        }
+        TableOptions table = source.table().with(TableOption.named(name), value);
+        Optional<String> rejects = table.skipsBadRows() ? Optional.of("_rejects") : source.rejects();
+        return with(source.with(table).with(source.shape(), rejects));
     }
 
     /** Returns the format that reads the headers of the files from which this one reads {@link Row}s. */
@@ -107,17 +132,18 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     /**
      * Lets a file lack the column of a component that may be missing, which is then null or empty. Use it if a column
      * was added to a table later. Without this option such a file fails the job, so that a misspelled name is noticed.
-     * In JSON, any row may lack a member, and this option lets all rows lack it. For {@link Row}s, it lets the files of
-     * an output have different columns, and lets {@link Row#find} ask for a column that a row lacks.
+     * In JSON, any row may lack a member, and this option lets all rows lack it. For {@link Row}s, it lets files have
+     * unrelated sets of columns, and lets {@link Row#find} ask for a column that a row lacks.
      *
      * @return the changed format
      */
     public final F allowMissingColumns() {
-        return with(source.with(new Scan.Options(
-                source.options().filters(),
-                source.options().zone(),
-                true,
-                source.options().spellings())));
+        return with(source.with(source.table().with(TableOption.ALLOW_MISSING_COLUMNS, "true"))
+                .with(new Scan.Options(
+                        source.options().filters(),
+                        source.options().zone(),
+                        true,
+                        source.options().spellings())));
     }
 
     /**
@@ -145,7 +171,7 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
      */
     public final F filesMatching(String regex) {
         return with(new TableSource(
-                source.format(),
+                source.table(),
                 source.shape(),
                 source.options(),
                 source.rejects(),

@@ -13,7 +13,6 @@ import dev.jangada.tables.csv.CsvRowWriter;
 import dev.jangada.tables.json.JsonRowWriter;
 import dev.jangada.tables.model.BlockCodec;
 import dev.jangada.tables.model.PartitionPath;
-import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.parquet.ParquetRowWriter;
 import java.io.IOException;
@@ -23,11 +22,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -200,27 +197,22 @@ public final class TableOutput implements WriteFormat<Object> {
         if (partitions.isEmpty()) {
             return Optional.empty();
         } else if (type instanceof DynamicType) {
-            return Optional.of(row -> partitions.stream()
-                    .distinct()
-                    .map(column -> ((Row) row).directory(column))
-                    .collect(Collectors.joining("/")));
+            List<String> columns = partitions.stream().distinct().toList();
+            return Optional.of(row -> ((Row) row).directories(columns));
         }
         Shape.Struct shape = shapes.ofRows(type);
         int[] fields = partitionFields(shape);
+        List<Shape.Field> named =
+                IntStream.of(fields).mapToObj(shape.fields()::get).toList();
         return Optional.of(row -> {
-            StringJoiner path = new StringJoiner("/");
-            for (int index : fields) {
-                Shape.Field field = shape.fields().get(index);
-                try {
-                    path.add(PartitionPath.name(field, shape.get(row, index)));
-                } catch (IllegalArgumentException e) {
-                    throw new JobDefinitionException(
-                            String.valueOf(RowWriter.unwritable(field.column(), shape.get(row, index), e)
-                                    .getMessage()),
-                            e);
-                }
+            List<Object> values = IntStream.of(fields)
+                    .mapToObj(index -> shape.get(row, index))
+                    .toList();
+            try {
+                return PartitionPath.withTypes(named, values);
+            } catch (IllegalArgumentException e) {
+                throw new JobDefinitionException(String.valueOf(e.getMessage()), e);
             }
-            return path.toString();
         });
     }
 

@@ -8,6 +8,9 @@ import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
 import dev.jangada.api.type.Type;
+import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.describe.TableSurvey;
+import dev.jangada.tables.detect.DetectedFormat;
 import dev.jangada.tables.model.ColumnFilter;
 import dev.jangada.tables.model.ColumnSurvey;
 import dev.jangada.tables.model.FileFormat;
@@ -28,14 +31,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a {@link TableFormat}, and the reading of files with them.
  *
- * @param format reads the rows of a file
+ * @param table the options that all languages have
  * @param shape the record class
  * @param options the options that the readers apply
  * @param rejects the name of the output for bad rows
  * @param files selects the files by their paths
  */
 record TableSource(
-        FileFormat format,
+        TableOptions table,
         Shape.Struct shape,
         Scan.Options options,
         Optional<String> rejects,
@@ -46,19 +49,26 @@ record TableSource(
     }
 
     static TableSource of(FileFormat format, Shape.Struct shape) {
-        return new TableSource(format, shape, Scan.Options.DEFAULT, Optional.empty(), Optional.empty());
+        TableOptions table =
+                TableOptions.DEFAULT.withFormat(Optional.of(format).filter(each -> !(each instanceof DetectedFormat)));
+        return new TableSource(table, shape, Scan.Options.DEFAULT, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns what reads the rows of a file. */
+    FileFormat format() {
+        return table.reader();
     }
 
     TableSource with(Shape.Struct other, Optional<String> otherRejects) {
-        return new TableSource(format, other, options, otherRejects, files);
+        return new TableSource(table, other, options, otherRejects, files);
     }
 
-    TableSource with(FileFormat other) {
+    TableSource with(TableOptions other) {
         return new TableSource(other, shape, options, rejects, files);
     }
 
     TableSource with(Scan.Options other) {
-        return new TableSource(format, shape, other, rejects, files);
+        return new TableSource(table, shape, other, rejects, files);
     }
 
     /** Returns the files that match the pattern and whose directories satisfy the filters. */
@@ -75,10 +85,7 @@ record TableSource(
         for (ListedFile file : matching) {
             Map<Integer, Object> constants = PartitionPath.constants(file.name(), shape, options.zone());
             if (options.filters().stream().allMatch(filter -> mayAccept(filter, constants.get(filter.field())))) {
-                if (file.length() == 0 && !format.allowsEmpty(file.name())) {
-                    throw new FormatException("file " + file.name() + " is empty, so it is truncated or is still being"
-                            + " written: restore it, or remove it from the input");
-                }
+                format().checkLength(file);
                 selected.add(file);
             }
         }
@@ -93,6 +100,9 @@ record TableSource(
     }
 
     ReadFormat.Survey survey(List<ListedFile> selected, boolean allowsMissing) {
+        if (RowScanner.isRows(shape)) {
+            return new TableSurvey(table, selected);
+        }
         Scan.Options all = new Scan.Options(List.of(), options.zone(), true, options.spellings());
         return new ColumnSurvey(
                 selected,
@@ -102,6 +112,9 @@ record TableSource(
 
     <T> ReadFormat.Reader<T> open(InputRange range, TableReader.Mode mode, Function<TableReader<T>, T> result)
             throws IOException {
+        if (RowScanner.isRows(shape)) {
+            return RowScanner.open(table, new Scan(range, shape, Map.of(), options), mode, result);
+        }
         String notes = range.survey();
         if (notes.isEmpty()) { // A format that wraps this one may not have passed the survey on.
             ReadFormat.Survey own = survey(List.of(), true);
@@ -117,9 +130,7 @@ record TableSource(
         Scan.Options given =
                 new Scan.Options(options.filters(), options.zone(), options.allowsMissingColumns(), spellings);
         Scan scan = new Scan(range, shape, PartitionPath.constants(range.fileName(), shape, options.zone()), given);
-        return RowScanner.isRows(shape)
-                ? RowScanner.open(format, scan, mode, result)
-                : new TableReader<>(scan, format.open(scan), mode, result);
+        return new TableReader<>(scan, format().open(scan), mode, result);
     }
 
     /** Returns the format that reads the rows that this source leaves out. */
@@ -127,7 +138,7 @@ record TableSource(
         return new ReadFormat<>() {
             @Override
             public String id() {
-                return "bad-rows(" + format.id() + ")";
+                return "bad-rows(" + format().id() + ")";
             }
 
             @Override
@@ -142,7 +153,7 @@ record TableSource(
 
             @Override
             public boolean canSplit(InputRange file) throws IOException {
-                return format.canSplit(file);
+                return format().canSplit(file);
             }
 
             @Override
@@ -157,7 +168,7 @@ record TableSource(
 
             @Override
             public boolean readsSequentially(String fileName) {
-                return format.readsSequentially(fileName);
+                return format().readsSequentially(fileName);
             }
 
             @Override

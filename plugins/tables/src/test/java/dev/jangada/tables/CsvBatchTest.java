@@ -54,7 +54,7 @@ class CsvBatchTest {
 
             assertThat(events(format, file, end))
                     .as("%s", new String(file, UTF_8))
-                    .isEqualTo(events(format.charset(ISO_8859_1), file, end));
+                    .isEqualTo(events(format.encoding(ISO_8859_1), file, end));
         }
     }
 

@@ -63,7 +63,7 @@ class CsvTest {
                 .containsExactly(new Row(1, "NA", Optional.empty()));
         assertThat(TableFiles.read(ROWS.columns().backslashEscapes(), "1,\"a \\\"b\\\" \\\\\",c:\\d\n"))
                 .containsExactly(new Row(1, "a \"b\" \\", Optional.of("c:\\d")));
-        assertThat(TableFiles.read(ROWS.columns().charset(ISO_8859_1), "in", "1,\u00e9,\n".getBytes(ISO_8859_1)))
+        assertThat(TableFiles.read(ROWS.columns().encoding(ISO_8859_1), "in", "1,\u00e9,\n".getBytes(ISO_8859_1)))
                 .containsExactly(new Row(1, "\u00e9", Optional.empty()));
         assertThat(TableFiles.read(ROWS, "in", "id,name,note\n1,\u4e00\u4e00,\n".getBytes(StandardCharsets.UTF_16)))
                 .containsExactly(new Row(1, "\u4e00\u4e00", Optional.empty()));
@@ -165,9 +165,9 @@ class CsvTest {
         Charset japanese = Charset.forName("Shift_JIS");
 
         assertThat(TableFiles.read(
-                        Csv.of(Two.class).charset(japanese), "in", "a,b\n\u8868,\u30dd\n".getBytes(japanese)))
+                        Csv.of(Two.class).encoding(japanese), "in", "a,b\n\u8868,\u30dd\n".getBytes(japanese)))
                 .containsExactly(new Two("\u8868", "\u30dd"));
-        assertThatThrownBy(() -> Csv.of(Two.class).charset(japanese).separator('|'))
+        assertThatThrownBy(() -> Csv.of(Two.class).encoding(japanese).separator('|'))
                 .hasMessageContaining("iconv");
     }
 

@@ -1,7 +1,7 @@
 package dev.jangada.tables;
 
 import dev.jangada.api.format.ReadFormat;
-import dev.jangada.tables.inspect.TableSurvey;
+import dev.jangada.tables.inspect.RecordSuggester;
 import dev.jangada.testing.LocalRun;
 import java.io.ByteArrayOutputStream;
 import java.net.URL;
@@ -20,7 +20,8 @@ final class SuggestedCopy {
     private SuggestedCopy() {}
 
     /** Compiles a suggestion in a new folder of {@code directory}, and returns the Parquet file that it writes. */
-    static byte[] of(TableSurvey.Suggestion suggestion, String name, byte[] content, Path directory) throws Exception {
+    static byte[] of(RecordSuggester.Suggestion suggestion, String name, byte[] content, Path directory)
+            throws Exception {
         Path classes = Files.createTempDirectory(directory, "classes");
         Path source = Files.writeString(
                 classes.resolve("Copy.java"),

@@ -5,10 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.formats.ByteArrayRange;
 import dev.jangada.tables.Samples.Nested;
+import dev.jangada.tables.describe.TableOption;
+import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.inspect.GuessingView;
-import dev.jangada.tables.inspect.TableSurvey;
+import dev.jangada.tables.inspect.RecordSuggester;
 import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -32,7 +33,7 @@ class SuggestionTest {
 
     /** Checks the rows of the copy, in which {@code '} stands for a quote, and returns the suggested code. */
     private String copy(String name, byte[] content, String... rows) throws Exception {
-        TableSurvey.Suggestion suggestion = TableFiles.schema(name, content);
+        RecordSuggester.Suggestion suggestion = TableFiles.schema(name, content);
         assertThat(suggestion.source()).contains("job.read(" + suggestion.format() + ")");
         assertThat(TableFiles.cat("copy.parquet", SuggestedCopy.of(suggestion, name, content, directory)))
                 .as(suggestion.source())
@@ -65,8 +66,8 @@ class SuggestionTest {
     void findsHeadersAndPreambles() throws Exception {
         assertThat(csv(
                         "1,2.5,Rio\n2,3.5,Porto\n",
-                        "{'column1':1,'column2':2.5,'column3':'Rio'}",
-                        "{'column1':2,'column2':3.5,'column3':'Porto'}"))
+                        "{'column0':1,'column1':2.5,'column2':'Rio'}",
+                        "{'column0':2,'column1':3.5,'column2':'Porto'}"))
                 .contains("--columns");
         assertThat(csv("# made by X\n# on Y\na,b\n1,2\n", "{'a':1,'b':2}")).contains("Left out the 2 lines");
         csv(
@@ -74,12 +75,12 @@ class SuggestionTest {
                 "{'a':1,'b':2,'c':3,'d':4}",
                 "{'a':5,'b':6,'c':7,'d':8}");
         csv("a,b\n1,2,\n3,4\n", "{'a':1,'b':2}", "{'a':3,'b':4}");
-        assertThat(csv("n,a,b\n1,x\t\n2,y\t\n", "{'column1':1,'column2':'x\\t'}", "{'column1':2,'column2':'y\\t'}"))
+        assertThat(csv("n,a,b\n1,x\t\n2,y\t\n", "{'column0':1,'column1':'x\\t'}", "{'column0':2,'column1':'y\\t'}"))
                 .contains("The header has 3 fields");
         csv("#id,b\n1,2\n", "{'#id':1,'b':2}");
         csv("land,2019,2020\nBR,1,2\n", "{'land':'BR','2019':1,'2020':2}");
-        csv("a,b\nr1,1,2\nr2,3,4\n", "{'column1':'r1','a':1,'b':2}", "{'column1':'r2','a':3,'b':4}");
-        csv("a,,\n1,,\n", "{'a':1,'column2':null,'column3':null}");
+        csv("a,b\nr1,1,2\nr2,3,4\n", "{'column0':'r1','a':1,'b':2}", "{'column0':'r2','a':3,'b':4}");
+        csv("a,,\n1,,\n", "{'a':1,'column1':null,'column2':null}");
         csv("a,a\n1,2\n", "{'a_1':1,'a_2':2}");
         assertThat(csv("a,b\n1,x\na,b\n2,y\n", "{'a':1,'b':'x'}", "{'a':2,'b':'y'}"))
                 .contains("repeat the header");
@@ -105,9 +106,9 @@ class SuggestionTest {
         assertThat(csv("a;b;c\n1,5;2.5;1,2,3\n", "{'a':1.5,'b':2.5,'c':'1,2,3'}"))
                 .contains(".decimalComma(\"a\")");
         for (String doubtful : List.of("a;b\n1,234;1\n", "a,b\n\"1,2\",1\n")) {
-            assertThat(survey(9, Map.of("f.csv", doubtful))).contains("String a", "add decimalComma(\"a\")");
+            assertThat(survey(Map.of("f.csv", doubtful))).contains("String a", "add decimalComma(\"a\")");
         }
-        assertThat(survey(9, Map.of("f.csv", "a;b\n1,5;1\n2.5;1\n"))).contains("String a");
+        assertThat(survey(Map.of("f.csv", "a;b\n1,5;1\n2.5;1\n"))).contains("String a");
     }
 
     @Test
@@ -124,7 +125,7 @@ class SuggestionTest {
     void codesThatLookLikeExponentsStayText() throws Exception {
         assertThat(csv("code,x\n12E3,1e-5\n7E21,2e3\n", "{'code':'12E3','x':1.0E-5}", "{'code':'7E21','x':2000.0}"))
                 .contains("String code", "may be codes", "double x");
-        assertThat(survey(9, Map.of("k=12E3/f.json", "{\"x\":12E3}"))).contains("String k", "double x");
+        assertThat(survey(Map.of("k=12E3/f.json", "{\"x\":12E3}"))).contains("String k", "double x");
     }
 
     @Test
@@ -244,20 +245,22 @@ class SuggestionTest {
                 .contains("long id", "Optional<Double> tip");
     }
 
-    private static String survey(long maxRows, Map<String, String> files) throws IOException {
-        TableSurvey survey = new TableSurvey(TableFiles.VIEW, Set.of(), maxRows);
-        for (Map.Entry<String, String> file : new TreeMap<>(files).entrySet()) {
-            byte[] bytes = file.getValue().getBytes(UTF_8);
-            survey.add(new ByteArrayRange(file.getKey(), bytes, 0, bytes.length, false));
-        }
-        return survey.suggest("Item", List.copyOf(files.keySet())).source();
+    private static String survey(Map<String, String> files) throws IOException {
+        return survey(TableOptions.DEFAULT, files);
+    }
+
+    private static String survey(TableOptions options, Map<String, String> files) throws IOException {
+        Map<String, byte[]> bytes = new TreeMap<>();
+        files.forEach((name, content) -> bytes.put(name, content.getBytes(UTF_8)));
+        return TableFiles.schema(options, bytes).source();
     }
 
     @Test
     void saysWhatItDidNotRead() throws IOException {
-        assertThat(survey(2, Map.of("f.csv", "a,b\n1,2\n3,4\nx,5\n"))).contains("only the first 2 rows", "--limit");
-        assertThat(survey(9, Map.of("f.csv", "a,b\n1,2\n3,4\n5,6\n7\n"))).contains("1 rows are bad", "rejects");
-        assertThat(survey(9, Map.of("1.csv", "a,b\n1,2\n", "2.csv", "a\n1.5\n")))
+        assertThat(survey(TableOptions.DEFAULT.with(TableOption.SAMPLE, "12"), Map.of("f.csv", "a,b\n1,2\n3,4\nx,5\n")))
+                .contains("only the first 2 rows", "--sample");
+        assertThat(survey(Map.of("f.csv", "a,b\n1,2\n3,4\n5,6\n7\n"))).contains("1 rows are bad", "rejects");
+        assertThat(survey(Map.of("1.csv", "a,b\n1,2\n", "2.csv", "a\n1.5\n")))
                 .contains("BigDecimal a", "Optional<Long> b", "allowMissingColumns()");
     }
 }

@@ -3,26 +3,28 @@ package dev.jangada.tables;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.formats.ByteArrayRange;
-import dev.jangada.tables.csv.CsvDialect;
-import dev.jangada.tables.detect.DetectedFormat;
+import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.describe.TableSurvey;
 import dev.jangada.tables.inspect.JsonView;
-import dev.jangada.tables.inspect.TableSurvey;
+import dev.jangada.tables.inspect.RecordSuggester;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /** Reads and writes tables in memory. */
 final class TableFiles {
 
-    static final JsonView VIEW = new JsonView(new DetectedFormat(CsvDialect.DEFAULT), Optional.empty());
+    static final JsonView VIEW = new JsonView(TableOptions.DEFAULT, false);
 
     private TableFiles() {}
 
@@ -75,9 +77,17 @@ final class TableFiles {
         return read(VIEW, name, content).stream().map(Utf8::toString).toList();
     }
 
-    static TableSurvey.Suggestion schema(String name, byte[] content) throws IOException {
-        TableSurvey survey = new TableSurvey(VIEW, Set.of(), 1_000_000);
-        survey.add(new ByteArrayRange(name, content, 0, content.length, false));
-        return survey.suggest("Item", List.of(name));
+    static RecordSuggester.Suggestion schema(String name, byte[] content) throws IOException {
+        return schema(TableOptions.DEFAULT, Map.of(name, content));
+    }
+
+    static RecordSuggester.Suggestion schema(TableOptions options, Map<String, byte[]> files) throws IOException {
+        List<ListedFile> listed = new TreeMap<>(files)
+                .entrySet().stream()
+                        .map(file -> new ListedFile(file.getKey(), file.getValue().length))
+                        .toList();
+        TableSurvey.Opener opener = (file, visitor) -> visitor.read(new ByteArrayRange(
+                file.name(), Objects.requireNonNull(files.get(file.name())), 0, (int) file.length(), false));
+        return new RecordSuggester(options, listed, opener).suggest("Item");
     }
 }

@@ -24,6 +24,8 @@ public enum Tool {
     /** The jars of the oldest Hadoop that we declare, arranged as in an installation. */
     HADOOP_OLDEST("share/hadoop/client"),
     HELM("helm"),
+    /** A Python with Ibis, DuckDB, pandas and pyarrow. */
+    IBIS("bin/python3"),
     JDK_17("lib/jvm/bin/java"),
     JDK_25("lib/jvm/bin/java"),
     JQ("jq"),

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ final class NamedOutputs implements Closeable {
     private final PartFiles files;
     private final StepSink.Parts sink;
     private final Map<String, OutputBuffer> outputs = new HashMap<>();
+    private final Set<String> directories = new HashSet<>();
     /** The output of the current record. */
     private OutputBuffer current = new OutputBuffer("");
 
@@ -82,10 +85,20 @@ final class NamedOutputs implements Closeable {
         isFirstTask = isFirst;
     }
 
+    /** Returns the last segment of a name if it starts with a dot. It belongs before the extension of the file. */
+    private static String suffix(String name) {
+        int slash = name.lastIndexOf('/');
+        return slash > 0 && name.startsWith(".", slash + 1) ? name.substring(slash + 1) : "";
+    }
+
+    private static String directory(String name) {
+        return suffix(name).isEmpty() ? name : name.substring(0, name.lastIndexOf('/'));
+    }
+
     private PartStream.Target target(String name, OutputSpec spec) {
         return (bytes, offset, length) -> files.append(
-                name,
-                spec.extension(),
+                directory(name),
+                suffix(name) + spec.extension(),
                 0,
                 offset == 0 ? bytes : Arrays.copyOfRange(bytes, offset, offset + length),
                 length);
@@ -125,12 +138,17 @@ final class NamedOutputs implements Closeable {
     }
 
     private void count(String name, OutputSpec spec, long records) throws IOException {
-        files.append(name, spec.extension(), records, new byte[0], 0);
+        files.append(directory(name), suffix(name) + spec.extension(), records, new byte[0], 0);
     }
 
     private void check(String name) throws OutputException {
-        Optional<String> error =
-                sink.output().isUserDefined() ? OutputNames.pathErrorMessage(name) : OutputNames.errorMessage(name);
+        if (!directories.add(directory(name))) {
+            throw new OutputException("the values of the directory " + PrintableText.quoted(directory(name))
+                    + " have different types: convert them to one");
+        }
+        Optional<String> error = sink.output().isUserDefined()
+                ? OutputNames.pathErrorMessage(directory(name))
+                : OutputNames.errorMessage(name);
         if (error.isPresent() && declared.stream().noneMatch(each -> each.name().equals(Optional.of(name)))) {
             throw new OutputException(error.get());
         }

@@ -60,6 +60,11 @@ public abstract class StepResultWriter implements Closeable {
     /** Completes the run file. */
     public abstract RunFile finish() throws IOException, TaskException;
 
+    /** Returns the number of pairs that were written for a shuffle. */
+    public long pairs() {
+        return 0;
+    }
+
     /** Measures the completed run file, if it is written for a shuffle. */
     public ShuffleMeasure measure(RunFile run) {
         return ShuffleMeasure.NONE;
@@ -87,6 +92,11 @@ public abstract class StepResultWriter implements Closeable {
             PairFlatMapFunction<Object, Object, Object> function = sink.function();
             emitted = emitter;
             return StageClasses.create(EmitStage.class, function, emitter);
+        }
+
+        @Override
+        public long pairs() {
+            return Objects.requireNonNull(emitted).records();
         }
 
         @Override

@@ -55,6 +55,25 @@ final class FileSource implements RecordSource {
                 format.splitting() != Splitting.NONE
                         ? new SplittableFiles(number, files, format, environment)
                         : new WholeFiles(number, files, format, environment));
+        inputs.addAll(dataSets(number, branch, request, environment));
+        return inputs;
+    }
+
+    /** Opens no file, and so runs no survey. */
+    @Override
+    public long bytes(MapBranch branch, SplitRequest request, TaskEnvironment environment)
+            throws IOException, TaskException {
+        List<InputFile> files = select(list(branch::reads, request, environment.storage()));
+        return files.stream().mapToLong(InputFile::length).sum()
+                + dataSets(0, branch, request, environment).stream()
+                        .mapToLong(SourceInput::bytes)
+                        .sum();
+    }
+
+    private static List<SourceInput> dataSets(
+            int number, MapBranch branch, SplitRequest request, TaskEnvironment environment)
+            throws IOException, TaskException {
+        List<SourceInput> inputs = new ArrayList<>();
         Set<String> dataSets = new HashSet<>();
         for (InputPattern input : request.inputs()) {
             if (branch.reads(input.name()) && input.dataSet().isPresent() && dataSets.add(input.pattern())) {

@@ -46,4 +46,12 @@ public interface RecordSource {
      * @param latch the latch of the user functions that receive the records
      */
     RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch) throws IOException, TaskException;
+
+    /** Returns the size of the job's input that a branch reads. */
+    default long bytes(MapBranch branch, SplitRequest request, TaskEnvironment environment)
+            throws IOException, TaskException {
+        return find(0, branch, request, environment).stream()
+                .mapToLong(SourceInput::bytes)
+                .sum();
+    }
 }

@@ -2,6 +2,7 @@ package dev.jangada.engine.source;
 
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.physical.LimitWindow;
 import java.io.IOException;
 import java.util.List;
 
@@ -17,6 +18,11 @@ public interface SourceInput {
     /** Returns splits of about {@code splitBytes} each. */
     default List<Split> splits(long splitBytes) throws IOException, TaskException {
         return cut(splitBytes);
+    }
+
+    /** Returns the splits of the records that start in a window. By default, the first window has all records. */
+    default List<Split> splits(long splitBytes, LimitWindow window) throws IOException, TaskException {
+        return window.start() == 0 ? splits(splitBytes) : List.of();
     }
 
     /** Returns the same splits as {@link #splits}, but without details that require a scan, such as line numbers. */

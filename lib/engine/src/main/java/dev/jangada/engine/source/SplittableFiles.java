@@ -10,6 +10,7 @@ import dev.jangada.engine.input.StorageRange;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.formats.FixedLengthFormat;
+import dev.jangada.planner.physical.LimitWindow;
 import dev.jangada.storage.InputFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -71,11 +72,23 @@ final class SplittableFiles extends InputFiles {
     }
 
     @Override
+    public List<Split> splits(long splitBytes, LimitWindow window) throws IOException, TaskException {
+        return format.splitting() == Splitting.NUMBERED_LINES
+                ? super.splits(splitBytes, window)
+                : cut(splitBytes, window.start(), Math.min(window.end(), bytes()));
+    }
+
+    @Override
     public List<Split> cut(long splitBytes) throws IOException, TaskException {
+        return cut(splitBytes, 0, bytes());
+    }
+
+    private List<Split> cut(long splitBytes, long from, long to) throws IOException, TaskException {
         List<Split> splits = new ArrayList<>();
-        long count = bytes() == 0 ? 0 : (bytes() - 1) / splitBytes + 1;
-        for (List<FileRange> ranges :
-                slices(LongStream.range(0, count).map(i -> i * splitBytes).toArray())) {
+        long count = to <= from ? 0 : (to - from - 1) / splitBytes + 1;
+        long[] offsets =
+                LongStream.range(0, count).map(i -> from + i * splitBytes).toArray();
+        for (List<FileRange> ranges : slices(offsets, to)) {
             for (int first = 0; first < ranges.size(); first += MAX_RANGES) {
                 int end = Math.min(ranges.size(), first + MAX_RANGES);
                 splits.add(new Split(splits.size(), source, ranges.subList(first, end)));
@@ -90,14 +103,14 @@ final class SplittableFiles extends InputFiles {
     }
 
     /** Returns the ranges from each of the ascending offsets in the concatenation to the next one, or to the end. */
-    private List<List<FileRange>> slices(long[] offsets) throws IOException, TaskException {
-        examine(Arrays.stream(offsets)
-                .filter(offset -> starts[fileAt(offset)] < offset)
+    private List<List<FileRange>> slices(long[] offsets, long end) throws IOException, TaskException {
+        examine(LongStream.concat(Arrays.stream(offsets), LongStream.of(end))
+                .filter(offset -> offset < bytes() && starts[fileAt(offset)] < offset)
                 .mapToObj(offset -> files.get(fileAt(offset)))
                 .toList());
         List<List<FileRange>> slices = new ArrayList<>();
         for (int i = 0; i < offsets.length; i++) {
-            slices.add(slice(offsets[i], i + 1 < offsets.length ? offsets[i + 1] : bytes()));
+            slices.add(slice(offsets[i], i + 1 < offsets.length ? offsets[i + 1] : end));
         }
         return slices;
     }
@@ -173,7 +186,7 @@ final class SplittableFiles extends InputFiles {
             offsets[i] = (long) ((i - 0.5 + random.nextDouble()) * bytes() / offsets.length);
         }
         List<Probe> probes = new ArrayList<>();
-        for (List<FileRange> slice : slices(offsets)) {
+        for (List<FileRange> slice : slices(offsets, bytes())) {
             if (!slice.isEmpty()) {
                 Split head = new Split(probes.size(), source, head(slice));
                 double sliceBytes =

@@ -5,6 +5,7 @@ import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.physical.LimitWindow;
 import dev.jangada.storage.InputFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,11 +22,29 @@ final class WholeFiles extends InputFiles {
     }
 
     @Override
+    public List<Split> splits(long splitBytes, LimitWindow window) {
+        List<InputFile> inside = new ArrayList<>();
+        long start = 0;
+        for (InputFile file : files) {
+            long offset = Math.max(0, Math.min(start, bytes() - 1)); // Empty files may follow the last byte.
+            if (offset >= window.start() && offset < window.end()) {
+                inside.add(file);
+            }
+            start += file.length();
+        }
+        return cut(inside, splitBytes);
+    }
+
+    @Override
     public List<Split> cut(long splitBytes) {
+        return cut(files, splitBytes);
+    }
+
+    private List<Split> cut(List<InputFile> chosen, long splitBytes) {
         List<Split> splits = new ArrayList<>();
         List<FileRange> ranges = new ArrayList<>();
         long size = 0;
-        for (InputFile file : files) {
+        for (InputFile file : chosen) {
             if (!ranges.isEmpty() && (size + file.length() > splitBytes || ranges.size() == MAX_RANGES)) {
                 splits.add(new Split(splits.size(), source, ranges));
                 ranges = new ArrayList<>();

@@ -18,6 +18,7 @@ import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.physical.JoinPlanner;
 import dev.jangada.planner.physical.JoinPlanner.InputSizes;
+import dev.jangada.planner.physical.LimitWindow;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.StepSink;
@@ -127,7 +128,7 @@ public final class SplitPlanner {
             return branch.source().steps().stream().mapToLong(resultBytes).sum();
         }
         try {
-            return bytes(RecordSource.of(branch.source()).find(0, branch, request, environment));
+            return RecordSource.of(branch.source()).bytes(branch, request, environment);
         } catch (IOException e) {
             throw new ListingFailure(IoFailures.of(e));
         } catch (TaskException e) {
@@ -198,10 +199,12 @@ public final class SplitPlanner {
         List<SourceInput> inputs = inputs(plan, request, environment);
         long bytes = bytes(inputs);
         int files = inputs.stream().mapToInt(SourceInput::files).sum();
-        long splitBytes = splitBytes(plan, request, bytes);
+        LimitWindow window = plan.window().orElse(null);
+        long planned = window == null ? bytes : Math.max(0, Math.min(bytes, window.end()) - window.start());
+        long splitBytes = window != null && window.number() == 0 ? window.end() : splitBytes(plan, request, planned);
         List<Split> splits = new ArrayList<>();
         for (SourceInput input : inputs) {
-            splits.addAll(input.splits(splitBytes));
+            splits.addAll(window == null ? input.splits(splitBytes) : input.splits(splitBytes, window));
         }
         if (splits.isEmpty() && plan.isMapOnly()) {
             splits.add(new Split(0, List.of())); // Empty input still produces a part, which a later job can read.

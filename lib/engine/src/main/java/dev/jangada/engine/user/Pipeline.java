@@ -11,6 +11,7 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.planner.join.BatchingOperator;
 import dev.jangada.planner.join.InputTracker;
+import dev.jangada.planner.transform.LimitOperator;
 import dev.jangada.planner.transform.RequireValueStage;
 import dev.jangada.planner.transform.TaskOperators;
 import dev.jangada.planner.transform.Throwables;
@@ -20,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The chain of operators in one task attempt. In a map task it leads from the input to the shuffle or the output;
@@ -35,6 +37,8 @@ public final class Pipeline implements AutoCloseable {
 
     /** In the order in which records flow. */
     private final Deque<BatchingOperator> batching = new ArrayDeque<>();
+
+    private @Nullable LimitOperator limit;
 
     /** Creates a pipeline that does not check its functions. It runs no user code. */
     public Pipeline(List<Transform> transforms, FailureLatch latch) {
@@ -76,6 +80,8 @@ public final class Pipeline implements AutoCloseable {
             }
             if (operator instanceof BatchingOperator able) {
                 batching.addFirst(able);
+            } else if (operator instanceof LimitOperator found) {
+                limit = found;
             }
             next = operator;
         }
@@ -91,6 +97,11 @@ public final class Pipeline implements AutoCloseable {
         if (!Transform.anyUserDefined(transforms)) {
             batching.forEach(operator -> operator.enableBatches(tracker));
         }
+    }
+
+    /** Returns whether a limit in the chain has all its records, so that further input would change no result. */
+    public boolean isSatisfied() {
+        return limit != null && limit.isSatisfied();
     }
 
     /** Processes the records that operators hold back. */

@@ -30,6 +30,7 @@ public final class NodeTable {
     private static final int MAX_NAME = 60;
 
     private final Set<Node> unordered = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final IdentityHashMap<Node, Long> limits = new IdentityHashMap<>();
     private final IdentityHashMap<Node, Entry> entries = new IdentityHashMap<>();
     private final List<Node> inOrder = new ArrayList<>();
 
@@ -205,5 +206,15 @@ public final class NodeTable {
     /** Returns whether {@link #promiseNoOrder} was called for a node. */
     public boolean promisesNoOrder(Node node) {
         return unordered.contains(node);
+    }
+
+    /** Records that a grouping keeps only the first records of its input. */
+    public void markLimit(Node grouping, long count) {
+        limits.put(grouping, count);
+    }
+
+    /** Returns the count that was passed to {@link #markLimit} for a node. */
+    public Optional<Long> limit(Node node) {
+        return Optional.ofNullable(limits.get(node));
     }
 }

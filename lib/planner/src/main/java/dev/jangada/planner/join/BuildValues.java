@@ -4,6 +4,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.type.Type;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
@@ -55,6 +56,11 @@ public final class BuildValues extends AbstractList<Object> implements RandomAcc
             spilled = space.createSpill(type);
         }
         spilled.add(value);
+    }
+
+    /** Returns the values for user code. Unless some are on disk, that is a list of the JDK, which checks can copy. */
+    List<Object> forUser() {
+        return spilled == null ? Collections.unmodifiableList(held) : this;
     }
 
     /** Deletes the file, if there is one. The values in memory stay readable, because user code may keep the list. */

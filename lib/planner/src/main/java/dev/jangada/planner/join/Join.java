@@ -119,9 +119,9 @@ public final class Join {
             try {
                 sides.takeBuildValues(build);
                 if (key == null) {
-                    matcher.matchNull(sides.values(JoinSide.LEFT), build, results);
+                    matcher.matchNull(sides.values(JoinSide.LEFT), build.forUser(), results);
                 } else {
-                    matcher.match(sides.values(JoinSide.LEFT), build, results);
+                    matcher.match(sides.values(JoinSide.LEFT), build.forUser(), results);
                 }
             } finally {
                 build.finishKey();

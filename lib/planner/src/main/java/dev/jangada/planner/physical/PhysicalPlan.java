@@ -4,6 +4,7 @@ import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
+import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.join.CoPartitioning;
 import dev.jangada.planner.join.Join;
 import dev.jangada.planner.join.JoinSide;
@@ -91,6 +92,14 @@ public final class PhysicalPlan {
     }
 
     /**
+     * An optional entry that reads a part of the input of a {@code limit} in a map-only step.
+     *
+     * @param node the grouping of the limit
+     * @param order the node number of that grouping
+     */
+    public record ReadWindow(Node.Grouping node, int order, LimitWindow window) implements Entry {}
+
+    /**
      * The end of a loop body, where the stop conditions are tested. It runs no step.
      *
      * @param node the loop
@@ -153,6 +162,7 @@ public final class PhysicalPlan {
         plan.addEntries();
         plan.findOrdered();
         plan.addSideEntries();
+        plan.addWindowEntries();
         plan.order();
         return plan;
     }
@@ -322,6 +332,28 @@ public final class PhysicalPlan {
         }
     }
 
+    private void addWindowEntries() {
+        for (Node node : nodes.all()) {
+            for (int window = 0; window < LimitWindow.COUNT && readsInWindows(node); window++) {
+                entries.add(new ReadWindow((Node.Grouping) node, nodes.number(node), new LimitWindow(window)));
+            }
+        }
+    }
+
+    /** Returns whether a node is a limit whose records come from the files of one source, without a shuffle. */
+    boolean readsInWindows(Node node) {
+        if (nodes.limit(node).isEmpty() || loopOf(node).isPresent()) {
+            return false;
+        }
+        Node source = node.inputs().get(0);
+        while (source instanceof Node.Transformed step && !materialized.contains(source)) {
+            source = step.input();
+        }
+        return source instanceof Node.Read read
+                && read.source() instanceof SourceKind.Files
+                && !materialized.contains(read);
+    }
+
     /** Returns the joins whose strategy is chosen at run time. */
     List<Node.Grouping> adaptiveJoins() {
         return adaptiveJoins;
@@ -377,7 +409,9 @@ public final class PhysicalPlan {
 
     /** Orders the entries that belong to one join. The right side precedes the left, because it should be smaller. */
     private int rank(Entry entry) {
-        if (entry instanceof ShuffleSide sort) {
+        if (entry instanceof ReadWindow) {
+            return -1;
+        } else if (entry instanceof ShuffleSide sort) {
             int side = sort.side() == JoinSide.RIGHT ? 0 : 1;
             return side
                     + switch (sort.phase()) {

@@ -119,6 +119,9 @@ public final class ResultLifetimes {
         for (JoinSide side : JoinSide.values()) {
             sides.add(JoinState.sideKey(nodes, node, side));
         }
+        for (int window = 0; window < LimitWindow.COUNT && plan.readsInWindows(node); window++) {
+            sides.add(LimitPlanner.resultKey(nodes, node, window));
+        }
         plan.reduceSideJoin(node).ifPresent(join -> read.add(join.storedSide()));
         for (Node input : node.inputs()) {
             for (Node origin : plan.origins(input)) {

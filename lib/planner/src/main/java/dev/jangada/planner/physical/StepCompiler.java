@@ -218,7 +218,10 @@ public final class StepCompiler {
 
     /** Adds the branches and the merged steps from which the reduce tasks of a grouping get their pairs. */
     private ProbeSide addInputs(Node.Grouping grouping) {
-        if (Join.valueJoin(grouping).isEmpty()) {
+        if (plan.readsInWindows(grouping)) {
+            mergedSteps.addAll(LimitPlanner.steps(nodes, grouping, producers));
+            return ProbeSide.NONE;
+        } else if (Join.valueJoin(grouping).isEmpty()) {
             if (Join.isJoin(grouping)) {
                 joinUses.add(new JoinUse(grouping, nodes.callSite(grouping), JoinUse.Fixed.WHOLE_GROUPS));
             }
@@ -258,10 +261,18 @@ public final class StepCompiler {
 
     /** Compiles the map-only step that shuffles a side of a join. */
     public CompiledStep shuffle(ShuffleSide entry) {
-        Node.GroupingInput side = entry.side().of(entry.node());
+        return shuffle(entry.node(), entry.side().of(entry.node()));
+    }
+
+    /** Compiles the map-only step that reads a window of the input of a limit. */
+    public CompiledStep window(PhysicalPlan.ReadWindow entry) {
+        return shuffle(entry.node(), entry.node().sides().get(0));
+    }
+
+    private CompiledStep shuffle(Node.Grouping grouping, Node.GroupingInput side) {
         add(side.pairs(), List.of(), Optional.empty());
         return new CompiledStep(
-                branches, mergedSteps, List.of(), shuffleOutput(new ShuffleTarget(entry.node(), side.function())));
+                branches, mergedSteps, List.of(), shuffleOutput(new ShuffleTarget(grouping, side.function())));
     }
 
     /** Returns the branches of map tasks that would compute the given pairs. */

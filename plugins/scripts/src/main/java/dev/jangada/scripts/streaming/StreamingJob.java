@@ -15,8 +15,9 @@ import dev.jangada.pipe.PipeOperator;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.scripts.json.JsonStrings;
-import dev.jangada.scripts.table.JsonRows;
-import dev.jangada.tables.csv.CsvDialect;
+import dev.jangada.scripts.table.LinesOrRows;
+import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.inspect.JsonView;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
@@ -60,7 +61,7 @@ public final class StreamingJob implements JobDefinition {
             job.nonDeterministic();
         }
         DataSet<Utf8> input = job.read(
-                options.flag("rows-as-json") ? JsonRows.of("table", CsvDialect.DEFAULT) : JsonRows.TEXT_OR_BINARY);
+                options.flag("rows-as-json") ? new JsonView(TableOptions.DEFAULT, false) : LinesOrRows.INSTANCE);
         DataSet<Utf8> mapped = labelled(
                 "mapper",
                 options.code("mapper", "files"),

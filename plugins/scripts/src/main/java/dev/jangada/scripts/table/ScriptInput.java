@@ -1,5 +1,6 @@
 package dev.jangada.scripts.table;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
@@ -7,33 +8,38 @@ import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Type;
-import dev.jangada.tables.model.PartitionPath;
+import dev.jangada.tables.describe.TableDescription;
+import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.describe.TableSurvey;
+import dev.jangada.tables.json.JsonFormat;
+import dev.jangada.tables.json.JsonRowWriter;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TypeNames;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the records of a format for a language package, with notices between them. A notice starts with a line feed, as
- * no record does. A letter follows: {@code P} for the values of the file's {@code key=value} directories as JSON,
+ * no record does. A letter follows: {@code T} for the description of the table,
  * {@code R} for the reason why a row is bad, and {@code D} for the reason why the rest of the file cannot be read.
  *
  * @param <T> the class of the format's records
  * @param encoding turns a record into the bytes that the package receives
- * @param isTable whether directories add columns
+ * @param table the options of the table, if the package wants its description
  * @param skips whether bad rows and damaged files become notices instead of failures
  */
-public record ScriptInput<T>(ReadFormat<T> format, Function<T, Utf8> encoding, boolean isTable, boolean skips)
+public record ScriptInput<T>(
+        ReadFormat<T> format, Function<T, Utf8> encoding, Optional<TableOptions> table, boolean skips)
         implements ReadFormat<Utf8> {
-    private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
 
     @Override
     public String id() {
@@ -82,60 +88,48 @@ public record ScriptInput<T>(ReadFormat<T> format, Function<T, Utf8> encoding, b
         return skips ? files : format.select(files);
     }
 
-    /**
-     * Finds the keys of directories that have a value other than an integer. As in pyarrow, the other keys are
-     * integers.
-     */
     @Override
     public Optional<Survey> survey(List<ListedFile> files) {
-        String textKeys = files.stream()
-                .flatMap(file -> PartitionPath.parse(file.name()).entrySet().stream())
-                .filter(each -> each.getValue()
-                        .filter(value -> !INTEGER.matcher(value.toString()).matches())
-                        .isPresent())
-                .map(each -> "/" + each.getKey() + "/")
-                .distinct()
-                .collect(Collectors.joining());
-        return Optional.of(new Survey() {
-            @Override
-            public Optional<ListedFile> next() {
-                return Optional.empty();
-            }
-
-            @Override
-            public void read(InputRange file) {}
-
-            @Override
-            public String result() {
-                return textKeys;
-            }
-        });
+        return table.<Survey>map(options -> new TableSurvey(options, files)).or(() -> format.survey(files));
     }
 
-    private static String directories(InputRange range) {
-        return PartitionPath.parse(range.fileName()).entrySet().stream()
-                .map(each -> JsonValue.ofString(each.getKey()) + ":"
-                        + each.getValue()
-                                .map(value -> range.survey().contains("/" + each.getKey() + "/")
-                                        ? JsonValue.ofString(value.toString()).toString()
-                                        : value.toString())
-                                .orElse("null"))
-                .collect(Collectors.joining(","));
+    /** Returns the types of the columns, their conflicts, and the values that the path of a file gives to them. */
+    private static String describe(TableOptions options, InputRange range) throws IOException {
+        TableDescription description = TableSurvey.descriptionOf(options, range);
+        Map<String, Optional<?>> values = description.pathValues(range.fileName(), Optional.empty());
+        StringWriter text = new StringWriter();
+        try (JsonGenerator out = JsonFormat.FACTORY.createGenerator(text)) {
+            out.writeStartArray();
+            for (TableDescription.Column column : description.columns()) {
+                out.writeStartObject();
+                out.writeStringField("name", column.name());
+                out.writeStringField("type", TypeNames.of(column.shape()));
+                out.writeStringField("conflict", column.conflict());
+                if (values.containsKey(column.name())) {
+                    out.writeFieldName("value");
+                    Shape shape = new Shape.Maybe(column.shape().content());
+                    JsonRowWriter.write(new JsonRowWriter.Typed(out), shape, column.name(), values.get(column.name()));
+                }
+                out.writeEndObject();
+            }
+            out.writeEndArray();
+        }
+        return text.toString();
     }
 
     @Override
-    public Reader<Utf8> open(InputRange range) {
-        String directories = isTable ? directories(range) : "";
+    public Reader<Utf8> open(InputRange range) throws IOException {
+        String description = table.isPresent() ? describe(table.get(), range) : "";
         return new Reader<>() {
             private @Nullable Reader<T> records;
             private @Nullable Utf8 notice;
-            private boolean hasDirectoriesLeft = !directories.isEmpty();
+            private boolean hasDescriptionLeft = !description.isEmpty();
             private boolean isDamaged;
 
             @Override
             public boolean next() throws IOException {
-                notice = hasDirectoriesLeft ? notice('P', "{" + directories + "}") : null;
-                hasDirectoriesLeft = false;
+                notice = hasDescriptionLeft ? notice('T', description) : null;
+                hasDescriptionLeft = false;
                 if (notice != null || isDamaged) {
                     return !isDamaged;
                 }
@@ -166,6 +160,11 @@ public record ScriptInput<T>(ReadFormat<T> format, Function<T, Utf8> encoding, b
             @Override
             public long offset() {
                 return records == null || notice != null ? 0 : records.offset();
+            }
+
+            @Override
+            public long lineNumber() {
+                return records == null || notice != null ? 0 : records.lineNumber();
             }
 
             @Override

@@ -98,11 +98,6 @@ public record Column(String name, SqlType type, String collation) {
                 : sql();
     }
 
-    /** Returns this column with text in place of each type of some kinds, at any depth. */
-    public Column withTextFor(Set<TypeKind> kinds) {
-        return new Column(name, type.replacing(kinds, SqlType.VARCHAR), collation);
-    }
-
     /** Returns whether two equal values can differ, so that the order of rows decides which one an operator keeps. */
     public boolean hasEqualForms() {
         return !collation.isEmpty() || type.contains(EQUAL_FORMS::contains);

@@ -32,12 +32,6 @@ final class Database {
             ",statistics_propagation,compressed_materialization,top_n_window_elimination,type_pushdown,"
                     + "scalar_fn_pushdown,window_rewriter,sampling_pushdown,row_group_pruner";
 
-    /**
-     * To detect a schema, DuckDB counts 32 MiB for each of about 32 JSON files. It touches only as much as their
-     * samples fill.
-     */
-    private static final long SAMPLE_BUFFER_BYTES = 40L * (32 << 20);
-
     private static final String SPILLS = "spills";
     private static final Map<Duck.Mode, Database> IDLE = new ConcurrentHashMap<>();
 
@@ -123,7 +117,7 @@ final class Database {
 
     /** Leaves a fifth to the memory that DuckDB does not count. */
     private static long memoryLimit(Key key) {
-        return key.settings().memoryBytes() / 5 * 4 + (key.mode() == Duck.Mode.PLAN ? SAMPLE_BUFFER_BYTES : 0);
+        return key.settings().memoryBytes() / 5 * 4;
     }
 
     Connection connect() throws IOException {

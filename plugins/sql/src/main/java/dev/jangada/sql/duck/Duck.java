@@ -6,6 +6,7 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.api.staged.StageContext;
+import dev.jangada.api.text.Utf8;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -85,6 +86,32 @@ public final class Duck implements AutoCloseable {
         this.directory = database.directory();
         this.connection = database.connect();
         this.polling = TIMER.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns a database for a client, which only parses and evaluates constants. */
+    public static Duck forParsing() throws IOException {
+        StageContext context = new StageContext() {
+            @Override
+            public Path scratchDirectory() {
+                return Path.of(System.getProperty("java.io.tmpdir"));
+            }
+
+            @Override
+            public boolean progress(double fraction) {
+                return true;
+            }
+
+            @Override
+            public int parts(int result) {
+                throw new IllegalStateException("a client has no results");
+            }
+
+            @Override
+            public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks) {
+                throw new IllegalStateException("a client has no results");
+            }
+        };
+        return new Duck(context, new Settings(1L << 30, "UTC"), Mode.PLAN);
     }
 
     /**
@@ -219,17 +246,11 @@ public final class Duck implements AutoCloseable {
     private IOException failure(String original) {
         isSpent = true; // An internal error invalidates the database.
 
-        // The end of a CSV error lists all options, which would push its cause out of the tail of the log.
-        String message = original.replaceFirst("(?s)\\s*\n  file = .*", "")
-                .replaceFirst("(?s)^.*?pending query result\\s*Error: ", "")
-                // DuckDB's advice would drop one of two keys that differ in case.
-                .replace(
-                        "auto-detected in JSON, try ignore_errors=true",
-                        "auto-detected in JSON: give the option TABLE.maximum_depth=1 to keep nested values as JSON"
-                                + " (--read on the command line)")
+        String message = original.replaceFirst("(?s)^.*?pending query result\\s*Error: ", "")
                 .replace(
                         "column \"filename\" not found in FROM clause",
-                        "column \"filename\" not found in FROM clause (--read TABLE.filename=true adds it)");
+                        "column \"filename\" not found in FROM clause (filename = true in read_csv or read_parquet adds"
+                                + " it, and so does --read TABLE.file_column=filename)");
         for (var name : displayNames.entrySet()) {
             message = message.replace(name.getKey(), name.getValue());
         }

@@ -1,6 +1,5 @@
 package dev.jangada.sql.duck;
 
-import static dev.jangada.sql.duck.SqlText.identifier;
 import static dev.jangada.sql.duck.SqlText.list;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -165,28 +164,6 @@ public record SqlType(@JsonValue String sql) {
                 || kind == TypeKind.VARCHAR;
     }
 
-    /**
-     * Returns a condition that holds if any scalar in a value with the lists, structs and maps of this type passes its
-     * test.
-     *
-     * @param tests conditions on {@code %1$s}, by the kind of the scalar
-     * @return empty if no scalar has a test
-     */
-    public Optional<String> anyScalar(String value, Map<TypeKind, String> tests) {
-        if (element().isPresent()) {
-            String items = is(TypeKind.LIST) ? value : "map_values(" + value + ")";
-            return element()
-                    .flatMap(element -> element.anyScalar("__item", tests))
-                    .map(test -> "len(list_filter(" + items + ", lambda __item: " + test + ")) > 0");
-        } else if (is(TypeKind.STRUCT)) {
-            return fields().entrySet().stream()
-                    .flatMap(field ->
-                            field.getValue().anyScalar("(" + value + ")." + identifier(field.getKey()), tests).stream())
-                    .reduce((some, next) -> some + " OR " + next);
-        }
-        return Optional.ofNullable(tests.get(kind())).map(test -> "(" + test.formatted(value) + ")");
-    }
-
     /** Returns the members of a map, struct, tuple or union. Other types have none. */
     private List<Member> members() {
         TypeKind kind = kind();
@@ -213,6 +190,26 @@ public record SqlType(@JsonValue String sql) {
     }
 
     /** Returns the type as SQL. */
+    /** Returns a value of this type in which each BLOB is Base64, as in the text that Java and Python write. */
+    public String withBase64(String value) {
+        if (!contains(kind -> kind == TypeKind.BLOB)) {
+            return value;
+        } else if (is(TypeKind.BLOB)) {
+            return "to_base64(" + value + ")";
+        } else if (is(TypeKind.LIST)) {
+            return "list_transform(" + value + ", lambda e: "
+                    + element().orElseThrow().withBase64("e") + ")";
+        } else if (is(TypeKind.MAP)) {
+            return "map(map_keys(" + value + "), list_transform(map_values(" + value + "), lambda e: "
+                    + element().orElseThrow().withBase64("e") + "))";
+        }
+        String members = SqlText.list(
+                fields().entrySet(),
+                field -> SqlText.literal(field.getKey()) + ": "
+                        + field.getValue().withBase64("(" + value + ")." + SqlText.identifier(field.getKey())));
+        return is(TypeKind.STRUCT) ? "CASE WHEN " + value + " IS NOT NULL THEN {" + members + "} END" : value;
+    }
+
     @Override
     public String toString() {
         return sql;

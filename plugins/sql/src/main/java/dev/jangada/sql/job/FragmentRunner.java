@@ -5,8 +5,10 @@ import dev.jangada.api.staged.Size;
 import dev.jangada.api.staged.StageTask;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.logical.Translator;
 import dev.jangada.sql.physical.Channel;
 import dev.jangada.sql.physical.Fragment;
+import dev.jangada.sql.script.Macro;
 import dev.jangada.sql.table.SplitCopy;
 import dev.jangada.sql.table.TableAccess;
 import java.io.IOException;
@@ -17,11 +19,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one task of a fragment: copies its input to local files, lets DuckDB run the query, and passes the result on.
@@ -29,12 +36,15 @@ import java.util.stream.Stream;
  */
 final class FragmentRunner {
     private static final String BUCKET = "__bucket";
+    private static final Pattern SOURCE_COLUMN = Pattern.compile(" when casting from source column (__c\\d+)");
 
     private final Fragment fragment;
     private final StageTask task;
     private final Duck duck;
+    private final Query query;
 
-    FragmentRunner(Fragment fragment, StageTask task, Duck duck) {
+    FragmentRunner(Fragment fragment, StageTask task, Duck duck, Query query) {
+        this.query = query;
         this.fragment = fragment;
         this.task = task;
         this.duck = duck;
@@ -45,19 +55,28 @@ final class FragmentRunner {
         if (fragment.branch().sql().contains(Fragment.TASK)) {
             duck.rows("CREATE TEMP MACRO " + Fragment.TASK + " AS CAST(" + task.index() + " AS BIGINT)");
         }
-        Optional<SplitCopy> split =
-                fragment.branch().scans().stream().findFirst().map(scan -> new SplitCopy(duck, scan));
+        if (fragment.branch().sql().contains(Translator.WHOLE_QUERY)) { // An exported plan calls no macro.
+            for (Macro macro : query.script().macros()) {
+                macro.create(duck);
+            }
+        }
         for (Channel channel : fragment.branch().channels()) {
             fetch(channel);
         }
-        if (split.isPresent()) {
-            task.scan(split.get()::add);
-            task.count(split.get().size(), Size.ZERO);
+        List<TableAccess> scans = fragment.branch().scans();
+        try (SplitCopy split = scans.isEmpty() ? null : SplitCopy.of(duck, scans.get(0))) {
+            if (split != null) {
+                task.scan(split::add);
+                task.count(split.size(), Size.ZERO);
+            }
+            compute(split, sink);
         }
+    }
+
+    private void compute(@Nullable SplitCopy split, Optional<ResultSink> sink) throws Exception {
         try {
-            if (split.isPresent()) {
-                duck.rows("CREATE TEMP VIEW " + TableAccess.VIEW + " AS "
-                        + split.get().query());
+            if (split != null) {
+                duck.rows("CREATE TEMP VIEW " + TableAccess.VIEW + " AS " + split.query());
             }
             task.count(
                     Size.ZERO,
@@ -65,11 +84,24 @@ final class FragmentRunner {
                             ? new Size(sink.get().write(duck, fragment.branch().sql(), fragment.columns(), task), 0)
                             : writeBlocks());
         } catch (FormatException e) {
-            if (split.isPresent() && task.progress(0)) {
-                split.get().findDamage();
+            if (split != null && task.progress(0)) {
+                split.findDamage();
             }
-            throw e;
+            throw new FormatException(withUsersNames(String.valueOf(e.getMessage())), e);
         }
+    }
+
+    /** DuckDB names the column of a failed cast as the fragment does. Only the columns of a scan have another name. */
+    private String withUsersNames(String message) {
+        Map<String, String> names = new HashMap<>();
+        fragment.branch()
+                .scans()
+                .forEach(scan -> scan.columns().forEach((name, column) -> names.put(column.name(), name)));
+        return SOURCE_COLUMN
+                .matcher(message)
+                .replaceAll(found -> names.containsKey(found.group(1))
+                        ? Matcher.quoteReplacement(" when casting from source column " + names.get(found.group(1)))
+                        : "");
     }
 
     private void fetch(Channel channel) throws Exception {

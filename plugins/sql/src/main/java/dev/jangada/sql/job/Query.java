@@ -3,13 +3,14 @@ package dev.jangada.sql.job;
 import static java.util.Objects.requireNonNull;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.format.FormatException;
 import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.logical.Plan;
 import dev.jangada.sql.physical.Sizing;
-import dev.jangada.sql.table.TableOptions;
+import dev.jangada.sql.script.Script;
+import dev.jangada.tables.describe.TableOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,17 +22,21 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A query with its tables and options, as the user has given them. Immutable.
+ * A script with its tables and options, as the user has given them. Immutable.
  *
  * @param inputs the name of the job's input for each table of files
  * @param dataSets for each table that the job computes, an empty Parquet file with its columns if they are known
- * @param options {@code memory}, {@code broadcast-limit}, {@code time-zone}, and {@code TABLE.OPTION} for the readers
+ * @param options {@code memory}, {@code broadcast-limit}, {@code time-zone}, {@code TABLE.OPTION} for the readers, and
+ *     {@code limit} for the most rows of the result
  */
 public record Query(
         String text,
         SortedMap<String, String> inputs,
         SortedMap<String, Optional<Utf8>> dataSets,
         SortedMap<String, String> options) {
+    /** The prefix of the options that are the values of parameters, as SQL. */
+    public static final String PARAMETER = "$.";
+
     /** DuckDB needs about this much for its buffers alone. */
     private static final long MIN_MEMORY_BYTES = 128 << 20;
 
@@ -47,13 +52,13 @@ public record Query(
         for (String option : options.keySet()) {
             String[] parts = option.split("\\.", 2);
             if (parts.length == 1
-                    ? !option.matches("memory|broadcast-limit|time-zone")
-                    : !inputs.containsKey(parts[0]) || !TableOptions.names().contains(parts[1])) {
-                throw new JobDefinitionException(
-                        "unknown option '" + option + "': write TABLE.OPTION with one of the tables " + inputs.keySet()
-                                + " and one of " + TableOptions.names());
+                    ? !option.matches("memory|broadcast-limit|time-zone|limit")
+                    : !inputs.containsKey(parts[0]) && !option.startsWith(PARAMETER)) {
+                throw new JobDefinitionException("unknown option '" + option
+                        + "': write TABLE.OPTION with one of the tables " + inputs.keySet());
             }
         }
+        inputs.keySet().forEach(table -> TableOptions.parse(below(table + ".", options)));
         bytes(options, "broadcast-limit", 0);
         if (bytes(options, "memory", MIN_MEMORY_BYTES) < MIN_MEMORY_BYTES) {
             throw new JobDefinitionException(
@@ -74,7 +79,9 @@ public record Query(
     Duck.Settings settings() {
         return new Duck.Settings(
                 bytes(options, "memory", 1L << 30),
-                options.getOrDefault("time-zone", TimeZone.getDefault().getID()));
+                script().timeZone()
+                        .orElse(options.getOrDefault(
+                                "time-zone", TimeZone.getDefault().getID())));
     }
 
     Sizing sizing(StagePlanning planning) {
@@ -97,10 +104,28 @@ public record Query(
         return requireNonNull(inputs.get(table));
     }
 
-    TableOptions optionsOf(String table) throws FormatException {
-        Map<String, String> own = new TreeMap<>();
-        options.subMap(table + ".", table + "/")
-                .forEach((name, value) -> own.put(name.substring(table.length() + 1), value));
-        return TableOptions.parse(table, own);
+    SortedMap<String, String> optionsOf(String table) {
+        return below(table + ".", options);
+    }
+
+    /** Returns the options with a prefix, without it. */
+    public static SortedMap<String, String> below(String prefix, Map<String, String> options) {
+        SortedMap<String, String> own = new TreeMap<>();
+        options.forEach((name, value) -> {
+            if (name.startsWith(prefix)) {
+                own.put(name.substring(prefix.length()), value);
+            }
+        });
+        return own;
+    }
+
+    /** Returns the part of the result that is wanted. */
+    Plan limited(Plan result) {
+        return options.containsKey("limit") ? new Plan.Limit(result, Long.parseLong(options.get("limit")), 0) : result;
+    }
+
+    /** Parses the text. */
+    public Script script() {
+        return Script.parse(text, below(PARAMETER, options));
     }
 }

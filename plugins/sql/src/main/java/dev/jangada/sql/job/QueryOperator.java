@@ -26,12 +26,13 @@ import dev.jangada.sql.physical.Channel;
 import dev.jangada.sql.physical.Distributor;
 import dev.jangada.sql.physical.Fragment;
 import dev.jangada.sql.physical.Sizing;
+import dev.jangada.sql.script.Macro;
 import dev.jangada.sql.table.PathColumns;
-import dev.jangada.sql.table.ReaderOptions;
-import dev.jangada.sql.table.SchemaDetector;
 import dev.jangada.sql.table.Table;
 import dev.jangada.sql.table.TableAccess;
+import dev.jangada.sql.table.TablePlanner;
 import dev.jangada.sql.table.TableSplitting;
+import dev.jangada.tables.describe.TableOptions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -52,6 +53,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.DeflaterOutputStream;
@@ -59,12 +61,12 @@ import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the stages of a query. The first planning attempt surveys the tables and binds the query. Immutable. */
-public record QueryOperator(Query query, ResultSink sink) implements StagedOperator {
+public record QueryOperator(Query query, Statement statement, ResultSink sink) implements StagedOperator {
     /**
      * Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could
      * alter them.
      */
-    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 9";
+    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 10";
 
     /** A guess for the size of Parquet data after decoding. */
     private static final int COMPRESSION_RATIO = 4;
@@ -74,6 +76,15 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
     /** The last translation in this JVM, which the next step of the same query needs again. */
     private static final AtomicReference<Map.@Nullable Entry<BoundQuery, Translator.Result>> TRANSLATED =
             new AtomicReference<>();
+
+    /**
+     * One query of a script.
+     *
+     * @param label tells it from the others
+     * @param isKnown whether the text is available before any step has run
+     * @param isResult whether the user sees its rows
+     */
+    record Statement(String label, Supplier<String> text, boolean isKnown, boolean isResult) {}
 
     /** What a planning attempt passes to the next. The last of the results is only expected. */
     record State(Duck.Settings settings, Sizing sizing, BoundQuery query, List<Distributor.Measurement> results) {}
@@ -92,7 +103,8 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
     public String id() {
         return HexFormat.of()
                 .formatHex(Checksums.sha256()
-                        .digest((query.text()
+                        .digest((statement.label()
+                                        + query.text()
                                         + query.inputs()
                                         + query.dataSets().keySet()
                                         + query.options())
@@ -112,19 +124,26 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
 
     @Override
     public void check(StagePlanning planning) throws Exception {
-        try (Duck duck = new Duck(planning, query.settings(), Duck.Mode.PLAN)) {
-            bind(duck, planning);
+        if (statement.isKnown()) {
+            try (Duck duck = new Duck(planning, query.settings(), Duck.Mode.PLAN)) {
+                bind(duck, planning);
+            }
         }
     }
 
     /** Returns the bound query, or empty if it reads a data set whose columns are not known yet. */
     private Optional<BoundQuery> bind(Duck duck, StagePlanning planning) throws Exception {
-        Set<String> named = new Syntax(duck).checkQuery(query.text(), query.tables());
+        if (!statement.isKnown() && planning.measured().isEmpty()) {
+            return Optional.empty();
+        }
+        String text = statement.text().get();
+        List<Macro> macros = query.script().macros();
+        Set<String> named = new Syntax(duck).checkQuery(text, macros, query.tables());
         Map<Table, Map<String, Long>> tables = new LinkedHashMap<>();
         for (String name : query.inputs().keySet()) {
             if (named.contains(name.toLowerCase(Locale.ROOT))) {
-                SchemaDetector survey =
-                        new SchemaDetector(duck, planning, name, query.inputOf(name), query.optionsOf(name));
+                TablePlanner survey =
+                        new TablePlanner(duck, planning, name, query.inputOf(name), query.optionsOf(name));
                 Table table = survey.run();
                 tables.put(table, survey.distinctValues(table));
             } else { // DuckDB can then suggest the name.
@@ -152,23 +171,9 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
             }
             List<Column> columns = duck.describe("FROM " + Blocks.reader(files));
             Size size = new Size(bytes.orElse(0) * COMPRESSION_RATIO / Column.width(columns), bytes.orElse(0));
-            tables.put(
-                    new Table(
-                            dataSet.getKey(),
-                            Table.Kind.DATA_SET,
-                            columns,
-                            List.of(),
-                            List.of(),
-                            List.of(),
-                            size,
-                            parts,
-                            ReaderOptions.NONE,
-                            "",
-                            true,
-                            false),
-                    Map.of());
+            tables.put(Table.ofDataSet(dataSet.getKey(), columns, size, parts), Map.of());
         }
-        BoundQuery bound = BoundQuery.of(duck, query.text(), tables);
+        BoundQuery bound = BoundQuery.of(duck, text, macros, tables);
         sink.check(duck, bound.result());
         return Optional.of(bound);
     }
@@ -199,7 +204,9 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
         Distributor.Schedule schedule = new Distributor(
                         state.sizing(), List.copyOf(query.dataSets().keySet()), translated, state.results())
                 .cut(
-                        new Plan.Output(sink.wanted(output.plan()), output.columns()),
+                        new Plan.Output(
+                                sink.wanted(statement.isResult() ? query.limited(output.plan()) : output.plan()),
+                                output.columns()),
                         state.query().result());
         int stage = state.results().size();
         Fragment fragment = schedule.fragments().get(stage);
@@ -282,7 +289,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                         .map(TableAccess::table)
                         .map(table -> new StagePlan.Scan(
                                 query.inputOf(table.name()),
-                                new TableSplitting(Optional.of(table), excluded),
+                                new TableSplitting(TableOptions.parse(table.options()), excluded),
                                 planned.sizing().splitBytes(table))),
                 fragment.tasks(),
                 isLast ? 0 : fragment.exchange().buckets(),
@@ -295,7 +302,7 @@ public record QueryOperator(Query query, ResultSink sink) implements StagedOpera
                     }
                     try (Duck duck = new Duck(
                             task, planned.settings(), branch.spills() ? Duck.Mode.RUN : Duck.Mode.RUN_IN_MEMORY)) {
-                        new FragmentRunner(fragment, task, duck)
+                        new FragmentRunner(fragment, task, duck, query)
                                 .run(Optional.of(sink).filter(each -> isLast));
                     }
                 });

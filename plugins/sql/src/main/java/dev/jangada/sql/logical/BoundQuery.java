@@ -7,7 +7,7 @@ import static dev.jangada.sql.duck.SqlText.literal;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
-import dev.jangada.sql.duck.DuckErrors;
+import dev.jangada.sql.script.Macro;
 import dev.jangada.sql.table.Table;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -17,9 +17,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.Util;
 
@@ -28,10 +26,11 @@ import org.apache.parquet.format.Util;
  * Immutable.
  *
  * @param text the user's query
+ * @param macros the macros that it may call
  * @param exported the optimized plan as SQL, or an empty string if DuckDB cannot export it
  * @param result the columns of the result
  */
-public record BoundQuery(String text, String exported, List<Table> tables, List<Column> result) {
+public record BoundQuery(String text, List<Macro> macros, String exported, List<Table> tables, List<Column> result) {
     /** The exported plan reads table N from a file with this name, and with the extension N. */
     static final String STUB = "table.";
 
@@ -42,7 +41,8 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
      * @param tables the tables, with the estimated distinct values of some columns
      * @throws FormatException if the query has a mistake
      */
-    public static BoundQuery of(Duck duck, String text, Map<Table, Map<String, Long>> tables) throws IOException {
+    public static BoundQuery of(Duck duck, String text, List<Macro> macros, Map<Table, Map<String, Long>> tables)
+            throws IOException {
         Path stubs = Files.createDirectory(duck.newFile());
         int number = 0;
         for (var each : tables.entrySet()) {
@@ -59,7 +59,10 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
                     + ", hive_partitioning = false, bound_schema = " + Column.schema(table.columns())
                     + (distinct.isEmpty() ? "" : ", column_statistics = MAP {" + distinct + "}") + ")");
         }
-        check(duck, text, tables.keySet());
+        for (Macro macro : macros) {
+            macro.create(duck);
+        }
+        duck.check(text);
         List<Column> result = duck.describe("FROM query(" + literal(text) + ")");
         String exported;
         try {
@@ -70,32 +73,12 @@ public record BoundQuery(String text, String exported, List<Table> tables, List<
         } catch (FormatException notExportable) {
             exported = "";
         }
-        return new BoundQuery(text, exported, List.copyOf(tables.keySet()), result);
+        return new BoundQuery(text, macros, exported, List.copyOf(tables.keySet()), result);
     }
 
-    /**
-     * Binds the query. If a column whose type was not detected may be the cause of an error, the message says so first.
-     */
-    private static void check(Duck duck, String text, Set<Table> tables) throws IOException {
-        try {
-            duck.check(text);
-        } catch (FormatException e) {
-
-            for (Table table : tables) {
-                for (String column : table.undetected()) {
-                    if (DuckErrors.namesTextType(e)
-                            && text.toLowerCase(Locale.ROOT).contains(column.toLowerCase(Locale.ROOT))) {
-                        throw new FormatException(
-                                ("the column %s is VARCHAR only because its type could not be detected: %s (--read"
-                                                + " on the command line). %s")
-                                        .formatted(
-                                                identifier(column), table.remedyForUndetected(column), e.getMessage()),
-                                e);
-                    }
-                }
-            }
-            throw e;
-        }
+    /** Returns the query, and the body of each macro as another one. */
+    String bodies() {
+        return Macro.withBodies(text, macros);
     }
 
     /**

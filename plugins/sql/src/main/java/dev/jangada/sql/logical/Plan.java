@@ -26,9 +26,8 @@ public sealed interface Plan {
     /**
      * The rows of a table, with a column for each of its own.
      *
-     * @param casts see {@link TableAccess#casts}
      */
-    record Read(Table table, List<Column> columns, List<Column> casts) implements Plan {}
+    record Read(Table table, List<Column> columns) implements Plan {}
 
     /** Adds columns. If it unnests lists, each of them affects the number of rows. */
     record Compute(Plan input, Map<Column, Expression> values, boolean unnests) implements Plan {}

@@ -9,13 +9,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.script.FileReferences;
+import dev.jangada.sql.script.Macro;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /** Converts between SQL and DuckDB's syntax trees. Owned by the thread of its database. */
 public final class Syntax {
@@ -28,7 +29,6 @@ public final class Syntax {
                     StreamWriteConstraints.builder().maxNestingDepth(4_000).build())
             .build());
 
-    private static final Pattern FILE_NAME = Pattern.compile("(?i).*(/.*|\\.(parquet|[ct]sv|n?d?jsonl?|gz|zst))");
     private static final Set<String> CATALOG_SCHEMAS = Set.of("information_schema", "pg_catalog");
     private static final List<String> CATALOG_PREFIXES = List.of("duckdb_", "pg_", "pragma_", "sqlite_");
 
@@ -68,24 +68,22 @@ public final class Syntax {
      * @param given the names of the query's tables
      * @throws FormatException if it is not
      */
-    public Set<String> checkQuery(String sql, Collection<String> given) throws IOException {
-        JsonNode json = serialize(sql);
+    public Set<String> checkQuery(String sql, List<Macro> macros, Collection<String> given) throws IOException {
+        JsonNode json = serialize(Macro.withBodies(sql, macros));
         if (json.path("error_type").asText().equals("parser")) {
-            duck.check(sql); // Nothing runs, because the text does not parse.
+            duck.check(Macro.withBodies(sql, macros)); // Nothing runs, because the text does not parse.
         }
         SyntaxNode parsed = new SyntaxNode(json);
-        if (json.path("statements").size() != 1 || parsed.contains(SyntaxNode::changesData)) {
+        if (json.path("statements").size() != 1 + macros.size() || parsed.contains(SyntaxNode::changesData)) {
             throw new FormatException(
-                    sql.matches("(?is).*\\bpivot(_wider)?\\b.*")
-                            ? "a PIVOT must list its values, or it counts as several queries: write ON column"
-                                    + " IN ('a', 'b')"
-                            : "the text must be exactly one query, and cannot change files or settings: use WITH"
-                                    + " for a view, --output for COPY, and 'jangada plan sql' for EXPLAIN");
+                    "a script cannot change tables, files or settings: it may only define views, tables"
+                            + " and macros from queries, and end in a query or in COPY ... TO");
         }
-        String remedy = ": give the files as a table, as in sales=PATH, and write FROM sales";
+        String remedy = " here: give the files as a table, as in sales=PATH, and write FROM sales";
         for (SyntaxNode table : parsed.find(node -> node.is(NodeType.TABLE_FUNCTION))) {
             SyntaxNode call = table.get(Part.FUNCTION);
-            if (!call.calls(Functions.GENERATORS)) {
+            if (!call.calls(Functions.GENERATORS)
+                    && macros.stream().noneMatch(macro -> macro.name().equalsIgnoreCase(call.function()))) {
                 throw new FormatException("a query cannot call " + call.function() + remedy);
             }
         }
@@ -96,7 +94,7 @@ public final class Syntax {
         refuseCatalog(parsed, given);
         Set<String> tables = new TreeSet<>();
         for (String name : parsed.allTableNames()) {
-            if (FILE_NAME.matcher(name).matches()) {
+            if (FileReferences.isFileName(name)) {
                 throw new FormatException("a query cannot name the file " + name + remedy);
             }
             tables.add(name.replace("\"", "").toLowerCase(Locale.ROOT));

@@ -22,13 +22,15 @@ import java.util.Set;
 
 /** Translates the queries, tables and joins of an exported plan. Used once, by one thread. */
 public final class Translator {
+    /** The start of the call with which a task runs the user's own text. */
+    public static final String WHOLE_QUERY = "FROM query(";
+
     private static final Set<String> BINARY_SET_OPERATORS =
             Set.of("INTERSECT", "INTERSECT ALL", "EXCEPT", "EXCEPT ALL");
 
     private final List<Table> tables;
     private final Syntax syntax;
     private final Columns columns;
-    private final ReaderCasts readerCasts;
     private final FieldUseFinder fields;
 
     /** The syntax tree of the user's text. */
@@ -53,8 +55,7 @@ public final class Translator {
         this.tables = query.tables();
         this.syntax = new Syntax(duck);
         this.columns = new Columns(duck, syntax);
-        this.written = syntax.statements(query.text());
-        this.readerCasts = ReaderCasts.of(columns, written);
+        this.written = syntax.statements(query.bodies());
         this.fields = new FieldUseFinder(columns);
     }
 
@@ -84,10 +85,7 @@ public final class Translator {
             List<Column> result = columns.like(query.result());
             return new Plan.Output(
                     new Plan.Opaque(
-                            "FROM query(" + literal(query.text()) + ")",
-                            inputs,
-                            result,
-                            String.valueOf(e.getMessage())),
+                            WHOLE_QUERY + literal(query.text()) + ")", inputs, result, String.valueOf(e.getMessage())),
                     result);
         }
     }
@@ -98,7 +96,7 @@ public final class Translator {
 
     private Plan.Output read(Table table) {
         List<Column> all = columns.like(table.columns());
-        return new Plan.Output(new Plan.Read(table, all, List.of()), all);
+        return new Plan.Output(new Plan.Read(table, all), all);
     }
 
     private Plan.Output query(SyntaxNode node) throws IOException {
@@ -166,7 +164,7 @@ public final class Translator {
         if (table.is(NodeType.EMPTY) || table.is(NodeType.EXPRESSION_LIST)) {
             return opaque(node, "");
         }
-        Block block = readerCasts.note(from(table), node);
+        Block block = from(table);
         if (node.has(Part.WHERE_CLAUSE)) {
             block.filter(fields.use(block.resolve(node.get(Part.WHERE_CLAUSE))));
         }

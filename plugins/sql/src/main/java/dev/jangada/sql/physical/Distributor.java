@@ -178,7 +178,7 @@ public final class Distributor {
         Map<String, Column> byName = new LinkedHashMap<>();
         sources.forEach((column, original) -> byName.put(original.name(), column));
         TableAccess scan = new TableAccess(
-                table, byName, pathFilters, bounds, maxRows, read.casts(), fields.wholeStructs(table, byName.keySet()));
+                table, byName, pathFilters, bounds, maxRows, fields.wholeStructs(table, byName.keySet()));
         return Relation.of(
                 Branch.of("FROM " + TableAccess.VIEW, List.of(scan), List.of(), Integer.MAX_VALUE, true), wanted, size);
     }

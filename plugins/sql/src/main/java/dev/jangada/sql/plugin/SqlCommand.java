@@ -1,13 +1,21 @@
 package dev.jangada.sql.plugin;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.plugin.JobCommand;
-import dev.jangada.sql.result.FileResult;
+import dev.jangada.sql.duck.SqlText;
+import dev.jangada.sql.script.Copy;
+import dev.jangada.sql.script.FileReferences;
+import dev.jangada.sql.script.Script;
+import dev.jangada.tables.model.DetectedValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,11 +29,11 @@ import picocli.CommandLine.Parameters;
 
 /** The command line of {@code jangada sql}. */
 @Command(
-        description = "Run a query in the SQL dialect of DuckDB on Parquet, CSV or JSON files (experimental). Without"
-                + " --output, print its first rows.",
-        customSynopsis = "jangada sql [OPTIONS] (QUERY | -f FILE) NAME=PATH...",
+        description = "Run a query or a script in the SQL dialect of DuckDB on Parquet, CSV, JSON or Avro files"
+                + " (experimental). Without --output or COPY, print the first rows.",
+        customSynopsis = "jangada sql [OPTIONS] [QUERY | -f FILE] [NAME=PATH...]",
         footer = {
-            "  jangada sql 'SELECT country, sum(amount) FROM t GROUP BY ALL' t=sales.csv",
+            "  jangada sql \"SELECT country, sum(amount) FROM 'sales.csv' GROUP BY ALL\"",
             "  jangada sql -f report.sql orders=s3://shop/orders items=items --output report",
             "  jangada plan sql -f report.sql orders=s3://shop/orders items=items",
             "%nThe exit codes are those of 'jangada run'."
@@ -35,7 +43,8 @@ public final class SqlCommand implements JobCommand {
             arity = "0..*",
             paramLabel = "[QUERY] NAME=PATH...",
             hideParamSyntax = true,
-            description = "the query, and each table as a file, directory or quoted glob pattern")
+            description =
+                    "the script (default: standard input), and each named table as a file, directory or quoted glob pattern")
     private List<String> words = new ArrayList<>();
 
     @Option(
@@ -48,7 +57,20 @@ public final class SqlCommand implements JobCommand {
             names = "--format",
             paramLabel = "FORMAT",
             description = "parquet, csv or json, for --output (default: its extension, or parquet)")
-    private @Nullable FileResult format;
+    private @Nullable Format format;
+
+    @Option(
+            names = "--partition-by",
+            paramLabel = "COLUMN",
+            split = ",",
+            description = "columns whose values become the directories of --output")
+    private List<String> partitions = new ArrayList<>();
+
+    @Option(
+            names = "--param",
+            paramLabel = "NAME=VALUE",
+            description = "the value of $NAME: a number, true, false, or else text; may be repeated")
+    private Map<String, String> parameters = new TreeMap<>();
 
     @Option(names = "--max-rows", paramLabel = "N", description = "number of rows to print (default: 40)")
     private @Nullable Integer maxRows;
@@ -56,7 +78,7 @@ public final class SqlCommand implements JobCommand {
     @Option(
             names = "--read",
             paramLabel = "TABLE.OPTION=VALUE",
-            description = "an option of DuckDB's reader, such as sales.nullstr=NA; may be repeated")
+            description = "an option of a named table, such as sales.nulls=NA; may be repeated")
     private Map<String, String> readOptions = new TreeMap<>();
 
     @Option(names = "--memory", paramLabel = "SIZE", description = "memory of each task (default: 1GiB)")
@@ -74,6 +96,16 @@ public final class SqlCommand implements JobCommand {
             description = "time zone of the query (default: that of this machine)")
     private @Nullable String timeZone;
 
+    /** The standard input can be read only once. */
+    private @Nullable Script script;
+
+    /** The formats of an output. */
+    enum Format {
+        PARQUET,
+        CSV,
+        JSON
+    }
+
     @Override
     public String name() {
         return "sql";
@@ -85,15 +117,15 @@ public final class SqlCommand implements JobCommand {
     }
 
     @Override
-    public List<String> inputs() {
-        return words.stream().skip(file == null ? 1 : 0).toList();
+    public boolean asksForPlan() {
+        return script().explains();
     }
 
     @Override
-    public Map<String, String> arguments(boolean prints, String output) {
-        Map<String, String> arguments = new TreeMap<>(readOptions);
+    public Prepared prepare(boolean mayPrint, String output) {
+        List<String> inputs = new ArrayList<>(words.subList(hasQuery() ? 1 : 0, words.size()));
         Set<String> tables = new TreeSet<>();
-        for (String input : inputs()) {
+        for (String input : inputs) {
             if (!input.matches("(?s)[A-Za-z][\\w-]*=.*")) {
                 throw new IllegalArgumentException("'" + input
                         + "' is not a table: write NAME=PATH, and put the query and any glob pattern in quotes");
@@ -101,30 +133,73 @@ public final class SqlCommand implements JobCommand {
             tables.add(input.substring(0, input.indexOf('=')));
         }
         if (readOptions.keySet().stream().anyMatch(option -> !option.contains("."))) {
-            throw new IllegalArgumentException("--read needs the name of a table, as in sales.nullstr=NA");
-        } else if (prints ? format != null : maxRows != null) {
-            throw new IllegalArgumentException(
-                    prints ? "--format is for files: add --output DIR" : "--max-rows is for printed rows: use LIMIT");
-        } else if (prints) {
-            arguments.put("max-rows", String.valueOf(maxRows == null ? 40 : maxRows));
-        } else {
-            arguments.put(
-                    "format",
-                    format != null
-                            ? format.id()
-                            : output.matches(".*\\.csv/?")
-                                    ? "csv"
-                                    : output.matches(".*\\.(nd)?jsonl?/?") ? "json" : "parquet");
+            throw new IllegalArgumentException("--read needs the name of a table, as in sales.nulls=NA");
         }
-        arguments.putAll(Map.of(
-                "query",
-                text(),
-                "tables",
-                String.join(",", tables),
+        Optional<Copy> copy = script().copy();
+        boolean prints = mayPrint && copy.isEmpty();
+        Map<String, String> arguments = new TreeMap<>(readOptions);
+        arguments.putAll(copy.isPresent() ? resultOf(copy.get(), output) : resultOf(prints, output));
+        List<String> queries = script().queries();
+        try (FileReferences files = new FileReferences(tables)) {
+            arguments.put(
+                    "query",
+                    files.rewrite(
+                            script().macros(), prints ? queries : queries.subList(queries.size() - 1, queries.size())));
+            arguments.putAll(files.options());
+            files.paths().forEach((table, paths) -> paths.forEach(path -> inputs.add(table + "=" + path)));
+            tables.addAll(files.paths().keySet());
+        } catch (IOException | JobDefinitionException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        arguments.put("tables", String.join(",", tables));
+        arguments.put(
                 "time-zone",
-                timeZone == null ? TimeZone.getDefault().getID() : timeZone));
+                script().timeZone()
+                        .orElse(timeZone == null ? TimeZone.getDefault().getID() : timeZone));
         Optional.ofNullable(memory).ifPresent(size -> arguments.put("memory", size));
         Optional.ofNullable(broadcastLimit).ifPresent(size -> arguments.put("broadcast-limit", size));
+        return new Prepared(
+                arguments,
+                inputs,
+                copy.map(each -> new Output(
+                        each.path(), each.overwrites(), each.format().equals("parquet") ? "" : each.codec())),
+                prints || queries.size() == 1
+                        ? List.of()
+                        : List.of("only the last query has an output, so the earlier ones do not run"));
+    }
+
+    private Map<String, String> resultOf(boolean prints, String output) {
+        if (prints ? format != null || !partitions.isEmpty() : maxRows != null) {
+            throw new IllegalArgumentException(
+                    prints
+                            ? "--format and --partition-by are for files: add --output DIR"
+                            : "--max-rows is for printed rows: use LIMIT");
+        } else if (prints) {
+            return Map.of("max-rows", String.valueOf(maxRows == null ? 40 : maxRows));
+        }
+        String id = format != null
+                ? format.name().toLowerCase(Locale.ROOT)
+                : Copy.formatOf(output).orElse("parquet");
+        return partitions.isEmpty()
+                ? Map.of("format", id)
+                : Map.of("format", id, "partition-by", String.join(",", partitions));
+    }
+
+    private Map<String, String> resultOf(Copy copy, String output) {
+        if (!output.isEmpty() || format != null || maxRows != null || !partitions.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "COPY describes the output: remove --output, --format, --partition-by and --max-rows");
+        }
+        Map<String, String> arguments = new TreeMap<>(Map.of("format", copy.format()));
+        if (!copy.partitions().isEmpty()) {
+            arguments.put("partition-by", String.join(",", copy.partitions()));
+            arguments.put(SqlJob.WRITE + "delimiter", String.valueOf(copy.separator()));
+            return arguments;
+        }
+        copy.options().forEach((name, value) -> arguments.put(SqlJob.WRITE + name, value));
+        if (copy.format().equals("parquet") && !copy.codec().isEmpty()) {
+            arguments.put(SqlJob.WRITE + "compression", SqlText.literal(copy.codec()));
+        }
         return arguments;
     }
 
@@ -140,18 +215,45 @@ public final class SqlCommand implements JobCommand {
                 "--output=" + output);
     }
 
-    private String text() {
-        if (file == null && (words.isEmpty() || words.get(0).matches("[\\w-]+=.*|\\S+\\.sql"))) {
-            throw new IllegalArgumentException(
-                    "give a query as the first argument, or a file with -f; see jangada sql --help");
+    private boolean hasQuery() {
+        return file == null && !words.isEmpty() && !words.get(0).matches("(?s)[\\w-]+=.*");
+    }
+
+    private Script script() {
+        if (script == null) {
+            Map<String, String> values = new TreeMap<>();
+            parameters.forEach((name, value) -> values.put(
+                    name,
+                    DetectedValues.numeral(value) != null || DetectedValues.isBoolean(value)
+                            ? value
+                            : SqlText.literal(value)));
+            try {
+                script = Script.parse(text(), values);
+            } catch (JobDefinitionException e) {
+                throw new IllegalArgumentException(e.getMessage(), e);
+            }
         }
+        return script;
+    }
+
+    private String text() {
+        String text;
         try {
-            return file == null ? words.get(0) : Files.readString(file).replaceFirst("^\ufeff", "");
+            text = file != null
+                    ? Files.readString(file)
+                    : hasQuery()
+                            ? words.get(0)
+                            : System.console() != null ? "" : new String(System.in.readAllBytes(), UTF_8);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "the query file " + file
                             + (e instanceof NoSuchFileException ? " does not exist" : " cannot be read as UTF-8: " + e),
                     e);
         }
+        if (text.isBlank() || (text.endsWith(".sql") && !text.contains(" "))) {
+            throw new IllegalArgumentException(
+                    "give a query as the first argument, or a file with -f; see jangada sql --help");
+        }
+        return text;
     }
 }

@@ -4,47 +4,96 @@ import dev.jangada.api.Arguments;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.CallSite;
+import dev.jangada.sql.job.Queries;
 import dev.jangada.sql.job.Query;
-import dev.jangada.sql.job.QueryOperator;
-import dev.jangada.sql.job.ResultSink;
 import dev.jangada.sql.result.FileResult;
 import dev.jangada.sql.result.PrintedResult;
+import dev.jangada.sql.result.RecordResult;
+import dev.jangada.tables.Csv;
+import dev.jangada.tables.Json;
+import dev.jangada.tables.Parquet;
+import dev.jangada.tables.RejectedRow;
+import dev.jangada.tables.Row;
+import dev.jangada.tables.TableOutput;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The job that {@code jangada sql} submits. Its arguments are {@code query}, {@code tables} with names that are
- * separated by commas, either {@code format} or {@code max-rows}, and the {@linkplain Query#options options}.
+ * separated by commas, and the {@linkplain Query#options options}. To print the results, it also needs
+ * {@code max-rows}. To write the last, it needs {@code format}, and takes {@code partition-by} and {@code write:OPTION}.
  */
 public final class SqlJob implements JobDefinition {
+    /** The prefix of the arguments for DuckDB's writer. */
+    static final String WRITE = "write:";
+
     @Override
     public void define(JobBuilder job) {
         Arguments arguments = job.arguments();
         SortedMap<String, String> options = new TreeMap<>(arguments.asMap());
-        options.keySet().removeAll(List.of("query", "tables", "format", "max-rows"));
         options.keySet().forEach(arguments::string);
+        SortedMap<String, String> writing = Query.below(WRITE, options);
+        options.keySet().removeAll(List.of("query", "tables", "format", "max-rows", "partition-by"));
+        options.keySet().removeIf(name -> name.startsWith(WRITE));
         SortedMap<String, String> inputs = new TreeMap<>();
         Stream.of(arguments.string("tables", "").split(","))
                 .filter(name -> !name.isEmpty())
                 .forEach(name -> inputs.put(name, name));
         Query query = new Query(arguments.string("query"), inputs, new TreeMap<>(), options);
-        ResultSink sink = arguments.contains("max-rows")
-                ? new PrintedResult(arguments.intValue("max-rows", 1, 1, 100_000))
-                : FileResult.valueOf(arguments.string("format", "parquet").toUpperCase(Locale.ROOT));
         CallSite.as("query", "", () -> {
-            DataSet<Utf8> result = job.runStages(new QueryOperator(query, sink), List.of(), Type.TEXT);
-            if (sink instanceof FileResult files) {
-                result.write(files);
+            if (arguments.contains("max-rows")) {
+                print(job, query, new PrintedResult(arguments.intValue("max-rows", 1, 1, 100_000)));
+            } else if (arguments.contains("partition-by")) {
+                writePartitions(job, query, arguments, writing);
             } else {
-                result.writeText();
+                FileResult files = new FileResult(arguments.string("format", "parquet"), writing);
+                Queries.result(job, query, List.of(), files, Type.TEXT).write(files);
             }
-            return result;
+            return query;
         });
+    }
+
+    private static void print(JobBuilder job, Query query, PrintedResult sink) {
+        List<DataSet<Utf8>> texts = new ArrayList<>();
+        for (int i = 0; i < query.script().queries().size(); i++) {
+            texts.add(Queries.run(job, query, i, List.of(), sink, Type.TEXT));
+        }
+        Queries.rejects(job, query)
+                .ifPresent(rows -> texts.add(rows.keyBy(RejectedRow::file)
+                        .count()
+                        .map((file, count) -> Utf8.of("(skipped " + count + " bad " + (count == 1 ? "row" : "rows")
+                                + " of " + file + "; with --output, _rejects lists them)"))));
+        if (texts.size() == 1) {
+            texts.get(0).writeText();
+            return;
+        }
+        IntStream.range(0, texts.size())
+                .mapToObj(i -> texts.get(i).keyBy(text -> i))
+                .reduce(KeyedDataSet::union)
+                .orElseThrow()
+                .sortByKey()
+                .values()
+                .writeText();
+    }
+
+    /** Our own writers divide the rows, so that each directory gets one file, and records the types of its keys. */
+    private static void writePartitions(JobBuilder job, Query query, Arguments arguments, Map<String, String> writing) {
+        TableOutput output = switch (arguments.string("format", "parquet")) {
+            case "csv" -> Csv.output(writing.getOrDefault("delimiter", ",").charAt(0));
+            case "json" -> Json.output();
+            default -> Parquet.output();
+        };
+        Parquet<Row> rows = Parquet.rows();
+        Queries.result(job, query, List.of(), new RecordResult(rows, false), rows.type())
+                .write(output.partitionedBy(arguments.string("partition-by").split(",", -1)));
     }
 }

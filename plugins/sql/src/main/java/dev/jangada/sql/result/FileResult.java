@@ -8,40 +8,75 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.duck.SqlType;
+import dev.jangada.sql.duck.TypeKind;
 import dev.jangada.sql.job.ResultSink;
+import dev.jangada.tables.model.DetectedValues;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Lets DuckDB write each part of the output. A record has the number of rows that it adds, in eight bytes, and the next
  * bytes of the part.
+ *
+ * @param id parquet, csv or json
+ * @param options the further options of DuckDB's writer, as SQL by their names
  */
-public enum FileResult implements ResultSink, WriteFormat<Utf8> {
-    PARQUET,
-    CSV,
-    JSON;
+public record FileResult(String id, SortedMap<String, String> options) implements ResultSink, WriteFormat<Utf8> {
+    /** A text that may be read back as a number, a date or a truth value; see {@link DetectedValues}. */
+    private static final String LOOKS_TYPED = "'(?i)^\\s*([-.0-9]|(true|false|nan|inf|infinity)\\s*$)'";
+
+    private boolean isParquet() {
+        return id.equals("parquet");
+    }
 
     /** Writes the rows of a query to a file, and returns their number. */
     private long copy(Duck duck, String query, List<Column> columns, Path file) throws IOException {
-        return this == PARQUET
-                ? duck.copyToParquet(
-                        "SELECT " + Column.select(columns, column -> column.exported(new SqlType("DECIMAL(38, 0)")))
-                                + " FROM (" + query + ")",
-                        file,
-                        "COMPRESSION zstd")
-                : duck.copy(query, file, "FORMAT " + id());
+        if (isParquet()) {
+            return duck.copyToParquet(
+                    "SELECT " + Column.select(columns, column -> column.exported(new SqlType("DECIMAL(38, 0)")))
+                            + " FROM (" + query + ")",
+                    file,
+                    "COMPRESSION " + options.getOrDefault("compression", "zstd"));
+        }
+        String rows = "SELECT " + Column.select(columns, column -> column.type().withBase64(column.sql())) + " FROM ("
+                + query + ")";
+        SortedMap<String, String> all = new TreeMap<>(options);
+        List<Column> texts = columns.stream()
+                .filter(column -> column.type().is(TypeKind.VARCHAR))
+                .toList();
+        if (id.equals("csv") && !texts.isEmpty() && !all.containsKey("force_quote")) {
+            // Quotes mark such text, as in the files that Java and Python write.
+            duck.rows("CREATE TEMP TABLE __result AS " + rows);
+            rows = "FROM __result";
+            List<String> found = duck.rows("SELECT "
+                            + SqlText.list(
+                                    texts,
+                                    column -> "bool_or(regexp_matches(" + column.sql() + ", " + LOOKS_TYPED + "))")
+                            + " FROM __result")
+                    .get(0);
+            List<Column> quoted = texts.stream()
+                    .filter(column -> found.get(texts.indexOf(column)).equals("true"))
+                    .toList();
+            if (!quoted.isEmpty()) {
+                all.put("force_quote", "(" + SqlText.list(quoted, Column::sql) + ")");
+            }
+        }
+        all.put("format", id);
+        return duck.copy(rows, file, SqlText.list(all.entrySet(), option -> option.getKey() + " " + option.getValue()));
     }
 
     @Override
     public void check(Duck duck, List<Column> columns) throws IOException {
-        Column.checkExport(this == PARQUET ? columns : List.of());
+        Column.checkExport(isParquet() ? columns : List.of());
     }
 
     @Override
@@ -58,21 +93,17 @@ public enum FileResult implements ResultSink, WriteFormat<Utf8> {
     }
 
     @Override
-    public String id() {
-        return name().toLowerCase(Locale.ROOT);
-    }
-
-    @Override
     public String extension() {
-        return "." + id();
+        boolean hasTabs = List.of("'\t'", "'\\t'").contains(options.getOrDefault("delimiter", ""));
+        return (hasTabs ? ".tsv." : ".") + id;
     }
 
     @Override
     public Optional<WriteFormat<Utf8>> withCodec(Codec codec) {
-        if (this == PARQUET && codec != Codec.ZSTD) {
+        if (isParquet() && codec != Codec.ZSTD) {
             throw new JobDefinitionException("a query compresses Parquet with zstd: remove --compress");
         }
-        return this == PARQUET ? Optional.of(this) : Optional.empty();
+        return isParquet() ? Optional.of(this) : Optional.empty();
     }
 
     @Override

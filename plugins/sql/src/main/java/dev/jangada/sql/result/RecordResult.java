@@ -8,6 +8,7 @@ import dev.jangada.api.staged.StageTask;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.duck.SqlType;
+import dev.jangada.sql.duck.TypeKind;
 import dev.jangada.sql.job.ResultSink;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,11 +17,17 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Emits the records that a format reads from a Parquet file with the rows of a task. */
-public record RecordResult(ReadFormat<?> format) implements ResultSink {
+/**
+ * Emits the records that a format reads from a Parquet file with the rows of a task.
+ *
+ * @param hasDurations whether an interval becomes a struct with the field {@code __microseconds}. A month then has 30
+ *     days, as in DuckDB's own clients
+ */
+public record RecordResult(ReadFormat<?> format, boolean hasDurations) implements ResultSink {
     @Override
     public void check(Duck duck, List<Column> columns) throws IOException {
-        Column.checkExport(columns);
+        Column.checkExport(
+                columns.stream().filter(column -> !isDuration(column)).toList());
         Path file = duck.newFile();
         copy(duck, Column.noRows(columns), columns, file);
         try (FileChannel in = FileChannel.open(file);
@@ -44,10 +51,22 @@ public record RecordResult(ReadFormat<?> format) implements ResultSink {
         return rows;
     }
 
+    private boolean isDuration(Column column) {
+        return hasDurations && column.type().is(TypeKind.INTERVAL);
+    }
+
+    private static String duration(Column column) {
+        return "{__microseconds: epoch_us(" + column.sql() + ")}";
+    }
+
     /** A program expects a sum of integers to be an integer. DuckDB refuses one that does not fit. */
-    private static long copy(Duck duck, String query, List<Column> columns, Path file) throws IOException {
+    private long copy(Duck duck, String query, List<Column> columns, Path file) throws IOException {
         return duck.copyToParquet(
-                "SELECT " + Column.select(columns, column -> column.exported(SqlType.BIGINT)) + " FROM (" + query + ")",
+                "SELECT "
+                        + Column.select(
+                                columns,
+                                column -> isDuration(column) ? duration(column) : column.exported(SqlType.BIGINT))
+                        + " FROM (" + query + ")",
                 file,
                 "COMPRESSION uncompressed");
     }

@@ -10,8 +10,6 @@ import java.util.Map;
  * @param columns the fragment's columns, by their names in the table
  * @param pathFilters conditions on the columns that come from paths
  * @param maxRows the number of rows after which a task may stop
- * @param casts the columns that one DuckDB process would convert from the text of a CSV field, each with the type of
- *     its cast
  * @param wholeStructs the structs that the query uses whole, each as the names of its fields. The stored columns count
  *     as a struct.
  */
@@ -21,7 +19,6 @@ public record TableAccess(
         List<String> pathFilters,
         List<Bound> bounds,
         long maxRows,
-        List<Column> casts,
         List<List<String>> wholeStructs) {
     /** The name under which a fragment reads its split. */
     public static final String VIEW = "__scan";

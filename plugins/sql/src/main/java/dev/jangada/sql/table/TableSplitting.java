@@ -6,21 +6,19 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
-import dev.jangada.tables.csv.CsvDialect;
-import dev.jangada.tables.json.JsonFormat;
+import dev.jangada.tables.describe.TableOptions;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
  * Tells the engine which files of a table to read, and where they can be split.
  *
- * @param table the table, or empty while it is surveyed
+ * @param options the options of the table
  * @param excluded the indexes of the files to leave out
  */
-public record TableSplitting(Optional<Table> table, BitSet excluded) implements ReadFormat<Utf8> {
+public record TableSplitting(TableOptions options, BitSet excluded) implements ReadFormat<Utf8> {
     @Override
     public String id() {
         return "table";
@@ -38,16 +36,12 @@ public record TableSplitting(Optional<Table> table, BitSet excluded) implements 
 
     @Override
     public boolean canSplit(InputRange file) throws IOException {
-        return switch (table.orElseThrow().kind()) {
-            case PARQUET, DATA_SET -> true;
-            case CSV -> table.get().dialect().isPresent() && CsvDialect.DEFAULT.canSplit(file);
-            case JSON -> JsonFormat.INSTANCE.canSplit(file);
-        };
+        return options.reader().canSplit(file);
     }
 
     @Override
     public boolean readsSequentially(String fileName) {
-        return table.map(known -> known.kind() != Table.Kind.PARQUET).orElse(!fileName.endsWith(".parquet"));
+        return options.reader().readsSequentially(fileName);
     }
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * Finds the schemas of tables, and copies their splits to local files. DuckDB parses these copies, and never sees the
- * storage.
+ * Presents the tables that {@code dev.jangada.tables.describe} has described to DuckDB, as local Parquet files. DuckDB
+ * never sees the storage.
  */
 @NullMarked
 package dev.jangada.sql.table;

@@ -7,6 +7,7 @@ import dev.jangada.api.internal.text.ShortNumbers;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.Conversions;
+import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
@@ -64,7 +65,9 @@ final class ColumnConverter {
         boolean hasComma =
                 Conversions.isNumber(scalar.kind()) && dialect.notation().hasDecimalComma(names);
         this.parser = hasComma ? text -> standard.apply(withDecimalPoint(text)) : standard;
-        this.trustsDigits = !hasComma && markers.stream().noneMatch(text -> text.matches(".*[0-9].*"));
+        this.trustsDigits = !hasComma
+                && !DetectedValues.isGuess(scalar)
+                && markers.stream().noneMatch(text -> text.matches(".*[0-9].*"));
         this.values = new Object[capacity];
         this.cache = new ValueCache(
                 scalar.kind(),
@@ -108,7 +111,9 @@ final class ColumnConverter {
 
     /** Returns whether the component is a {@code String}, which can fail only because of its encoding. */
     boolean isString() {
-        return scalar.isText() && scalar.kind() == Primitive.STRING;
+        return scalar.isText()
+                && scalar.kind() == Primitive.STRING
+                && !scalar.form().equals(DetectedValues.UNSEEN);
     }
 
     /**

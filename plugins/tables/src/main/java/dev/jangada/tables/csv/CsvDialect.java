@@ -104,15 +104,9 @@ public record CsvDialect(
                 && Arrays.equals("\",\n".getBytes(charset), "\",\n".getBytes(UTF_8));
     }
 
-    /**
-     * Returns the offset of the first record, other than the file's first, that starts at or after an offset. The file
-     * must be splittable.
-     */
-    public long recordStart(InputRange file, long offset) throws IOException {
-        RecordScanner scanner = new RecordScanner(this, file);
-        scanner.next(Long.MAX_VALUE);
-        scanner.seek(offset);
-        return scanner.offset();
+    /** Returns whether the other options allow a separator. */
+    boolean allowsSeparator(char other) {
+        return other != layout.comment() && (charset.equals(UTF_8) || hasAsciiSyntax(charset, other, quoting));
     }
 
     public List<String> columns() {

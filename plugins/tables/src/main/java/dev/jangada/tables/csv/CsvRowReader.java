@@ -304,7 +304,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                     text,
                     converter.isString()
                             ? new IllegalArgumentException(
-                                    "is not " + charset + " (name the encoding with charset(...) or --charset)")
+                                    "is not " + charset + " (name the encoding with encoding(...) or --encoding)")
                             : e);
         }
     }

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
-import de.siegmar.fastcsv.writer.QuoteStrategies;
+import de.siegmar.fastcsv.writer.QuoteStrategy;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
@@ -16,9 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a header and then one line for each record. A missing value is an empty field, and an empty text is
- * {@code ""}.
+ * {@code ""}. A text that looks like a number, a date or a truth value is quoted, so that it is read back as text.
  */
 public final class CsvRowWriter implements RowWriter {
+
+    /** The type of a column whose strings are numbers, dates or other values that were converted to text. */
+    public static final Shape.Scalar UNQUOTED =
+            Shape.Scalar.of(Primitive.STRING).withForm("unquoted");
 
     private final Shape.Struct shape;
     private final CsvWriter out;
@@ -31,7 +37,7 @@ public final class CsvRowWriter implements RowWriter {
                 .fieldSeparator(separator)
                 .commentCharacter(separator == '#' ? '!' : '#')
                 .lineDelimiter(LineDelimiter.LF)
-                .quoteStrategy(QuoteStrategies.EMPTY)
+                .quoteStrategy(new TextQuotes(shape))
                 .build(part, UTF_8);
         if (fields.length > 0) {
             out.writeRecord(shape.fields().stream().map(Shape.Field::column).toList());
@@ -69,5 +75,20 @@ public final class CsvRowWriter implements RowWriter {
     @Override
     public void close() throws IOException {
         out.flush();
+    }
+
+    private record TextQuotes(Shape.Struct shape) implements QuoteStrategy {
+        @Override
+        public boolean quoteEmpty(int line, int field) {
+            return true;
+        }
+
+        @Override
+        public boolean quoteValue(int line, int field, String value) {
+            Shape.Scalar type = (Shape.Scalar) shape.fields().get(field).shape().content();
+            return (type.kind() == Primitive.STRING || type.kind() == Primitive.TEXT)
+                    && !type.equals(UNQUOTED)
+                    && DetectedValues.mayHaveOtherType(value);
+        }
     }
 }

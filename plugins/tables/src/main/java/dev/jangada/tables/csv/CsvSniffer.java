@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,10 +25,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Guesses the dialect of a file for {@code jangada schema} and {@code cat}. Jobs never guess. Owned by one thread. */
+/**
+ * Guesses the dialect of a file. {@link #guess} makes only the guesses that cannot drop or change a row, and every
+ * reader of a table relies on it. {@link #sniff} also finds options that a user must confirm, for {@code jangada schema}
+ * to propose. Owned by one thread.
+ */
 public final class CsvSniffer {
 
     private static final int HEAD_BYTES = 16 << 20;
+    private static final int GUESS_BYTES = 16 << 10;
     private static final int MAX_LINES = 5_000;
     private static final int MAX_PREAMBLE = 200;
 
@@ -55,6 +59,8 @@ public final class CsvSniffer {
         QUOTING,
         PREAMBLE,
         HEADER,
+        /** There is no header, and the columns are named by their positions. */
+        NO_HEADER,
         CHARSET
     }
 
@@ -62,45 +68,98 @@ public final class CsvSniffer {
     private record Line(int number, boolean isComment, List<String> fields) {}
 
     /** The records in one dialect, their most common number of fields, and how well the dialect fits. */
-    private record Trial(CsvDialect dialect, List<Line> lines, int width, double score) {}
+    private record Trial(CsvDialect dialect, List<Line> lines, int width, double score) {
+        /** Returns the fields of the first record. */
+        List<String> names() {
+            return lines.isEmpty() ? List.of() : lines.get(0).fields;
+        }
+
+        /** Returns the other records that are as wide as the first. */
+        List<List<String>> rows() {
+            return lines.stream()
+                    .skip(1)
+                    .map(Line::fields)
+                    .filter(row -> row.size() == names().size())
+                    .toList();
+        }
+    }
 
     /** Completes the options that are not {@code given}, and describes each guess in {@code notes}. */
     public static CsvDialect sniff(InputRange file, CsvDialect options, Set<Choice> given, List<String> notes)
             throws IOException {
-        InputWindow window = InputWindow.ofText(file, 0, true);
-        boolean isCut = window.require(HEAD_BYTES);
-        int end = window.limit();
-        while (isCut && end > window.start() && window.bytes()[end - 1] != '\n' && window.bytes()[end - 1] != '\r') {
-            end--;
-        }
-        byte[] bytes = Arrays.copyOfRange(window.bytes(), window.start(), end);
-        CsvSniffer sniffer =
-                new CsvSniffer(new ByteArrayRange(file.fileName(), bytes, 0, bytes.length, false), given, notes);
+        CsvSniffer sniffer = new CsvSniffer(head(file, HEAD_BYTES), given, notes);
+        byte[] bytes = sniffer.head.openStream(0).readAllBytes();
         Trial best =
                 sniffer.syntax(given.contains(Choice.CHARSET) ? options : options.withCharset(sniffer.charset(bytes)));
         return best.width == 0 ? best.dialect : sniffer.layout(best);
     }
 
-    /**
-     * Like {@link #sniff}, but guesses only the separator of a file that a job has written. It must divide the header,
-     * because the rows of a single column may contain any character.
-     */
-    public static CsvDialect sniffUnlessPart(InputRange file, CsvDialect options, Set<Choice> given, List<String> notes)
-            throws IOException {
-        if (!Header.isPart(file.fileName())) {
-            return sniff(file, options, given, notes);
-        } else if (given.contains(Choice.SEPARATOR)) {
+    /** Completes the separator and the header, unless they are {@code given}. The first record decides the width. */
+    public static CsvDialect guess(InputRange file, CsvDialect options, Set<Choice> given) throws IOException {
+        if (given.containsAll(List.of(Choice.SEPARATOR, Choice.HEADER))) {
             return options;
         }
-        CsvDialect guess = sniff(file, options, EnumSet.complementOf(EnumSet.of(Choice.SEPARATOR)), notes);
-        return guess.describe(file).fields().size() > 1 ? options.withSeparator(guess.separator()) : options;
+        CsvSniffer sniffer = new CsvSniffer(head(file, GUESS_BYTES), given, new ArrayList<>());
+        Trial best = sniffer.trial(options);
+        for (char separator : given.contains(Choice.SEPARATOR) ? new char[0] : SEPARATORS.toCharArray()) {
+            if (separator != options.separator() && options.allowsSeparator(separator)) {
+                Trial other = sniffer.trial(options.withSeparator(separator));
+                boolean fitsHalf = 2 * other.rows().size() >= other.lines.size() - 1;
+                if (other.names().size() > 1
+                        && fitsHalf
+                        && (best.names().size() <= 1
+                                || other.rows().size() > best.rows().size())) {
+                    best = other;
+                }
+            }
+        }
+        if (given.contains(Choice.HEADER) || best.names().isEmpty()) {
+            return best.dialect;
+        }
+        List<String> names = options.columns();
+        boolean hasHeader = Header.isPart(file.fileName())
+                || best.names().equals(names)
+                || sniffer.isHeader(best.names(), best.rows());
+        if (hasHeader && !given.contains(Choice.NO_HEADER)) {
+            return names.isEmpty() ? best.dialect : best.dialect.withSkippedLines(best.lines.get(0).number + 1);
+        }
+        return names.isEmpty()
+                ? best.dialect.withColumns(
+                        Header.unique(Collections.nCopies(best.names().size(), "")))
+                : best.dialect;
+    }
+
+    /** Returns whether the first record of a file has a name above a column of numbers or dates. */
+    public static boolean showsHeader(InputRange file, CsvDialect dialect) throws IOException {
+        Trial trial = new CsvSniffer(head(file, GUESS_BYTES), Set.of(), List.of()).trial(dialect);
+        return IntStream.range(0, trial.names().size())
+                .anyMatch(column -> isName(trial.names().get(column)) && hasValues(trial.rows(), column));
+    }
+
+    /** Returns the first whole lines of a file. They include the first line if it is not much longer than the limit. */
+    private static InputRange head(InputRange file, int bytes) throws IOException {
+        InputWindow window = InputWindow.ofText(file, 0, true);
+        for (int wanted = bytes; ; wanted *= 16) {
+            boolean isCut = window.require(wanted);
+            int end = isCut ? window.start() + wanted : window.limit();
+            while (isCut
+                    && end > window.start()
+                    && window.bytes()[end - 1] != '\n'
+                    && window.bytes()[end - 1] != '\r') {
+                end--;
+            }
+            if (!isCut || end > window.start() || wanted >= HEAD_BYTES) {
+                byte[] copy = Arrays.copyOfRange(window.bytes(), window.start(), end);
+                return new ByteArrayRange(file.fileName(), copy, 0, copy.length, false);
+            }
+        }
     }
 
     private Charset charset(byte[] bytes) throws FormatException {
         if (decodes(UTF_8, bytes)) {
             return UTF_8;
         }
-        notes.add("Guessed the encoding, because the file is not UTF-8. If letters look wrong, pass --charset.");
+        notes.add("Guessed the encoding, because the file is not UTF-8. If letters look wrong, pass --encoding.");
         // In a Western language, most letters beyond ASCII stand alone.
         long wide = IntStream.range(0, bytes.length).filter(i -> bytes[i] < 0).count();
         long pairs = IntStream.range(1, bytes.length)
@@ -115,7 +174,7 @@ public final class CsvSniffer {
                 return Charset.forName(possible.get(0));
             }
             throw new FormatException("file " + head.fileName() + " is not UTF-8: name its encoding with"
-                    + " charset(...) or --charset."
+                    + " encoding(...) or --encoding."
                     + " It may be " + possible.stream().map(name -> name + ", ").collect(Collectors.joining())
                     + "windows-1251 or windows-1252");
         }
@@ -254,7 +313,7 @@ public final class CsvSniffer {
             return dialect;
         } else if (Math.abs(names.size() - trial.width) == 1 && rows.size() == table.size() - 1) {
             return withRepairedHeader(dialect, table.get(0), rows);
-        } else if (names.size() != trial.width || isHeader(names, rows)) {
+        } else if (!given.contains(Choice.NO_HEADER) && (names.size() != trial.width || isHeader(names, rows))) {
             if (!Header.unique(names).equals(names)) {
                 notes.add("Numbered the columns whose names are empty or equal.");
             }
@@ -302,14 +361,9 @@ public final class CsvSniffer {
     private boolean isHeader(List<String> names, List<List<String>> rows) {
         boolean hasValues = rows.isEmpty() && names.stream().anyMatch(CsvSniffer::isValue);
         for (int i = 0; i < names.size(); i++) {
-            int column = i;
-            List<String> values = rows.stream()
-                    .map(row -> row.get(column))
-                    .filter(text -> !TextValues.NULL_MARKERS.contains(text) && !text.isEmpty())
-                    .toList();
-            if (2 * values.stream().filter(CsvSniffer::isValue).count() > values.size()) {
+            if (hasValues(rows, i)) {
                 String name = names.get(i);
-                if (!name.isEmpty() && !isValue(name) && !TextValues.NULL_MARKERS.contains(name)) {
+                if (isName(name)) {
                     return true;
                 }
                 hasValues |= isValue(name);
@@ -326,6 +380,19 @@ public final class CsvSniffer {
             notes.add("Guessed that the first row is a header. If it is not, pass --columns.");
         }
         return !hasValues || isSeries;
+    }
+
+    /** Returns whether most fields of a column are numbers, dates or times. */
+    private static boolean hasValues(List<List<String>> rows, int column) {
+        List<String> values = rows.stream()
+                .map(row -> row.get(column))
+                .filter(text -> !TextValues.NULL_MARKERS.contains(text) && !text.isEmpty())
+                .toList();
+        return 2 * values.stream().filter(CsvSniffer::isValue).count() > values.size();
+    }
+
+    private static boolean isName(String text) {
+        return !text.isEmpty() && !isValue(text) && !TextValues.NULL_MARKERS.contains(text);
     }
 
     private static boolean isValue(String text) {

@@ -16,7 +16,7 @@ final class Header {
 
     private static final String BOM = "\ufeff";
 
-    private static final Pattern PART = Pattern.compile("(^|/)part-[mr]-[0-9]+\\.[ct]sv[^/]*$");
+    private static final Pattern PART = Pattern.compile("(^|/)part-[mr]-[0-9]+(\\.as-[^./]+)?\\.[ct]sv[^/]*$");
 
     /** The fields of the header; empty if no row can repeat it. */
     private final List<String> fields;
@@ -70,14 +70,20 @@ final class Header {
         for (String field : fields) {
             String name = field;
             if (field.isEmpty() || repeated.contains(field)) {
-                int number = field.isEmpty() ? names.size() + 1 : 1;
+                int number = field.isEmpty() ? names.size() : 1;
                 do {
-                    name = (field.isEmpty() ? "column" : field + "_") + number++;
+                    name = field.isEmpty() ? position(number++, fields.size()) : field + "_" + number++;
                 } while (!taken.add(name));
             }
             names.add(name);
         }
         return names;
+    }
+
+    /** Names a column as DuckDB does: from 0, and with as many digits as the last. */
+    private static String position(int index, int count) {
+        String digits = String.valueOf(index);
+        return "column" + "0".repeat(Math.max(0, String.valueOf(count - 1).length() - digits.length())) + digits;
     }
 
     List<String> columns() {
@@ -91,6 +97,11 @@ final class Header {
         int first = length == 0 ? 0 : bytes[start + quote] & 0xff;
         return (lengths[first] >>> length & 1) != 0
                 && (first == 0xef || fields.contains(new String(bytes, start + quote, length, UTF_8)));
+    }
+
+    /** Returns false if no repeated header starts with a field. */
+    boolean mayBeRepeatedBy(String first) {
+        return first.startsWith(BOM) || fields.contains(first);
     }
 
     /** Returns whether a well-formed record has the names of the header, in any order unless they are numbers. */

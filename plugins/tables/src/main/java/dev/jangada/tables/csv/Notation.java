@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How the values of a CSV file are written. The key of a map is the name of a column or of a component.
@@ -46,6 +47,15 @@ public record Notation(
         return new Notation(hasBase64, nulls, columnNulls, patterns, Optional.of(List.copyOf(columns)));
     }
 
+    /** Returns this notation without the options for some columns. */
+    public Notation without(Set<String> columns) {
+        Map<String, List<String>> ownNulls = new LinkedHashMap<>(columnNulls);
+        Map<String, TimePattern> ownPatterns = new LinkedHashMap<>(patterns);
+        ownNulls.keySet().removeAll(columns);
+        ownPatterns.keySet().removeAll(columns);
+        return new Notation(hasBase64, nulls, ownNulls, ownPatterns, decimalCommas);
+    }
+
     private static <V> Map<String, V> plus(Map<String, V> map, String key, V value) {
         Map<String, V> more = new LinkedHashMap<>(map);
         more.put(key, value);
@@ -61,13 +71,18 @@ public record Notation(
                 .orElse(nulls);
     }
 
-    boolean hasDecimalComma(List<String> names) {
+    /** Returns whether a text stands for a missing value in a column. */
+    boolean isNull(String column, String text) {
+        return columnNulls.getOrDefault(column, nulls).contains(text);
+    }
+
+    public boolean hasDecimalComma(List<String> names) {
         return decimalCommas
                 .filter(columns -> columns.isEmpty() || !Collections.disjoint(columns, names))
                 .isPresent();
     }
 
-    Optional<TimePattern> patternOf(List<String> names) {
+    public Optional<TimePattern> patternOf(List<String> names) {
         return names.stream().map(patterns::get).filter(Objects::nonNull).findFirst();
     }
 }

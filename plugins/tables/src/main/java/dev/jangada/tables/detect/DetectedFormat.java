@@ -55,12 +55,13 @@ public record DetectedFormat(CsvDialect csv) implements FileFormat {
         };
     }
 
-    private FileFormat require(InputRange file) throws IOException {
+    /** Returns the format of a file, or throws {@link FormatException} if it has none. */
+    public FileFormat require(InputRange file) throws IOException {
         return detect(file)
                 .orElseThrow(() -> new FormatException("file " + file.fileName() + " is neither Parquet nor Avro,"
                         + " and its name does not end with .csv, .tsv, .json, .jsonl or .ndjson: remove it from the"
-                        + " input, or name"
-                        + " its format (on the command line, with --format)"));
+                        + " input, or name the format of"
+                        + " it with the option format (--format on the command line)"));
     }
 
     @Override

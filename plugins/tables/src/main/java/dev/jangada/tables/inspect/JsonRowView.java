@@ -3,14 +3,15 @@ package dev.jangada.tables.inspect;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.formats.RowView;
-import dev.jangada.tables.csv.CsvDialect;
-import dev.jangada.tables.detect.DetectedFormat;
-import java.util.Optional;
+import dev.jangada.tables.describe.TableOption;
+import dev.jangada.tables.describe.TableOptions;
 
 /** Offers {@link JsonView} to the previews of the console. */
 public final class JsonRowView implements RowView {
     @Override
     public ReadFormat<Utf8> format() {
-        return new JsonView(new DetectedFormat(CsvDialect.DEFAULT), Optional.empty());
+        // A preview reads few rows, so a small sample covers them.
+        TableOptions options = TableOptions.DEFAULT.with(TableOption.SAMPLE, "512KiB");
+        return new FileView(new JsonView(options, false));
     }
 }

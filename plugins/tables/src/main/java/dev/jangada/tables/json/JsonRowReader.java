@@ -8,12 +8,16 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.ColumnNames;
+import dev.jangada.tables.model.Conversions;
+import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
+import dev.jangada.tables.model.TypeNames;
 import dev.jangada.tables.model.ValueCache;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +53,7 @@ final class JsonRowReader extends RowReader {
     private final BitSet earlyFields = new BitSet();
     private Utf8 line = Utf8.of("");
     private boolean isWellFormed;
+    private boolean hasRest;
 
     /** The number of rows that Jackson has checked. */
     long unusualRows;
@@ -77,6 +83,7 @@ final class JsonRowReader extends RowReader {
 
     void read(Utf8 text, Object[] values) throws IOException {
         line = text;
+        hasRest = false;
         isWellFormed =
                 scanner.reset(line) && scanner.space(root.locate(line.offset())) == line.offset() + line.length();
         if (!isWellFormed) {
@@ -108,6 +115,11 @@ final class JsonRowReader extends RowReader {
         return isWellFormed;
     }
 
+    @Override
+    public boolean hasRest() {
+        return hasRest;
+    }
+
     /** Returns a reader of values in the form of a shape. */
     private ValueReader reader(Shape shape, String column, int cacheSize) throws FormatException {
         ValueReader present = presentReader(shape.content(), column, cacheSize);
@@ -125,7 +137,15 @@ final class JsonRowReader extends RowReader {
             return (start, end) -> json(start, end, column);
         } else if (shape instanceof Shape.Scalar scalar) {
             ValueCache cache = cache(scalar, cacheSize);
-            return (start, end) -> scalar(start, end, column, cache);
+            if (!DetectedValues.isGuess(scalar)) {
+                return (start, end) -> scalar(start, end, column, cache);
+            }
+            boolean isQuoted = scalar.kind() != Primitive.BOOLEAN && !Conversions.isNumber(scalar.kind());
+            String problem = "was detected as " + TypeNames.of(scalar) + ", but has another value";
+            return (start, end) -> (scanner.peek(start) == '"') == isQuoted
+                            || (scalar.kind() == Primitive.DOUBLE && DetectedValues.isNotFinite(text(start, end)))
+                    ? scalar(start, end, column, cache)
+                    : unexpected(start, end, column, problem);
         } else if (shape instanceof Shape.ListOf list) {
             ValueReader element = reader(list.element(), column + "[]", cacheSize);
             return (start, end) -> scanner.peek(start) == '['
@@ -156,8 +176,9 @@ final class JsonRowReader extends RowReader {
 
     private ValueCache cache(Shape.Scalar shape, int size) {
         Function<Utf8, Object> parser = TextValues.parser(shape, scan.options().zone());
+        boolean isGuess = DetectedValues.isGuess(shape);
         return new ValueCache(shape.kind(), size, (bytes, start, end) -> {
-            Object number = TextValues.plainNumber(shape.kind(), bytes, start, end - start);
+            Object number = isGuess ? null : TextValues.plainNumber(shape.kind(), bytes, start, end - start);
             if (number != null) {
                 return number;
             }
@@ -274,6 +295,9 @@ final class JsonRowReader extends RowReader {
         private final int[] ranges;
         private int count;
 
+        /** The start and the end of each member that sets no field, if a field collects those. */
+        private final @Nullable List<int[]> rest;
+
         Members(Shape.Struct struct, String path, Set<Integer> inDirectories, int cacheSize) throws FormatException {
             this.path = path;
             this.fields = struct.fields();
@@ -283,6 +307,9 @@ final class JsonRowReader extends RowReader {
             this.found = new Member[2 * fields.size()];
             this.ranges = new int[2 * found.length];
             all.set(0, fields.size());
+            boolean collects =
+                    !fields.isEmpty() && fields.get(fields.size() - 1).column().equals(DetectedValues.REST);
+            this.rest = collects ? new ArrayList<>() : null;
             for (int i = 0; i < readers.length; i++) {
                 scan.options().spellings().expect(path, fields.get(i), inDirectories.contains(i));
                 readers[i] = reader(fields.get(i).shape(), column(i), cacheSize / readers.length);
@@ -297,8 +324,12 @@ final class JsonRowReader extends RowReader {
         int locate(int start) throws FormatException {
             Arrays.fill(occurrences, 0);
             count = 0;
+            if (rest != null) {
+                rest.clear();
+            }
             Member member = beforeFirst;
             for (int at = start; at < scanner.unusual(); ) {
+                int before = at;
                 int value = member.gap == null ? scanner.unusual() : scanner.skip(at, member.gap);
                 if (value < scanner.unusual()) {
                     member = member.successor;
@@ -321,6 +352,8 @@ final class JsonRowReader extends RowReader {
                     ranges[2 * count] = occurrences[member.index] == 1 ? value : at;
                     ranges[2 * count + 1] = at;
                     found[count++] = member;
+                } else if (member.index == ColumnNames.MISSING && rest != null) {
+                    rest.add(new int[] {before, at});
                 }
             }
             return scanner.unusual();
@@ -355,6 +388,23 @@ final class JsonRowReader extends RowReader {
                     Shape shape = fields.get(i).shape();
                     values[i] = shape.isOptional() ? Optional.empty() : store(shape, column(i), null);
                 }
+            }
+            if (rest != null && !rest.isEmpty()) {
+                hasRest = true;
+                values[readers.length - 1] = Optional.of(object(rest));
+            }
+        }
+
+        /** Joins members, each of which starts with the brace or the comma before it. */
+        private JsonValue object(List<int[]> members) throws IOException {
+            String text = members.stream()
+                    .map(range -> new String(line.bytes(), range[0], range[1] - range[0], UTF_8)
+                            .strip()
+                            .substring(1))
+                    .collect(Collectors.joining(",", "{", "}"));
+            try (JsonParser parser = JsonFormat.FACTORY.createParser(text)) {
+                parser.nextToken();
+                return JsonFormat.readValue(parser);
             }
         }
     }

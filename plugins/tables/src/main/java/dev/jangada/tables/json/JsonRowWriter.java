@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.tables.model.Conversions;
+import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
@@ -14,6 +15,8 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Writes each record as one JSON object on a line. A missing value is {@code null}. NaN and infinities are strings. */
 public final class JsonRowWriter implements RowWriter {
@@ -66,6 +69,13 @@ public final class JsonRowWriter implements RowWriter {
                 write(out, list.element(), column, element);
             }
             out.writeEndArray();
+        } else if (content instanceof Shape.MapOf map && isObject(map)) {
+            out.writeStartObject();
+            for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
+                out.writeFieldName((String) entry.getKey());
+                write(out, map.value(), column, entry.getValue());
+            }
+            out.writeEndObject();
         } else if (content instanceof Shape.MapOf map && out instanceof Typed typed) {
             typed.open("map");
             writeMap(out, map, column, value);
@@ -77,10 +87,26 @@ public final class JsonRowWriter implements RowWriter {
             out.writeStartObject();
             for (int i = 0; i < struct.fields().size(); i++) {
                 Shape.Field field = struct.fields().get(i);
-                out.writeFieldName(field.column());
-                write(out, field.shape(), field.column(), struct.get(value, i));
+                if (field.column().equals(DetectedValues.REST)) {
+                    writeRest(out, (JsonValue) RowWriter.present(field.shape(), struct.get(value, i)));
+                } else {
+                    out.writeFieldName(field.column());
+                    write(out, field.shape(), field.column(), struct.get(value, i));
+                }
             }
             out.writeEndObject();
+        }
+    }
+
+    /** Returns whether a map was read from JSON objects, which it stays. */
+    private static boolean isObject(Shape.MapOf map) {
+        return map.key() instanceof Shape.Scalar key && DetectedValues.isGuess(key);
+    }
+
+    private static void writeRest(JsonGenerator out, @Nullable JsonValue rest) throws IOException {
+        for (var member : (rest == null ? Map.<String, JsonValue>of() : rest.members()).entrySet()) {
+            out.writeFieldName(member.getKey());
+            out.writeRawValue(member.getValue().toString());
         }
     }
 
@@ -118,7 +144,8 @@ public final class JsonRowWriter implements RowWriter {
         boolean isNumber = Conversions.isNumber(shape.kind()) && Character.isDigit(text.charAt(text.length() - 1));
         boolean isPlain = switch (shape.kind()) {
             case STRING, TEXT, UUID -> true;
-            case DECIMAL, FLOAT -> false;
+            case DECIMAL -> DetectedValues.isGuess(shape) && shape.scale() == 0; // A large integer.
+            case FLOAT -> false;
             default -> isNumber;
         };
         if (!isPlain && out instanceof Typed typed) {

@@ -50,7 +50,7 @@ public final class ColumnNames {
     }
 
     /** Lists the first names for a message. */
-    static String list(List<String> columns) {
+    public static String list(List<String> columns) {
         return columns.stream().limit(MAX_SHOWN).map(PrintableText::quoted).collect(Collectors.joining(", "))
                 + (columns.size() > MAX_SHOWN ? " and " + (columns.size() - MAX_SHOWN) + " more" : "");
     }

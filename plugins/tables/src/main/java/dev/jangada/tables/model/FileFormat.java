@@ -1,6 +1,8 @@
 package dev.jangada.tables.model;
 
+import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ListedFile;
 import java.io.IOException;
 import java.util.Map;
 
@@ -38,4 +40,12 @@ public interface FileFormat {
 
     /** Returns a shape that reads all columns of a file into arrays. For text, it does not say what the text means. */
     Shape.Struct describe(InputRange file) throws IOException;
+
+    /** Refuses a file without any bytes, unless this format {@linkplain #allowsEmpty allows} it. */
+    default void checkLength(ListedFile file) throws FormatException {
+        if (file.length() == 0 && !allowsEmpty(file.name())) {
+            throw new FormatException("file " + file.name() + " is empty, so it is truncated or is still being"
+                    + " written: restore it, or remove it from the input");
+        }
+    }
 }

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads and writes directory names of the form {@code key=value}, as Hive, Spark and DuckDB do. */
 public final class PartitionPath {
@@ -24,6 +27,9 @@ public final class PartitionPath {
 
     /** The characters that Hive escapes, besides control characters. */
     private static final String ESCAPED = "\"#%'*/:=?\\{[]^";
+
+    /** The name of a part that records the types of its innermost directories; see {@link #withTypes}. */
+    private static final Pattern TYPED_PART = Pattern.compile("/part-[mr]-[0-9]+[^./]*\\.as-([-a-z0-9_]+)\\.[^/]*$");
 
     private PartitionPath() {}
 
@@ -114,6 +120,54 @@ public final class PartitionPath {
                     "cannot name a directory, because other systems would read it as null (use an empty Optional)");
         }
         return escape(field.column()) + "=" + escape(text);
+    }
+
+    /**
+     * Returns the directories for the values of some fields. If a survey would not find the type of each value, they
+     * are followed by a suffix for the file's name, such as {@code /.as-string-date}. The types then travel with the
+     * file, in any format.
+     */
+    public static String withTypes(List<Shape.Field> fields, List<Object> values) {
+        StringJoiner path = new StringJoiner("/");
+        StringJoiner types = new StringJoiner("-", "/.as-", "");
+        boolean needsTypes = false;
+        for (int i = 0; i < fields.size(); i++) {
+            Shape.Scalar type = (Shape.Scalar) fields.get(i).shape().content();
+            Object value = RowWriter.present(fields.get(i).shape(), values.get(i));
+            try {
+                path.add(name(fields.get(i), values.get(i)));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(
+                        RowWriter.unwritable(fields.get(i).column(), values.get(i), e)
+                                .getMessage(),
+                        e);
+            }
+            types.add(
+                    value == null
+                            ? "null"
+                            : TypeNames.of(type).replaceAll("[(,]", "_").replace(")", ""));
+            needsTypes |= value != null
+                    && switch (type.kind()) {
+                        case LONG, DATE, BOOLEAN -> false;
+                        case STRING, TEXT -> DetectedValues.mayHaveOtherType(TextValues.format(type, value));
+                        default -> true;
+                    };
+        }
+        return needsTypes ? path.toString() + types : path.toString();
+    }
+
+    /** Returns the types that the name of a file records for its directories, by their keys. */
+    public static Map<String, Shape.Scalar> recordedTypes(String fileName) {
+        Matcher part = TYPED_PART.matcher(fileName);
+        Map<String, Shape.Scalar> types = new TreeMap<>();
+        List<String> names = part.find() ? List.of(part.group(1).split("-", -1)) : List.of();
+        List<String> keys = List.copyOf(parse(fileName).keySet());
+        for (int i = 1; i <= Math.min(names.size(), keys.size()); i++) {
+            String key = keys.get(keys.size() - i);
+            TypeNames.parse(names.get(names.size() - i).replaceFirst("^decimal_([0-9]+)_([0-9]+)$", "decimal($1,$2)"))
+                    .ifPresent(type -> types.put(key, type));
+        }
+        return types;
     }
 
     private static String escape(String text) {

@@ -16,6 +16,8 @@ public record RowProblem(Kind kind, String description, String remedy) {
         REPEATED_HEADER,
         /** A row of a CSV file has too few or too many fields. */
         FIELD_COUNT,
+        /** A value does not fit the type of its column. */
+        VALUE,
         /** Any other problem. */
         OTHER
     }

@@ -55,6 +55,11 @@ public abstract class RowReader implements Closeable {
         return false;
     }
 
+    /** Implements {@link TableReader#hasRest()}. */
+    public boolean hasRest() {
+        return false;
+    }
+
     /** Implements {@link ReadFormat.Reader#offset()}. */
     public abstract long offset();
 
@@ -102,7 +107,8 @@ public abstract class RowReader implements Closeable {
     /** Records a value that cannot be converted. The message of {@code cause} has no subject. */
     public final Object reject(String column, Object value, RuntimeException cause) {
         String reason = cause instanceof IllegalArgumentException ? cause.getMessage() : "is out of range";
-        return reject("column " + PrintableText.quoted(column) + " " + reason + ": " + TextValues.quote(value));
+        String description = "column " + PrintableText.quoted(column) + " " + reason + ": " + TextValues.quote(value);
+        return reject(new RowProblem(RowProblem.Kind.VALUE, description, ""));
     }
 
     /** Returns a value in the form that a shape has: wrapped in an {@code Optional}, or checked not to be null. */

@@ -27,6 +27,7 @@ public final class TableReader<T> implements ReadFormat.Reader<T>, RecordBatch.S
     private final Mode mode;
     private final Function<TableReader<T>, T> result;
     private final Object[] values;
+    private final LineCounter lines;
     private Object record = RowReader.INVALID;
     private @Nullable RowProblem problem;
     private long filtered;
@@ -50,6 +51,7 @@ public final class TableReader<T> implements ReadFormat.Reader<T>, RecordBatch.S
         this.rows = rows;
         this.mode = mode;
         this.result = result;
+        this.lines = new LineCounter(scan.range());
         this.values = RowReader.missingValues(scan.shape());
         scan.constants().forEach((field, value) -> values[field] = value);
     }
@@ -161,6 +163,22 @@ public final class TableReader<T> implements ReadFormat.Reader<T>, RecordBatch.S
     @Override
     public String position() {
         return rows.position();
+    }
+
+    /** Returns the line of a bad row of text. Counting lines for all rows would slow down every job. */
+    @Override
+    public long lineNumber() {
+        return problem == null || mode != Mode.ALL || rows.text().isEmpty() ? 0 : lines.lineAt(rows.offset());
+    }
+
+    /** Returns whether the current row has a JSON member that only a field {@link DetectedValues#REST} holds. */
+    public boolean hasRest() {
+        return rows.hasRest();
+    }
+
+    /** Returns whether the current row is bad. */
+    public boolean isBad() {
+        return problem != null;
     }
 
     @Override

@@ -44,11 +44,12 @@ public final class TextValues {
         if (!shape.constants().isEmpty()) {
             return text -> constant(shape, text);
         }
-        return switch (shape.kind()) {
+        Function<Utf8, Object> declared = switch (shape.kind()) {
             case BYTES -> TextValues::base64;
             case INSTANT -> text -> TimeParser.instant(text, zone.orElse(null));
             default -> shape.kind()::parseValue;
         };
+        return DetectedValues.isGuess(shape) ? DetectedValues.parser(shape, declared) : declared;
     }
 
     /**

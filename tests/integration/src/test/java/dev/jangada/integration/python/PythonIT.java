@@ -56,6 +56,35 @@ class PythonIT {
     }
 
     @Test
+    void tablesHaveOneMeaningAndLookingIsCheap() {
+        assertThat(tests("test_tables")).contains("OK");
+    }
+
+    @Test
+    void ibisGivesTheRowsOfDuckDb() {
+        assertThat(shell().succeed("cd " + UserShell.PACKAGES.resolve("python/tests") + "; " + Tool.IBIS.require()
+                        + " -m unittest test_ibis"))
+                .contains("OK");
+    }
+
+    @Test
+    void functionUnpicklesAnObjectOfAClassOfTheScript() throws IOException {
+        shell().write("job.py", """
+                import pickle, jangada
+                class Model:
+                    def predict(self): return 7
+                with open("model.pkl", "wb") as file:
+                    pickle.dump(Model(), file)
+                def predict(number):
+                    with open("model.pkl", "rb") as file:
+                        return pickle.load(file).predict()
+                jangada.run(lambda job: job.of([1]).map(predict).write_text())
+                """);
+        shell().succeed("python3 job.py --output out");
+        assertThat(shell().lines("out")).containsExactly("7");
+    }
+
+    @Test
     void sessionRunsQueries() {
         assertThat(tests("test_session.SqlTest")).contains("OK");
     }

@@ -1,4 +1,4 @@
-package dev.jangada.tables.inspect;
+package dev.jangada.tables.describe;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -24,6 +24,9 @@ final class ValueSurvey {
 
     private static final int MAX_DEPTH = 20;
 
+    /** Further members of the rows are no columns. */
+    private static final int MAX_COLUMNS = 5_000;
+
     /** The limit on the surveys of one table. */
     private static final int MAX_PLACES = 20_000;
 
@@ -32,7 +35,8 @@ final class ValueSurvey {
     private final int depth;
     private final AtomicInteger places;
     private final Set<JsonToken> kinds = EnumSet.noneOf(JsonToken.class);
-    private final TextSurvey scalars = new TextSurvey(TextSurvey.Source.JSON);
+    private final boolean proposes;
+    private final TextSurvey scalars;
     private final Map<String, ValueSurvey> members = new LinkedHashMap<>();
     private @Nullable ValueSurvey elements;
 
@@ -46,11 +50,13 @@ final class ValueSurvey {
     private long entries;
 
     /** Creates the survey of the rows. */
-    ValueSurvey() {
-        this(0, new AtomicInteger());
+    ValueSurvey(boolean proposes) {
+        this(0, new AtomicInteger(), proposes);
     }
 
-    private ValueSurvey(int depth, AtomicInteger places) {
+    private ValueSurvey(int depth, AtomicInteger places, boolean proposes) {
+        this.proposes = proposes;
+        this.scalars = new TextSurvey(TextSurvey.Source.JSON, proposes, List.of());
         this.depth = depth;
         this.places = places;
         places.incrementAndGet();
@@ -69,10 +75,10 @@ final class ValueSurvey {
                 parser.nextToken();
                 entries++;
                 boolean hasRoom = depth == 0
-                        ? members.size() < MAX_PLACES
+                        ? members.size() < MAX_COLUMNS
                         : depth < MAX_DEPTH && members.size() < MAX_MEMBERS && places.get() < MAX_PLACES;
                 if (hasRoom || members.containsKey(name)) {
-                    members.computeIfAbsent(name, absent -> new ValueSurvey(depth + 1, places))
+                    members.computeIfAbsent(name, absent -> new ValueSurvey(depth + 1, places, proposes))
                             .add(parser);
                 } else if (depth < MAX_DEPTH && (others != null || places.get() < MAX_PLACES)) {
                     others().add(parser);
@@ -83,7 +89,7 @@ final class ValueSurvey {
             }
         } else if (token == JsonToken.START_ARRAY && depth < MAX_DEPTH) {
             kinds.add(token);
-            elements = elements == null ? new ValueSurvey(depth + 1, places) : elements;
+            elements = elements == null ? new ValueSurvey(depth + 1, places, proposes) : elements;
             for (; parser.nextToken() != JsonToken.END_ARRAY; entries++) {
                 elements.add(parser);
             }
@@ -106,7 +112,7 @@ final class ValueSurvey {
     }
 
     private ValueSurvey others() {
-        others = others == null ? new ValueSurvey(depth + 1, places) : others;
+        others = others == null ? new ValueSurvey(depth + 1, places, proposes) : others;
         return others;
     }
 
@@ -153,9 +159,11 @@ final class ValueSurvey {
         if (seen.size() > 1) {
             notes.add(TextValues.quote(path) + " is a JsonValue, because its values have different types.");
         } else if (seen.contains(JsonToken.START_OBJECT)) {
-            content = hasSkippedMembers || others != null || members.isEmpty()
-                    ? new Shape.MapOf(Shape.Scalar.of(Primitive.STRING), mapValues(path, notes))
-                    : Shape.Struct.ofArrays(fields(path, notes));
+            content = members.isEmpty() && !proposes
+                    ? JSON
+                    : hasSkippedMembers || others != null || members.isEmpty()
+                            ? new Shape.MapOf(Shape.Scalar.of(Primitive.STRING), mapValues(path, notes))
+                            : Shape.Struct.ofArrays(fields(path, notes));
         } else if (elements != null) {
             content = new Shape.ListOf(entries == 0 ? JSON : elements.shape(entries, path + "[]", notes));
         } else if (!seen.isEmpty() && !seen.contains(JsonToken.START_ARRAY)) {
@@ -163,7 +171,8 @@ final class ValueSurvey {
             Shape.Scalar scalar = scalars.shape(isQuoted, path, notes);
             content = !isQuoted && scalar.kind() == Primitive.STRING ? JSON : scalar;
         }
-        return values >= expected ? content : new Shape.Maybe(content);
+        // Only a person can know that the rows beyond the sample have a value too.
+        return proposes && values >= expected ? content : new Shape.Maybe(content);
     }
 
     /** Returns a field for each member of the objects, and describes guesses in {@code notes}. */
@@ -172,5 +181,10 @@ final class ValueSurvey {
         members.forEach((name, member) ->
                 fields.add(Shape.Field.of(name, member.shape(values, ColumnNames.child(path, name), notes))));
         return fields;
+    }
+
+    /** Returns the names of the members of the objects. */
+    Set<String> names() {
+        return members.keySet();
     }
 }

@@ -1,0 +1,96 @@
+"""Encodes rows without a declared schema as CSV or JSON files, in the pieces that the engine stores."""
+
+from __future__ import annotations
+
+import base64
+import itertools
+from typing import Any, Iterable, Iterator, Sequence
+
+from .._errors import DefinitionError, describe
+from .._records import _columns, _paths, _text, _values
+
+_MAX_COLUMNS = 10_000
+_ROWS_OF_PIECE = 1000
+
+
+def as_row(record: Any) -> dict:
+    row = record if type(record) is dict else _columns.as_row(record)
+    if not isinstance(row, dict):
+        raise DefinitionError(
+            f"the record {describe(record)} has no columns: map it to a dict or a dataclass, or give a schema"
+        )
+    return row
+
+
+def positions(records: Iterator[Any]) -> Iterator[dict]:
+    """Yields the last position that each column has in the records of a task."""
+    found: dict[str, int] = {}
+    previous = None
+    for record in records:
+        names = list(as_row(record))
+        if names != previous:
+            previous = names
+            found.update({name: max(index, found.get(name, 0)) for index, name in enumerate(names)})
+            if len(found) > _MAX_COLUMNS:
+                raise DefinitionError(f"the rows have more than {_MAX_COLUMNS:,} different columns: write JSON")
+    yield found
+
+
+def columns_of(found: list) -> list[str]:
+    """Returns the columns of all tasks, in an order that does not depend on how the rows were divided."""
+    last: dict[str, int] = {}
+    for name, index in itertools.chain.from_iterable(_values.unpack(each).items() for each in found):
+        last[name] = max(index, last.get(name, 0))
+    return sorted(last, key=lambda name: (last[name], str(name)))
+
+
+def partition(names: list[str], records: Iterator[Any]) -> Iterator[tuple]:
+    """Yields each row with its directory, and without the columns that name it."""
+    for record in records:
+        row = dict(as_row(record))
+        if not set(names) < set(row):
+            raise DefinitionError(f"partition_by needs some, but not all, of the columns {list(row)}, and not {names}")
+        values = [row.pop(name) for name in names]
+        yield _paths.directories(names, values, [_columns.type_of(value) for value in values]), row
+
+
+def _field(value: Any, separator: str) -> str:
+    """Quotes a field as the engine does, so that text is read back as text."""
+    if isinstance(value, (list, tuple, dict, set)):
+        raise TypeError(f"CSV cannot hold the {type(value).__name__} {describe(value)}: use write_json")
+    if type(value).__name__ in ("NaTType", "NAType"):
+        return ""
+    is_text = isinstance(value, (str, bytes))
+    text = base64.b64encode(value).decode() if isinstance(value, bytes) else _text.column(value)
+    if any(each in text for each in ('"', "\n", "\r", separator)) or (
+        is_text and (not text or text[0] == "#" or _paths.looks_typed(text))
+    ):
+        return '"' + text.replace('"', '""') + '"'
+    return text
+
+
+def _csv_line(values: Iterable[Any], separator: str) -> bytes:
+    return separator.join([_field(value, separator) for value in values]).encode() + b"\n"
+
+
+def _pieces(header: bytes, lines: Iterator[bytes], directory: str) -> Iterator[bytes]:
+    position = 0
+    for chunk in itertools.chain([[]], iter(lambda: list(itertools.islice(lines, _ROWS_OF_PIECE)), [])):
+        content = b"".join(chunk) if chunk else header
+        yield _values.joined(f"{position} {len(chunk)} {directory}".encode(), content)
+        position += len(content)
+
+
+def write_csv(separator: str, records: Iterator[Any], columns: Sequence[str], directory: str = "") -> Iterator[bytes]:
+    lines = (_csv_line(map(as_row(record).get, columns), separator) for record in records)
+    return _pieces(_csv_line(columns, separator) if columns else b"", lines, directory)
+
+
+def write_csv_groups(separator: str, keys: list, groups: Iterator[tuple], columns: Sequence[str]) -> Iterator[bytes]:
+    for directory, rows in groups:
+        yield from write_csv(separator, iter(rows), [name for name in columns if name not in keys], directory)
+
+
+def write_json_groups(groups: Iterator[tuple]) -> Iterator[bytes]:
+    for directory, rows in groups:
+        yield from _pieces(b"", (_text.dumps(row) + b"\n" for row in rows), directory)

@@ -1,0 +1,104 @@
+package dev.jangada.tables.csv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.tables.model.RowProblem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the fields of the first rows of a file to a survey. Owned by one thread. */
+public final class CsvSample implements FieldSplitter.Fields {
+    private final CsvDialect dialect;
+    private final RecordScanner scanner;
+    private final FieldSplitter splitter;
+    private final Header header;
+    private final boolean isPart;
+    private final List<String> texts = new ArrayList<>();
+    private final BitSet quoted = new BitSet();
+    private @Nullable RowProblem problem;
+
+    /** Reads the header of a file. */
+    public CsvSample(CsvDialect dialect, InputRange file) throws IOException {
+        this.dialect = dialect;
+        this.scanner = new RecordScanner(dialect, file);
+        this.splitter = new FieldSplitter(dialect);
+        this.header = Header.read(dialect, scanner, splitter);
+        this.isPart = Header.isPart(file.fileName());
+    }
+
+    /** Returns the names of the columns. A file without records has none. */
+    public List<String> columns() {
+        return header.columns();
+    }
+
+    /** Moves to the next row, which may be bad. Returns false at the end of the file. */
+    public boolean next() throws IOException {
+        while (scanner.next(Long.MAX_VALUE)) {
+            problem = null;
+            if (scanner.syntaxError() != null) {
+                problem = RowProblem.of(String.valueOf(scanner.syntaxError()));
+                return true;
+            } else if (!scanner.record().isEmpty() || columns().size() == 1) {
+                split();
+                boolean isRepeat = problem != null && problem.kind() == RowProblem.Kind.REPEATED_HEADER;
+                if (!isRepeat || dialect.layout().repeats() != CsvDialect.Repeats.SKIP) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private void split() {
+        texts.clear();
+        quoted.clear();
+        splitter.split(scanner.record(), this);
+        int width = columns().size();
+        boolean fits = texts.size() == width
+                || (dialect.layout().isRagged() && texts.stream().skip(width).allMatch(String::isEmpty));
+        if (!fits) {
+            problem = new RowProblem(
+                    RowProblem.Kind.FIELD_COUNT, "the row has " + texts.size() + " fields instead of " + width, "");
+        } else if (header.mayBeRepeatedBy(texts.get(0)) && header.isRepeatedBy(scanner.record(), splitter)) {
+            problem = new RowProblem(RowProblem.Kind.REPEATED_HEADER, "the row repeats the header", "");
+        }
+    }
+
+    @Override
+    public boolean wants(int index) {
+        return true;
+    }
+
+    @Override
+    public void accept(int index, Utf8 text, boolean isQuoted) {
+        texts.add(text.toString(UTF_8));
+        quoted.set(index, isQuoted);
+    }
+
+    /** Returns why the current row is bad, or empty if it is good. */
+    public Optional<RowProblem> problem() {
+        return Optional.ofNullable(problem);
+    }
+
+    /** Returns a field of a good row, or an empty string for a missing value. */
+    public String text(int column) {
+        String text = column < texts.size() ? texts.get(column) : "";
+        return dialect.notation().isNull(columns().get(column), text) ? "" : text;
+    }
+
+    /** Returns whether a job has marked a field as text, by quotes that it would not need otherwise. */
+    public boolean isMarkedAsText(int column) {
+        return isPart && quoted.get(column);
+    }
+
+    /** Returns the offset of the current row. */
+    public long offset() {
+        return scanner.offset();
+    }
+}

@@ -1,0 +1,188 @@
+package dev.jangada.tables.describe;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.tables.csv.CsvDialect;
+import dev.jangada.tables.csv.Notation;
+import dev.jangada.tables.model.DetectedValues;
+import dev.jangada.tables.model.PartitionPath;
+import dev.jangada.tables.model.RowWriter;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.ShapeCodec;
+import dev.jangada.tables.model.TimePattern;
+import dev.jangada.tables.model.TypeNames;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+
+/**
+ * What a {@link TableSurvey} has decided. Every task of every language reads a table by it. Immutable.
+ *
+ * @param layouts the guesses for CSV files, by the separator that their options or their extension imply
+ * @param columns the stored columns, and then those that only paths have
+ */
+public record TableDescription(Map<Character, Layout> layouts, List<Column> columns) {
+    /** The description is stored with each split. */
+    private static final int MAX_ENCODED_BYTES = 256 << 10;
+
+    /**
+     * The options of CSV files that a guess may change.
+     *
+     * @param names the names of the columns, if the files have no header
+     */
+    public record Layout(char separator, int skippedLines, List<String> names) {}
+
+    /** Where the values of a column are. */
+    public enum Origin {
+        STORED,
+        /** In {@code key=value} directories. A file that also stores the column must agree with them. */
+        DIRECTORY,
+        FILE_NAME
+    }
+
+    /**
+     * A column.
+     *
+     * @param guess the shape, in which {@link DetectedValues} marks the parts that were detected
+     * @param pattern the pattern of its dates or times in CSV, or an empty string
+     * @param conflict why the column cannot be read, or an empty string
+     */
+    public record Column(String name, Shape guess, Origin origin, String pattern, String conflict) {
+        /** Returns the shape of the values. */
+        public Shape shape() {
+            return Shapes.withoutGuesses(guess);
+        }
+    }
+
+    public List<String> names() {
+        return columns.stream().map(Column::name).toList();
+    }
+
+    /** Returns the type of each column, by its name. */
+    public Map<String, String> types() {
+        Map<String, String> types = new LinkedHashMap<>();
+        columns.forEach(column -> types.put(column.name(), TypeNames.of(column.guess())));
+        return types;
+    }
+
+    /** Completes the options of a CSV file. */
+    CsvDialect complete(CsvDialect options) {
+        Layout layout = layouts.get(options.separator());
+        Notation notation = options.notation().withBase64(); // Only a declared column has bytes.
+        for (Column column : columns) {
+            if (!column.pattern().isEmpty()) {
+                notation = notation.withPattern(column.name(), new TimePattern(column.pattern()));
+            }
+        }
+        return layout == null
+                ? options.with(notation)
+                : options.with(notation)
+                        .withSeparator(layout.separator())
+                        .withSkippedLines(layout.skippedLines())
+                        .withColumns(layout.names());
+    }
+
+    /**
+     * Returns the values that the path of a file gives to its rows, by their columns. A missing value is empty.
+     *
+     * @throws FormatException if the name of a directory does not fit its column
+     */
+    public Map<String, Optional<?>> pathValues(String fileName, Optional<ZoneId> zone) throws FormatException {
+        List<Shape.Field> fields = columns.stream()
+                .filter(column -> column.origin() == Origin.DIRECTORY)
+                .map(column -> new Shape.Field(column.name(), column.name(), column.guess(), true))
+                .toList();
+        Map<String, Optional<?>> values = new LinkedHashMap<>();
+        PartitionPath.constants(fileName, Shape.Struct.ofArrays(fields), zone)
+                .forEach((index, value) -> values.put(
+                        fields.get(index).column(),
+                        Optional.ofNullable(RowWriter.present(fields.get(index).shape(), value))));
+        columns.stream()
+                .filter(column -> column.origin() == Origin.FILE_NAME)
+                .forEach(column -> values.put(column.name(), Optional.of(fileName)));
+        return values;
+    }
+
+    /**
+     * Returns this description as a short text.
+     *
+     * @throws FormatException if it is too large
+     */
+    @SuppressWarnings("EnumOrdinal") // An encoding does not outlive its job.
+    public String encode() throws FormatException {
+        ByteSink out = new ByteSink(256);
+        ShapeCodec.writeCount(layouts.size(), out);
+        new TreeMap<>(layouts).forEach((implied, layout) -> {
+            ShapeCodec.writeCount(implied, out);
+            ShapeCodec.writeCount(layout.separator(), out);
+            ShapeCodec.writeCount(layout.skippedLines(), out);
+            ShapeCodec.writeCount(layout.names().size(), out);
+            layout.names().forEach(name -> ShapeCodec.writeText(name, out));
+        });
+        for (Column column : columns) {
+            ShapeCodec.writeText(column.name(), out);
+            ShapeCodec.writeShape(column.guess(), out);
+            ShapeCodec.writeCount(column.origin().ordinal(), out);
+            ShapeCodec.writeText(column.pattern(), out);
+            ShapeCodec.writeText(column.conflict(), out);
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream deflated = new DeflaterOutputStream(bytes)) {
+            deflated.write(out.bytes(), 0, out.length());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (bytes.size() > MAX_ENCODED_BYTES) {
+            throw new FormatException(
+                    "the table has too many columns (" + columns.size() + "): read it with a record class, or as text");
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    /** Reverses {@link #encode}. */
+    @SuppressWarnings("EnumOrdinal")
+    public static TableDescription decode(String text) {
+        ByteBuffer in;
+        try (InputStream bytes = new InflaterInputStream(
+                new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
+            in = ByteBuffer.wrap(bytes.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Map<Character, Layout> layouts = new TreeMap<>();
+        for (int left = ShapeCodec.readCount(in); left > 0; left--) {
+            char implied = (char) ShapeCodec.readCount(in);
+            char separator = (char) ShapeCodec.readCount(in);
+            int skipped = ShapeCodec.readCount(in);
+            List<String> names = new ArrayList<>();
+            for (int more = ShapeCodec.readCount(in); more > 0; more--) {
+                names.add(ShapeCodec.readText(in));
+            }
+            layouts.put(implied, new Layout(separator, skipped, List.copyOf(names)));
+        }
+        List<Column> columns = new ArrayList<>();
+        while (in.hasRemaining()) {
+            columns.add(new Column(
+                    ShapeCodec.readText(in),
+                    ShapeCodec.readShape(in),
+                    Origin.values()[ShapeCodec.readCount(in)],
+                    ShapeCodec.readText(in),
+                    ShapeCodec.readText(in)));
+        }
+        return new TableDescription(layouts, List.copyOf(columns));
+    }
+}

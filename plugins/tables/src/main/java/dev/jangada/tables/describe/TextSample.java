@@ -1,0 +1,248 @@
+package dev.jangada.tables.describe;
+
+import com.fasterxml.jackson.core.JsonParser;
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.tables.csv.CsvDialect;
+import dev.jangada.tables.csv.CsvSample;
+import dev.jangada.tables.csv.CsvSniffer;
+import dev.jangada.tables.json.JsonFormat;
+import dev.jangada.tables.model.DetectedValues;
+import dev.jangada.tables.model.RowProblem;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TimePattern;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a {@link TableSurvey} that examines the rows of CSV and JSON files. Owned by one thread. */
+public final class TextSample {
+    /** A file has at least this much in the sample, so that a small file beside a large one counts. */
+    private static final long MIN_SHARE_BYTES = 2 << 10;
+
+    /** Each file adds at least one row. If rows are huge, files beyond this multiple of the sample add none. */
+    private static final int MAX_EXCESS = 4;
+
+    private final TableOptions options;
+    private final boolean proposes;
+    private final Map<Character, CsvDialect> dialects = new TreeMap<>();
+    private final Map<String, TextSurvey> fields = new LinkedHashMap<>();
+    private final ValueSurvey objects;
+    private @Nullable String unexpectedHeader;
+    private boolean isComplete;
+    private long rows;
+    private long bytes;
+    private long badRows;
+    private @Nullable BadRow firstBadRow;
+    private @Nullable BadRow firstRepeatedHeader;
+
+    /** A row that was left out of the sample. */
+    public record BadRow(String file, long offset, RowProblem problem) {}
+
+    /** Receives the shape of a column, and the kind of file that has it. */
+    interface ColumnSink {
+        void add(String name, Shape shape, String place);
+    }
+
+    TextSample(TableOptions options, boolean proposes, boolean hasAllFiles) {
+        this.options = options;
+        this.proposes = proposes;
+        this.objects = new ValueSurvey(proposes);
+        this.isComplete = hasAllFiles;
+    }
+
+    /** Examines the first bytes of a file, and returns the names of its columns. The first file decides the dialect. */
+    List<String> addCsv(InputRange file, CsvDialect implied, long share) throws IOException {
+        CsvDialect dialect = dialects.get(implied.separator());
+        if (dialect == null) {
+            dialect = CsvSniffer.guess(file, implied, options.given());
+        } else if (isHeaderlessByGuess(dialect) && unexpectedHeader == null && CsvSniffer.showsHeader(file, dialect)) {
+            unexpectedHeader = file.fileName();
+        }
+        CsvSample sample = new CsvSample(dialect, file);
+        List<String> names = sample.columns();
+        if (!names.isEmpty()) {
+            dialects.put(implied.separator(), dialect);
+        }
+        List<TextSurvey> columns = names.stream().map(this::column).toList();
+        boolean[] hasComma = new boolean[names.size()];
+        for (int i = 0; i < hasComma.length; i++) {
+            hasComma[i] = dialect.notation().hasDecimalComma(List.of(names.get(i)));
+        }
+        long before = bytes;
+        for (boolean isFirst = true; sample.next() && hasRoom(isFirst, sample.offset(), share); isFirst = false) {
+            bytes = before + sample.offset();
+            if (sample.problem().isPresent()) {
+                reject(new BadRow(
+                        file.fileName(), sample.offset(), sample.problem().get()));
+                continue;
+            }
+            rows++;
+            for (int i = 0; i < hasComma.length; i++) {
+                columns.get(i).addField(sample.text(i), sample.isMarkedAsText(i), hasComma[i]);
+            }
+        }
+        return names;
+    }
+
+    private boolean isHeaderlessByGuess(CsvDialect dialect) {
+        return !dialect.columns().isEmpty()
+                && dialect.layout().skippedLines() == options.csv().layout().skippedLines()
+                && Collections.disjoint(
+                        options.given(), List.of(CsvSniffer.Choice.HEADER, CsvSniffer.Choice.NO_HEADER));
+    }
+
+    private TextSurvey column(String name) {
+        return fields.computeIfAbsent(
+                name,
+                absent -> new TextSurvey(
+                        TextSurvey.Source.CSV,
+                        proposes,
+                        options.csv()
+                                .notation()
+                                .patternOf(List.of(name))
+                                .map(List::of)
+                                .orElse(options.typing().patterns())));
+    }
+
+    private boolean hasRoom(boolean isFirstRow, long offset, long share) {
+        boolean hasRoom = isFirstRow
+                ? bytes / MAX_EXCESS < options.typing().sampleBytes()
+                : offset
+                        < Math.max(
+                                share,
+                                Math.min(MIN_SHARE_BYTES, options.typing().sampleBytes()));
+        isComplete &= hasRoom;
+        return hasRoom;
+    }
+
+    /** Examines the first bytes of a file. */
+    void addJson(InputRange file, long share) throws IOException {
+        if (!options.typing().detects()) {
+            return;
+        }
+        long before = bytes;
+        try (ReadFormat.Reader<Utf8> reader = JsonFormat.rows(file)) {
+            for (boolean isFirst = true; reader.next() && hasRoom(isFirst, reader.offset(), share); ) {
+                Utf8 row = reader.record();
+                bytes = before + reader.bytesRead();
+                if (!JsonFormat.isBlank(row)) {
+                    isFirst = false;
+                    // The first pass keeps the start of a malformed row out of the survey.
+                    Optional<String> problem = JsonFormat.parse(row, JsonParser::skipChildren);
+                    if (problem.isPresent()) {
+                        reject(new BadRow(file.fileName(), reader.offset(), RowProblem.of(problem.get())));
+                    } else if (JsonFormat.parse(row, objects::add).isEmpty()) {
+                        rows++;
+                    }
+                }
+            }
+        }
+    }
+
+    private void reject(BadRow row) {
+        if (row.problem().kind() == RowProblem.Kind.REPEATED_HEADER) {
+            firstRepeatedHeader = firstRepeatedHeader == null ? row : firstRepeatedHeader;
+        } else if (badRows++ == 0) {
+            firstBadRow = row;
+        }
+    }
+
+    /** The header of a later file would become a row, and would turn its columns into text. */
+    void checkHeaders() throws FormatException {
+        if (unexpectedHeader != null) {
+            throw new FormatException("file " + unexpectedHeader + " seems to have a header, but the first file of"
+                    + " its table has none: read them as separate tables, or set the option header to true or false");
+        }
+    }
+
+    /** Returns the names of the columns, in the order in which they were found. */
+    Set<String> names() {
+        Set<String> names = new LinkedHashSet<>(fields.keySet());
+        names.addAll(objects.names());
+        return names;
+    }
+
+    /** Passes on the shape of each column. Call it once. */
+    void addShapes(ColumnSink sink) {
+        List<String> unused = new ArrayList<>();
+        fields.forEach((name, values) -> {
+            Shape.Scalar shape = Shape.Scalar.of(Primitive.STRING);
+            if (options.typing().detects() && (values.count(true) > 0 || !isComplete)) {
+                shape = values.shape(false, name, unused)
+                        .withForm(values.count(true) > 0 ? DetectedValues.DETECTED : DetectedValues.UNSEEN);
+            }
+            sink.add(name, new Shape.Maybe(shape), "the CSV files");
+        });
+        if (!proposes) {
+            objects.fields("", unused)
+                    .forEach(field -> sink.add(field.column(), Shapes.asGuess(field.shape()), "the JSON files"));
+        }
+    }
+
+    /** Returns the pattern with which the CSV fields of a column have a shape, or an empty string. */
+    String pattern(String name, Shape shape) {
+        TextSurvey values = fields.get(name);
+        return values != null && shape.content() instanceof Shape.Scalar scalar
+                ? values.patternOf(scalar.kind()).map(TimePattern::toString).orElse("")
+                : "";
+    }
+
+    Map<Character, TableDescription.Layout> layouts() {
+        Map<Character, TableDescription.Layout> layouts = new TreeMap<>();
+        dialects.forEach((implied, dialect) -> layouts.put(
+                implied,
+                new TableDescription.Layout(
+                        dialect.separator(), dialect.layout().skippedLines(), dialect.columns())));
+        return layouts;
+    }
+
+    /** Returns the values of each CSV column, by its name. */
+    public Map<String, TextSurvey> csvColumns() {
+        return fields;
+    }
+
+    /** Returns a field for each member of the JSON rows, and describes guesses in {@code notes}. Call it once. */
+    public List<Shape.Field> jsonFields(List<String> notes) {
+        return objects.fields("", notes);
+    }
+
+    /** Returns whether all rows were examined. */
+    public boolean isComplete() {
+        return isComplete;
+    }
+
+    /** Returns the number of good rows. */
+    public long rows() {
+        return rows;
+    }
+
+    /** Returns about how many bytes the examined rows have, after decompression. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Returns the number of bad rows, without repeated headers. */
+    public long badRows() {
+        return badRows;
+    }
+
+    public Optional<BadRow> firstBadRow() {
+        return Optional.ofNullable(firstBadRow);
+    }
+
+    public Optional<BadRow> firstRepeatedHeader() {
+        return Optional.ofNullable(firstRepeatedHeader);
+    }
+}

@@ -1,0 +1,297 @@
+package dev.jangada.tables.inspect;
+
+import static dev.jangada.tables.inspect.RecordSource.literal;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ListedFile;
+import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.formats.InputWindow;
+import dev.jangada.tables.csv.CsvDialect;
+import dev.jangada.tables.csv.CsvSniffer;
+import dev.jangada.tables.csv.CsvSniffer.Choice;
+import dev.jangada.tables.describe.TableDescription;
+import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.describe.TableSurvey;
+import dev.jangada.tables.describe.TextSample;
+import dev.jangada.tables.describe.TextSurvey;
+import dev.jangada.tables.detect.DetectedFormat;
+import dev.jangada.tables.json.JsonFormat;
+import dev.jangada.tables.model.FileFormat;
+import dev.jangada.tables.model.RowProblem;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TextValues;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Suggests a record class for a table, and the format that reads it. It proposes options that a job would not guess,
+ * such as lines to skip. Either the two read all examined rows without loss, or a comment says what they leave out.
+ * Owned by one thread.
+ */
+public final class RecordSuggester {
+
+    private static final int MAX_NOTES = 40;
+
+    private final List<ListedFile> allFiles;
+    private final List<String> notes = new ArrayList<>();
+    private final TableSurvey survey;
+    private final TextSample text;
+    private final Map<String, TextSurvey> texts;
+    private final FileFormat format;
+    private boolean isGuessedFormat;
+
+    /**
+     * A suggestion.
+     *
+     * @param source Java code that compiles: imports, comments and record classes
+     * @param format the Java expression for {@code job.read} that reads all columns; it is also in the comments
+     */
+    public record Suggestion(String source, String format) {}
+
+    /**
+     * Examines a table. Its largest file decides the format.
+     *
+     * @throws FormatException if the files are not one table
+     */
+    public RecordSuggester(TableOptions given, List<ListedFile> files, TableSurvey.Opener opener) throws IOException {
+        this.allFiles = files.stream()
+                .sorted(Comparator.comparingLong(ListedFile::length).reversed())
+                .toList();
+        List<FileFormat> detected = new ArrayList<>();
+        opener.open(allFiles.get(0), file -> detected.add(detect(given, file)));
+        TableOptions options = given;
+        if (!(given.reader() instanceof DetectedFormat) || isGuessedFormat || detected.get(0) instanceof CsvDialect) {
+            options = options.withFormat(Optional.of(detected.get(0)));
+        }
+        if (detected.get(0) instanceof CsvDialect dialect) {
+            options = options.with(dialect).deciding(Choice.SEPARATOR, true).deciding(Choice.HEADER, true);
+        }
+        TableSurvey first = new TableSurvey(options, allFiles, true).run(opener);
+        TextSample.BadRow repeat = first.text().firstRepeatedHeader().orElse(null);
+        if (repeat != null) {
+            // A row of numbers, or of one word, can equal the header by chance.
+            Set<String> names = first.text().csvColumns().keySet();
+            boolean isRow = names.size() == 1 || names.stream().allMatch(name -> name.matches("[0-9]+"));
+            notes.add((isRow ? "Kept" : "Left out") + " the rows that repeat the header, the first at byte offset "
+                    + repeat.offset() + ".");
+            options = options.with(options.csv().with(isRow ? CsvDialect.Repeats.KEEP : CsvDialect.Repeats.SKIP));
+        }
+        this.survey = repeat == null ? first : new TableSurvey(options, allFiles, true).run(opener);
+        this.format = detected.get(0) instanceof CsvDialect ? options.csv() : detected.get(0);
+        this.text = survey.text();
+        this.texts = text.csvColumns();
+        survey.checkFiles();
+        if (survey.formats().size() > 1) {
+            throw new FormatException("some files are not " + format.id() + " like the largest file:"
+                    + " name the files of one table, for example with a glob pattern");
+        }
+    }
+
+    private FileFormat detect(TableOptions given, InputRange file) throws IOException {
+        FileFormat known = given.reader() instanceof DetectedFormat formats
+                ? formats.detect(file).orElse(null)
+                : given.reader();
+        if (known == null) {
+            InputWindow head = InputWindow.ofText(file, 0, true);
+            boolean isJson = new String(head.bytes(), head.start(), head.length(), UTF_8)
+                    .matches("(?s)\\s*[\\[{]\\s*[\\[{\"].*");
+            known = isJson ? JsonFormat.INSTANCE : given.csv();
+            isGuessedFormat = true;
+            notes.add("Guessed the format from the content. To choose another, pass --format.");
+        }
+        return known instanceof CsvDialect options ? CsvSniffer.sniff(file, options, given.given(), notes) : known;
+    }
+
+    private List<Shape.Field> storedFields() throws FormatException {
+        Set<String> keys = survey.directories().keySet();
+        List<Shape.Field> fields = new ArrayList<>();
+        for (TableDescription.Column column : survey.describe().columns()) {
+            if (!keys.contains(column.name())) {
+                fields.add(Shape.Field.of(column.name(), column.shape()));
+            }
+            if (!column.conflict().isEmpty()) {
+                notes.add("A value that does not fit fails the job, and " + column.conflict() + ".");
+            }
+        }
+        return fields;
+    }
+
+    /**
+     * Returns the suggestion. Call it once.
+     *
+     * @throws FormatException if no row could be read
+     */
+    public Suggestion suggest(String className) throws FormatException {
+        Map<String, Shape.Field> fields = new LinkedHashMap<>();
+        StringBuilder options = new StringBuilder(format instanceof CsvDialect dialect ? options(dialect) : "");
+        StringBuilder columnOptions = new StringBuilder();
+        (format instanceof CsvDialect dialect
+                        ? csvFields(dialect, columnOptions)
+                        : format instanceof JsonFormat ? text.jsonFields(notes) : storedFields())
+                .forEach(field -> fields.put(field.column(), field));
+        if (fields.isEmpty() || (text.rows() == 0 && text.badRows() > 0)) {
+            throw new FormatException(text.firstBadRow()
+                    .map(row -> "bad record in " + describe(row))
+                    .orElse("file " + allFiles.get(0).name() + " has no columns"));
+        }
+        survey.directories()
+                .forEach((key, values) -> fields.put(
+                        key, field(key, values.shape(false, key, notes), values.count(true) < allFiles.size())));
+        boolean lacksColumns = survey.hasDifferentColumns();
+        if (text.firstBadRow().isPresent()) {
+            TextSample.BadRow row = text.firstBadRow().get();
+            notes.add(text.badRows() + " rows are bad, and fail the job unless it calls rejects(NAME). The first is in "
+                    + describe(row)
+                    + (row.problem().kind() == RowProblem.Kind.FIELD_COUNT
+                            ? ". If rows may be short, pass --allow-ragged-rows."
+                            : ""));
+        } else if (format instanceof JsonFormat && text.rows() == 1 && survey.files() == 1) {
+            notes.add("The file has one object, so the table has one row.");
+        }
+        if (lacksColumns) {
+            notes.add("The files have different columns. Check that they are one table, and have the same layout.");
+        }
+        RecordSource source = new RecordSource(className, List.copyOf(fields.values()), notes);
+        String id = format.id();
+        String name = source.use("dev.jangada.tables." + Character.toUpperCase(id.charAt(0)) + id.substring(1));
+        if (format instanceof CsvDialect dialect && !dialect.charset().equals(UTF_8)) {
+            options.append(".encoding(" + source.use("java.nio.charset.Charset") + ".forName("
+                    + literal(dialect.charset().name()) + "))");
+        }
+        String read = name + ".of(" + className + ".class)" + options + columnOptions
+                + (lacksColumns ? ".allowMissingColumns()" : "");
+        List<String> comments = comments();
+        comments.addAll(List.of(
+                "Remove the components that you do not need, and read the table with:", "    job.read(" + read + ")"));
+        if (fields.size() > RecordSource.MAX_COMPONENTS) {
+            read = name + ".rows()" + options
+                    + (texts.isEmpty() ? "" : columnOptions + ".types(" + className + ".class)");
+            comments.addAll(
+                    List.of("To copy or filter all columns, read each row as a Row:", "    job.read(" + read + ")"));
+        }
+        return new Suggestion(source.text(comments), read);
+    }
+
+    private static String describe(TextSample.BadRow row) {
+        return "file " + row.file() + ", byte offset " + row.offset() + ": "
+                + row.problem().message();
+    }
+
+    private List<String> comments() {
+        String where =
+                allFiles.size() == 1 ? allFiles.get(0).name() : survey.files() + " of " + allFiles.size() + " files";
+        boolean isText = format instanceof CsvDialect || format instanceof JsonFormat;
+        String what = isText
+                ? (text.isComplete() ? "all " : "only the first ") + (text.rows() + text.badRows()) + " rows"
+                : "the schema";
+        List<String> comments = new ArrayList<>(List.of("Suggested from " + what + " of " + where + "."));
+        if (!text.isComplete()) {
+            comments.add("Other rows may need other types, and JSON may have further members there."
+                    + " To examine more, pass --sample.");
+        }
+        List<String> distinct = notes.stream().distinct().toList();
+        comments.addAll(distinct.subList(0, Math.min(MAX_NOTES, distinct.size())));
+        if (distinct.size() > MAX_NOTES) {
+            comments.add("There are " + (distinct.size() - MAX_NOTES) + " more notes. The last is: "
+                    + distinct.get(distinct.size() - 1));
+        }
+        return comments;
+    }
+
+    private static Shape.Field field(String column, Shape shape, boolean isOptional) {
+        return Shape.Field.of(column, isOptional ? new Shape.Maybe(shape) : shape);
+    }
+
+    /** Returns the columns, and appends their options. A marker is a missing value only among numbers or times. */
+    private List<Shape.Field> csvFields(CsvDialect dialect, StringBuilder options) {
+        List<Shape.Field> fields = new ArrayList<>();
+        options.append(decimalCommas(dialect));
+        texts.forEach((name, values) -> {
+            Shape.Scalar shape = values.shape(false, name, notes);
+            boolean isText = shape.kind() == Primitive.STRING;
+            if (!values.markers().isEmpty() && isText) {
+                notes.add(TextValues.quote(name) + " keeps " + literals(values.markers())
+                        + " as text. If that is a missing value, pass --nulls.");
+            } else if (!values.markers().isEmpty()) {
+                List<String> markers = new ArrayList<>(dialect.notation().nulls());
+                markers.addAll(values.markers());
+                options.append(".nullsIn(" + literal(name) + ", " + literals(markers) + ")");
+                notes.add("Guessed that the texts in nullsIn(...) stand for missing values.");
+            }
+            values.pattern()
+                    .ifPresent(pattern ->
+                            options.append(".pattern(" + literal(name) + ", " + literal(pattern.toString()) + ")"));
+            fields.add(field(name, shape, values.count(isText) < Math.max(1, text.rows())));
+        });
+        return fields;
+    }
+
+    /**
+     * Decides which columns have a decimal comma, and returns the option for them. One number such as 2,5 shows that
+     * the file has decimal commas. There 1.234 may be a whole number, and in other files 1,234 may be one.
+     */
+    private String decimalCommas(CsvDialect dialect) {
+        boolean hasCommas = dialect.separator() != ','
+                && texts.values().stream().anyMatch(values -> values.hasSeparator(',') && !values.mayBeGrouped());
+        texts.forEach((name, values) -> {
+            if (!hasCommas && values.hasSeparator(',')) {
+                values.excludeNumbers();
+                notes.add(TextValues.quote(name) + " is a String, because its commas may separate thousands or items."
+                        + " If they are decimal commas, add decimalComma(" + literal(name) + ") and change the type.");
+            } else if (hasCommas && values.hasSeparator('.') && values.mayBeGrouped()) {
+                values.excludeNumbers();
+                notes.add(TextValues.quote(name) + " is a String, because its points may separate thousands.");
+            }
+        });
+        if (!hasCommas) {
+            return "";
+        }
+        notes.add("Guessed that a comma in a number is a decimal comma.");
+        boolean hasPoints = texts.values().stream().anyMatch(values -> values.hasSeparator('.'));
+        List<String> columns = texts.entrySet().stream()
+                .filter(column -> hasPoints && column.getValue().hasSeparator(','))
+                .map(Map.Entry::getKey)
+                .toList();
+        return ".decimalComma(" + literals(columns) + ")";
+    }
+
+    /** Returns the calls that set the options of a dialect, except its encoding. */
+    private static String options(CsvDialect csv) {
+        CsvDialect.Layout layout = csv.layout();
+        return (csv.separator() == ',' ? "" : ".separator(" + character(csv.separator()) + ")")
+                + switch (csv.quoting()) {
+                    case DOUBLED -> "";
+                    case BACKSLASH -> ".backslashEscapes()";
+                    case NONE -> ".noQuotes()";
+                }
+                + (layout.skippedLines() == 0 ? "" : ".skipLines(" + layout.skippedLines() + ")")
+                + (layout.comment() == 0 ? "" : ".comments(" + character(layout.comment()) + ")")
+                + (csv.columns().isEmpty() ? "" : ".columns(" + literals(csv.columns()) + ")")
+                + switch (layout.repeats()) {
+                    case FAIL -> "";
+                    case SKIP -> ".skipRepeatedHeaders()";
+                    case KEEP -> ".keepRepeatedHeaders()";
+                }
+                + (layout.isRagged() ? ".allowRaggedRows()" : "")
+                + (csv.notation().nulls().isEmpty()
+                        ? ""
+                        : ".nulls(" + literals(csv.notation().nulls()) + ")");
+    }
+
+    private static String character(char value) {
+        return value == '\'' ? "'\\''" : literal("" + value).replace('"', '\'');
+    }
+
+    private static String literals(List<String> texts) {
+        return texts.stream().map(RecordSource::literal).collect(Collectors.joining(", "));
+    }
+}
