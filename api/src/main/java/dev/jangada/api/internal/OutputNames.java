@@ -26,6 +26,8 @@ public final class OutputNames {
      */
     private static final Pattern UNMODIFIED_PART = Pattern.compile("part-[mr]-[0-9]+(\\..+-job-[0-9]+)?");
 
+    private static final Pattern TYPE_SUFFIX = Pattern.compile("\\.as-[-a-z0-9_]+");
+
     private OutputNames() {}
 
     /** The maximum number of levels of an output's path: its name, and the directories that its format chooses. */
@@ -89,5 +91,23 @@ public final class OutputNames {
     private static String message(String name, String reason) {
         return "the output name " + PrintableText.quoted(name) + " is invalid because " + reason
                 + ": choose another name, or filter out such records";
+    }
+
+    /**
+     * Returns the last segment of a path if it records the types of the directories, such as {@code .as-string-date},
+     * or else an empty string. That segment is no directory. It goes before the extension of each part file.
+     */
+    public static String typeSuffix(String path) {
+        int slash = path.lastIndexOf('/');
+        return slash > 0
+                        && path.startsWith(".as-", slash + 1)
+                        && TYPE_SUFFIX.matcher(path.substring(slash + 1)).matches()
+                ? path.substring(slash + 1)
+                : "";
+    }
+
+    /** Returns a path without its {@link #typeSuffix}. */
+    public static String directory(String path) {
+        return typeSuffix(path).isEmpty() ? path : path.substring(0, path.lastIndexOf('/'));
     }
 }

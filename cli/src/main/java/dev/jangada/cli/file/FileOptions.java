@@ -129,7 +129,8 @@ final class FileOptions {
         @Override
         @SuppressWarnings("JdkObsolete") // picocli passes a Stack.
         public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
-            if (words.isEmpty() || !List.of("true", "false").contains(words.peek())) {
+            boolean isAttached = "=".equals(info.get("separator"));
+            if (!isAttached && (words.isEmpty() || !List.of("true", "false").contains(words.peek()))) {
                 words.push("true");
             }
             return false;

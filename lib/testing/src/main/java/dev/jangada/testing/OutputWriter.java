@@ -76,7 +76,7 @@ final class OutputWriter {
         String output = "";
         Object element = last;
         if (last instanceof NamedOutputRecord named) {
-            output = named.output();
+            output = spec.isUserDefined() ? OutputNames.directory(named.output()) : named.output();
             (spec.isUserDefined() ? OutputNames.pathErrorMessage(output) : OutputNames.errorMessage(output))
                     .filter(message -> !hasConstantName)
                     .ifPresent(message -> {

@@ -101,7 +101,8 @@ public final class Sql {
     }
 
     /**
-     * Adds the Parquet, CSV, JSON or Avro files of an input as a table. That is much faster than reading them into records.
+     * Adds the Parquet, CSV, JSON or Avro files of an input as a table. That is much faster than reading them into
+     * records.
      *
      * @param name the name of the table, and of the input that is given as {@code name=PATH}
      * @return this query

@@ -124,8 +124,8 @@ class TableFilesTest {
     }
 
     /**
-     * A query is refused if its answer could depend on a field that only a row beyond the sample has. The first value names that
-     * field.
+     * A query is refused if its answer could depend on a field that only a row beyond the sample has. The first value
+     * names that field.
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """

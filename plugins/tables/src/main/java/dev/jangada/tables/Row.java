@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Columns have the names and the types that Python, SQL and {@code jangada cat} see. Those of CSV, JSON and {@code
- * key=value} directories are detected from their values. A getter converts a value as reading it into a record component
- * would, and any single value has a text. Names must match exactly. Methods throw {@link IllegalArgumentException} for an unknown name, or if a value cannot be converted.
+ * key=value} directories are detected from their values. A getter converts a value as reading it into a record
+ * component would, and any single value has a text. Names must match exactly. Methods throw {@link
+ * IllegalArgumentException} for an unknown name, or if a value cannot be converted.
  *
  * <p>Rows are equal if they have the same values under the same names, apart from missing values. A row cannot be a key
  * or a record component. It is immutable and thread-safe.

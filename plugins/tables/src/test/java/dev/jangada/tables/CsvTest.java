@@ -132,7 +132,7 @@ class CsvTest {
     @Test
     void emptyAndEqualNamesAreNumbered() throws IOException {
         assertThat(TableFiles.cat("f.csv", "a,,a,,a_1\n1,2,3,4,5\n".getBytes(ISO_8859_1)))
-                .containsExactly("{\"a_2\":\"1\",\"column2\":\"2\",\"a_3\":\"3\",\"column4\":\"4\",\"a_1\":\"5\"}");
+                .containsExactly("{\"a_2\":1,\"column1\":2,\"a_3\":3,\"column3\":4,\"a_1\":5}");
         assertThatThrownBy(() -> TableFiles.read(Csv.of(Two.class), "a,a,b\n1,2,3\n"))
                 .hasMessageContaining("'a_1', 'a_2'");
     }

@@ -136,7 +136,7 @@ class OrdinaryJavaTest {
                                 .keyBy(day -> YearMonth.from(LocalDate.parse(day)))
                                 .count()
                                 .write(Csv.output())))
-                .containsExactly("key,value", "2024-01,2");
+                .containsExactly("key,value", "\"2024-01\",2");
         assertThat(run(
                         "20\n120\n",
                         job -> job.readText()

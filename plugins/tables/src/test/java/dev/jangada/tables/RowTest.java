@@ -1,5 +1,6 @@
 package dev.jangada.tables;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -47,19 +48,22 @@ class RowTest {
     }
 
     @Test
-    void wideTableIsFilteredAndKeepsItsText() {
+    void wideTableIsFilteredAndReadBackAsItWas() throws IOException {
         String more = IntStream.range(0, 130).mapToObj(i -> ",0" + i).collect(Collectors.joining());
-        List<String> lines = SALES.lines().map(line -> line + more).toList();
+        String table = SALES.lines().map(line -> line + more).collect(Collectors.joining("\n"));
+        List<String> rows = TableFiles.cat("a.csv", table.getBytes(UTF_8));
 
-        assertThat(csv(rows -> rows.filter(row -> row.getLong("n") > 1))
-                        .input(String.join("\n", lines))
-                        .run()
-                        .output())
-                .containsExactly(lines.get(0), lines.get(1), lines.get(3));
+        byte[] copy = csv(all -> all.filter(row -> row.getLong("n") > 1))
+                .input(table)
+                .run()
+                .bytes();
+
+        assertThat(TableFiles.cat("a.csv", copy)).containsExactly(rows.get(0), rows.get(2));
+        assertThat(rows.get(0)).startsWith("{\"order_id\":\"007\",\"Unit Price\":\"19.90\",\"n\":2,");
     }
 
     @Test
-    void csvColumnsAreStringsUnlessTheyAreDeclared() throws IOException {
+    void csvColumnsHaveDeclaredOrDetectedTypes() throws IOException {
         record Known(
                 long orderId,
                 @Decimal(precision = 6, scale = 2) Optional<BigDecimal> unitPrice) {}
@@ -72,19 +76,28 @@ class RowTest {
 
         assertThat(TableFiles.cat("a.parquet", file))
                 .containsExactly(
-                        "{\"order_id\":7,\"Unit Price\":19.90,\"n\":\"2\",\"note\":null}",
-                        "{\"order_id\":8,\"Unit Price\":1000.00,\"n\":\"1\",\"note\":\"\"}",
-                        "{\"order_id\":9,\"Unit Price\":null,\"n\":\"3\",\"note\":\"a,b\"}");
+                        "{\"order_id\":7,\"Unit Price\":19.90,\"n\":2,\"note\":null}",
+                        "{\"order_id\":8,\"Unit Price\":1000.00,\"n\":1,\"note\":\"\"}",
+                        "{\"order_id\":9,\"Unit Price\":null,\"n\":3,\"note\":\"a,b\"}");
     }
 
     @Test
-    void jsonKeepsAllMembersAndGetsExactTypesInParquet() throws IOException {
+    void jsonKeepsAllMembersAndTheirValues() throws IOException {
         List<String> lines = List.of(
                 "{\"id\":1,\"price\":1.50,\"tags\":\"a\",\"ok\":true,\"gap\":null}",
                 "{\"id\":2,\"price\":1e2,\"tags\":[\"a\",{\"b\":null}],\"ok\":null,\"gap\":null,\"name\":\"x\"}");
+        List<String> typed = List.of(
+                lines.get(0).replace("1.50", "1.5").replace("}", ",\"name\":null}"),
+                lines.get(1).replace("1e2", "100.0"));
         String input = String.join("\n", lines);
         assertThat(LocalRun.of(job -> job.read(Json.rows()).write(Json.output()))
                         .input("[" + String.join(",", lines) + "]")
+                        .run()
+                        .output())
+                .isEqualTo(typed);
+        assertThat(LocalRun.of(job -> job.read(Json.rows().option("detect_types", "false"))
+                                .write(Json.output()))
+                        .input(input)
                         .run()
                         .output())
                 .isEqualTo(lines);
@@ -92,18 +105,15 @@ class RowTest {
                         .input(input)
                         .run()
                         .output())
-                .startsWith("id,price,tags,ok,gap,name", "1,1.50,a,true,,");
+                .startsWith("id,price,tags,ok,gap,name", "1,1.5,a,true,,");
 
         byte[] file = LocalRun.of(job -> job.read(Json.rows()).write(Parquet.output()))
                 .input(input)
                 .run()
                 .bytes();
 
-        assertThat(types(file)).contains("id long, price BigDecimal, tags JsonValue, ok boolean", "name String");
-        assertThat(TableFiles.cat("a.parquet", file))
-                .containsExactly(
-                        lines.get(0).replace("}", ",\"name\":null}"),
-                        lines.get(1).replace("1e2", "100.00"));
+        assertThat(types(file)).contains("id long, price double, tags JsonValue, ok boolean", "name String");
+        assertThat(TableFiles.cat("a.parquet", file)).isEqualTo(typed);
     }
 
     @Test
@@ -115,7 +125,7 @@ class RowTest {
                         .run()
                         .records(Row.class))
                 .map(Row::toString)
-                .containsExactly("{\"day\":\"2026-01-31\",\"a\":1,\"k\":\"1\"}", "{\"a\":2,\"k\":\"1\"}");
+                .containsExactly("{\"day\":\"2026-01-31\",\"a\":1,\"k\":1}", "{\"day\":null,\"a\":2,\"k\":1}");
     }
 
     @Test
@@ -246,14 +256,14 @@ class RowTest {
 
     @Test
     void filesWithDifferentColumnsNeedAnOption() {
-        UnaryOperator<LocalRun> files = run -> run.file("a.csv", "a\n1\n").file("b.csv", "a,b\n2,3\n");
+        UnaryOperator<LocalRun> files = run -> run.file("a.csv", "a,c\n1,4\n").file("b.csv", "a,b\n2,3\n");
         assertThatThrownBy(files.apply(csv(rows -> rows))::run)
-                .hasMessageContainingAll("'b'", "a.csv", "b.csv", "allowMissingColumns()");
+                .hasMessageContainingAll("a.csv", "b.csv", "allow_missing_columns");
         assertThat(files.apply(LocalRun.of(job ->
                                 job.read(Csv.rows().allowMissingColumns()).write(Csv.output())))
                         .run()
                         .output())
-                .containsExactly("a,b", "1,", "2,3");
+                .containsExactly("a,c,b", "1,4,", "2,,3");
     }
 
     @Test
@@ -277,7 +287,7 @@ class RowTest {
                         .input("{\"a\":1}\n{\"b\":1,\"b\":2}\n{\"c\n")
                         .run()
                         .outputs())
-                .containsEntry("good", List.of("a", "1"))
+                .containsEntry("good", List.of("a,b", "1,"))
                 .hasEntrySatisfying("bad", lines -> assertThat(lines).hasSize(2));
     }
 
@@ -299,7 +309,7 @@ class RowTest {
                 assertThatThrownBy(() -> csv(change).input(SALES).run()).hasMessageContaining(message));
 
         JobDefinition twoTypes = job -> job.read(Csv.rows())
-                .map(row -> row.getLong("n") > 1 ? row : row.with("n", 1L))
+                .map(row -> row.getLong("n") > 1 ? row : row.with("n", "1"))
                 .write(Parquet.output());
         assertThatThrownBy(LocalRun.of(twoTypes).input(SALES)::run).hasMessageContainingAll("'n'", "String", "long");
     }

@@ -8,17 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.tables.Samples.Nested;
 import dev.jangada.tables.describe.TableOption;
 import dev.jangada.tables.describe.TableOptions;
-import dev.jangada.tables.inspect.GuessingView;
 import dev.jangada.tables.inspect.RecordSuggester;
 import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -138,25 +135,20 @@ class SuggestionTest {
         assertThat(json(mixed, mixed)).contains("Map<String, JsonValue> m");
     }
 
-    private static List<String> cat(String name, String content, List<String> notes) throws IOException {
-        GuessingView view = new GuessingView(TableFiles.VIEW, Set.of(), (file, note) -> notes.add(note));
-        return TableFiles.read(view, name, content.getBytes(UTF_8)).stream()
-                .map(row -> row.toString().replace('"', '\''))
+    private static List<String> cat(String name, String content) throws IOException {
+        return TableFiles.cat(name, content.getBytes(UTF_8)).stream()
+                .map(row -> row.replace('"', '\''))
                 .toList();
     }
 
     @Test
-    void catGuessesAndSaysSo() throws IOException {
-        List<String> notes = new ArrayList<>();
-
-        assertThat(cat("f.csv", "a,b\nx,y\n", notes)).containsExactly("{'a':'x','b':'y'}");
-        assertThat(cat("part-m-00000.csv", "a\nx;y\nx;z\n", notes)).containsExactly("{'a':'x;y'}", "{'a':'x;z'}");
-        assertThat(cat("part-m-00000.csv", "1,2\n3,4\n", notes)).containsExactly("{'1':'3','2':'4'}");
-        assertThat(notes).isEmpty();
+    void separatorAndHeaderAreGuessedUnlessWeWroteTheFile() throws IOException {
+        assertThat(cat("f.csv", "a,b\nx,y\n")).containsExactly("{'a':'x','b':'y'}");
+        assertThat(cat("part-m-00000.csv", "a\nx;y\nx;z\n")).containsExactly("{'a':'x;y'}", "{'a':'x;z'}");
+        assertThat(cat("part-m-00000.csv", "\"1\",\"2\"\n3,4\n")).containsExactly("{'1':3,'2':4}");
         for (String name : List.of("f.csv", "part-m-00000.csv")) {
-            assertThat(cat(name, "a;b\n1;2,5\n", notes)).containsExactly("{'a':'1','b':'2,5'}");
+            assertThat(cat(name, "a;b\n1;2,5\n")).containsExactly("{'a':1,'b':'2,5'}");
         }
-        assertThat(notes).hasSize(2).allMatch(note -> note.contains("--separator"));
     }
 
     @Test

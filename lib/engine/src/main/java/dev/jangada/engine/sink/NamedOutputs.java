@@ -85,20 +85,10 @@ final class NamedOutputs implements Closeable {
         isFirstTask = isFirst;
     }
 
-    /** Returns the last segment of a name if it starts with a dot. It belongs before the extension of the file. */
-    private static String suffix(String name) {
-        int slash = name.lastIndexOf('/');
-        return slash > 0 && name.startsWith(".", slash + 1) ? name.substring(slash + 1) : "";
-    }
-
-    private static String directory(String name) {
-        return suffix(name).isEmpty() ? name : name.substring(0, name.lastIndexOf('/'));
-    }
-
     private PartStream.Target target(String name, OutputSpec spec) {
         return (bytes, offset, length) -> files.append(
-                directory(name),
-                suffix(name) + spec.extension(),
+                OutputNames.directory(name),
+                OutputNames.typeSuffix(name) + spec.extension(),
                 0,
                 offset == 0 ? bytes : Arrays.copyOfRange(bytes, offset, offset + length),
                 length);
@@ -138,16 +128,17 @@ final class NamedOutputs implements Closeable {
     }
 
     private void count(String name, OutputSpec spec, long records) throws IOException {
-        files.append(directory(name), suffix(name) + spec.extension(), records, new byte[0], 0);
+        files.append(
+                OutputNames.directory(name), OutputNames.typeSuffix(name) + spec.extension(), records, new byte[0], 0);
     }
 
     private void check(String name) throws OutputException {
-        if (!directories.add(directory(name))) {
-            throw new OutputException("the values of the directory " + PrintableText.quoted(directory(name))
+        if (!directories.add(OutputNames.directory(name))) {
+            throw new OutputException("the values of the directory " + PrintableText.quoted(OutputNames.directory(name))
                     + " have different types: convert them to one");
         }
         Optional<String> error = sink.output().isUserDefined()
-                ? OutputNames.pathErrorMessage(directory(name))
+                ? OutputNames.pathErrorMessage(OutputNames.directory(name))
                 : OutputNames.errorMessage(name);
         if (error.isPresent() && declared.stream().noneMatch(each -> each.name().equals(Optional.of(name)))) {
             throw new OutputException(error.get());

@@ -119,65 +119,75 @@ public record ScriptInput<T>(
 
     @Override
     public Reader<Utf8> open(InputRange range) throws IOException {
-        String description = table.isPresent() ? describe(table.get(), range) : "";
-        return new Reader<>() {
-            private @Nullable Reader<T> records;
-            private @Nullable Utf8 notice;
-            private boolean hasDescriptionLeft = !description.isEmpty();
-            private boolean isDamaged;
+        return new NoticeReader(range, table.isPresent() ? describe(table.get(), range) : "");
+    }
 
-            @Override
-            public boolean next() throws IOException {
-                notice = hasDescriptionLeft ? notice('T', description) : null;
-                hasDescriptionLeft = false;
-                if (notice != null || isDamaged) {
-                    return !isDamaged;
+    /** Reads the records of a range, with notices for its description, for bad rows and for damage. */
+    private final class NoticeReader implements Reader<Utf8> {
+        private final InputRange range;
+        private final String description;
+        private @Nullable Reader<T> records;
+        private @Nullable Utf8 notice;
+        private boolean hasDescriptionLeft;
+        private boolean isDamaged;
+
+        NoticeReader(InputRange range, String description) {
+            this.range = range;
+            this.description = description;
+            this.hasDescriptionLeft = !description.isEmpty();
+        }
+
+        @Override
+        public boolean next() throws IOException {
+            notice = hasDescriptionLeft ? notice('T', description) : null;
+            hasDescriptionLeft = false;
+            if (notice != null || isDamaged) {
+                return !isDamaged;
+            }
+            try {
+                records = records == null ? format.open(range) : records;
+                return records.next();
+            } catch (FormatException e) {
+                notice = tolerate(range, e);
+                isDamaged = true;
+                return true;
+            }
+        }
+
+        @Override
+        public Utf8 record() {
+            try {
+                return notice != null
+                        ? notice
+                        : encoding.apply(Objects.requireNonNull(records).record());
+            } catch (BadRecordException e) {
+                if (!skips) {
+                    throw e;
                 }
-                try {
-                    records = records == null ? format.open(range) : records;
-                    return records.next();
-                } catch (FormatException e) {
-                    notice = tolerate(range, e);
-                    isDamaged = true;
-                    return true;
-                }
+                return notice('R', e.getMessage());
             }
+        }
 
-            @Override
-            public Utf8 record() {
-                try {
-                    return notice != null
-                            ? notice
-                            : encoding.apply(Objects.requireNonNull(records).record());
-                } catch (BadRecordException e) {
-                    if (!skips) {
-                        throw e;
-                    }
-                    return notice('R', e.getMessage());
-                }
-            }
+        @Override
+        public long offset() {
+            return records == null || notice != null ? 0 : records.offset();
+        }
 
-            @Override
-            public long offset() {
-                return records == null || notice != null ? 0 : records.offset();
-            }
+        @Override
+        public long lineNumber() {
+            return records == null || notice != null ? 0 : records.lineNumber();
+        }
 
-            @Override
-            public long lineNumber() {
-                return records == null || notice != null ? 0 : records.lineNumber();
-            }
+        @Override
+        public long bytesRead() {
+            return records == null ? 0 : records.bytesRead();
+        }
 
-            @Override
-            public long bytesRead() {
-                return records == null ? 0 : records.bytesRead();
+        @Override
+        public void close() throws IOException {
+            if (records != null) {
+                records.close();
             }
-
-            @Override
-            public void close() throws IOException {
-                if (records != null) {
-                    records.close();
-                }
-            }
-        };
+        }
     }
 }

@@ -9,6 +9,7 @@ import dev.jangada.sql.script.Copy;
 import dev.jangada.sql.script.FileReferences;
 import dev.jangada.sql.script.Script;
 import dev.jangada.tables.model.DetectedValues;
+import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -236,14 +237,23 @@ public final class SqlCommand implements JobCommand {
         return script;
     }
 
+    @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal.
+    private static boolean isOnTerminal() {
+        Console console = System.console();
+        try {
+            return console != null
+                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (ReflectiveOperationException beforeJava22) {
+            return true;
+        }
+    }
+
     private String text() {
         String text;
         try {
             text = file != null
                     ? Files.readString(file)
-                    : hasQuery()
-                            ? words.get(0)
-                            : System.console() != null ? "" : new String(System.in.readAllBytes(), UTF_8);
+                    : hasQuery() ? words.get(0) : isOnTerminal() ? "" : new String(System.in.readAllBytes(), UTF_8);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "the query file " + file

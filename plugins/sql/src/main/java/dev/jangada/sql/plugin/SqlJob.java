@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 /**
  * The job that {@code jangada sql} submits. Its arguments are {@code query}, {@code tables} with names that are
  * separated by commas, and the {@linkplain Query#options options}. To print the results, it also needs
- * {@code max-rows}. To write the last, it needs {@code format}, and takes {@code partition-by} and {@code write:OPTION}.
+ * {@code max-rows}. To write the last, it needs {@code format}, and takes {@code partition-by} and {@code
+ * write:OPTION}.
  */
 public final class SqlJob implements JobDefinition {
     /** The prefix of the arguments for DuckDB's writer. */

@@ -119,7 +119,9 @@ final class ParquetSplit implements SplitCopy {
                         .collect(Collectors.toSet());
     }
 
-    /** Refuses a field that the survey has not seen, if the query uses its whole row or struct. DuckDB would drop it. */
+    /**
+     * Refuses a field that the survey has not seen, if the query uses its whole row or struct. DuckDB would drop it.
+     */
     private void checkFields(SqlType known, SqlType found, String file) throws FormatException {
         if (known.element().isPresent() && found.element().isPresent()) {
             checkFields(known.element().get(), found.element().get(), file);

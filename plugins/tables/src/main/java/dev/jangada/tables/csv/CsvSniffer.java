@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 
 /**
  * Guesses the dialect of a file. {@link #guess} makes only the guesses that cannot drop or change a row, and every
- * reader of a table relies on it. {@link #sniff} also finds options that a user must confirm, for {@code jangada schema}
- * to propose. Owned by one thread.
+ * reader of a table relies on it. {@link #sniff} also finds options that a user must confirm, for {@code jangada
+ * schema} to propose. Owned by one thread.
  */
 public final class CsvSniffer {
 

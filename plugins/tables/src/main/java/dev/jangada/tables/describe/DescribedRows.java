@@ -53,8 +53,9 @@ public final class DescribedRows implements ReadFormat.Reader<Object[]> {
      * What to read.
      *
      * @param columns the names of the columns, in the order of their fields
-     * @param collectsRest selects the JSON objects whose unknown members go to a last field {@link DetectedValues#REST}.
-     *     It gets the names of an object's known members. Other objects lose their unknown members
+     * @param collectsRest selects the JSON objects whose unknown members go to a last field {@link
+     *     DetectedValues#REST}. It gets the names of an object's known members. Other objects lose their unknown
+     *     members
      * @param zone converts between local times and instants in declared columns
      */
     public record Selection(List<String> columns, Predicate<List<String>> collectsRest, Optional<ZoneId> zone) {

@@ -39,7 +39,7 @@ record OptionValue(TableOption option, String text) {
             Map.entry('f', "SSSSSS"),
             Map.entry('g', "SSS"),
             Map.entry('p', "a"),
-            Map.entry('z', "[XXX][XX][X]"));
+            Map.entry('z', "[ZZZZZ][Z][X]"));
 
     private JobDefinitionException invalid(String wanted) {
         return new JobDefinitionException(

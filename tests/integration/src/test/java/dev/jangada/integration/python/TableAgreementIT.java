@@ -26,7 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Java's {@code Row}, Python, {@code run_local} and SQL read the same rows and types from a table, or all refuse it. */
+/**
+ * Java's {@code Row}, Python, {@code run_local} and SQL read the same rows and types from a table, or all refuse it.
+ */
 @Tag("processes")
 class TableAgreementIT {
     private static final String SCRIPT = "python3 " + UserShell.PACKAGES.resolve("python/tests/agreement.py");
