@@ -76,6 +76,7 @@ nav:
           - guides/schedulers.md
           - guides/tables.md
           - guides/sql.md
+          - guides/dataframes.md
           - guides/sql-or-duckdb.md
           - guides/joins.md
           - guides/iteration.md
@@ -132,6 +133,7 @@ nav:
       - reference/operators.md
       - reference/python.md
       - reference/types.md
+      - reference/table-options.md
       - reference/schema.md
       - reference/inputs-and-outputs.md
       - Formats:

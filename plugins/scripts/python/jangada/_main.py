@@ -10,6 +10,10 @@ def _jangada_start():
     import sys
     import time
 
+    if __name__ == "__main__":
+        os.environ["JANGADA_PROCESS_DIRECTORY"] = os.getcwd()
+    else:  # A child of multiprocessing starts in the directory that its parent has changed to.
+        os.chdir(os.environ["JANGADA_PROCESS_DIRECTORY"])
     with open(os.path.join(".jangada", "settings.json"), encoding="utf-8") as file:
         settings = json.load(file)
     package = os.path.dirname(os.path.abspath(__file__))
@@ -51,5 +55,8 @@ if __name__ == "__main__":
     _jangada_worker, _jangada_settings = _jangada_start()
     raise SystemExit(_jangada_worker.main(_jangada_settings))
 if __name__ == "__mp_main__":  # A child of multiprocessing needs the script's definitions.
+    _jangada_os = __import__("os")
+    _jangada_directory = _jangada_os.getcwd()
     _jangada_worker, _ = _jangada_start()
     globals().update(_jangada_worker.definitions())
+    _jangada_os.chdir(_jangada_directory)

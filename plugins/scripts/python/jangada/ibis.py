@@ -1,4 +1,4 @@
-"""A backend for Ibis, whose expressions run as SQL jobs. It needs the extra ``jangada[ibis]``, and is experimental.
+"""A backend for Ibis, whose expressions run as SQL jobs. It needs the extra ``jangada-mr[ibis]``, and is experimental.
 
 ::
 
@@ -89,7 +89,7 @@ class Backend(SQLBackend):
         from importlib import metadata
 
         try:
-            return metadata.version("jangada")
+            return metadata.version("jangada-mr")
         except metadata.PackageNotFoundError:
             return "unknown"
 

@@ -177,7 +177,7 @@ class BadDataTest(SessionTest):
         path = self.file("in/year=2026/kind=01/a.csv", "n,price\n1,9.50\n2\n3,x\n")
         rows = session.read_csv(self.root / "in", types={"price": Decimal}, on_error="skip", file_column="file")
         self.assertEqual(
-            rows.collect(), [{"n": "1", "price": Decimal("9.50"), "year": 2026, "kind": "01", "file": str(path)}]
+            rows.collect(), [{"n": 1, "price": Decimal("9.50"), "year": 2026, "kind": "01", "file": str(path)}]
         )
 
     def test_paid_calls_are_not_repeated_after_a_bug(self):
@@ -320,8 +320,8 @@ class ArrowTest(SessionTest):
         ]:
             with self.subTest(value), self.assertRaisesRegex(JobFailed, "do not fit"):
                 session.of([(value,)]).write_parquet(self.root / "out", schema={"a": kind})
-        with self.assertRaisesRegex(JobFailed, "two tasks have different columns"):
-            session.of([1, 2.5]).map(lambda n: {"n": n}).map_batches(lambda table: table).write_parquet(
+        with self.assertRaisesRegex(JobFailed, "'n'"):
+            session.of([1, "x"]).map(lambda n: {"n": n}).map_batches(lambda table: table).write_parquet(
                 self.root / "out"
             )
         with self.assertRaisesRegex(JobFailed, "no column 'idd'"):
@@ -382,7 +382,7 @@ class SqlTest(SessionTest):
         sales = self.file("sales.csv", "name,cents\nana,5\nrui,NA\nana,7\nbo,1\n")
         words = session.read_text(self.file("notes", "ana\nrui\n")).map(lambda word: {"name": word})
         query = "SELECT name, sum(cents) AS cents FROM sales JOIN words USING (name) GROUP BY ALL"
-        totals = session.sql(query, sales=sales, words=words, options={"sales.nullstr": "NA"})
+        totals = session.sql(query, sales=sales, words=words, options={"sales.nulls": "NA"})
         rows = session.sql("FROM totals ORDER BY name DESC", totals=totals).collect()
         self.assertEqual(repr(rows), repr([{"name": "rui", "cents": None}, {"name": "ana", "cents": 12}]))
 

@@ -209,9 +209,11 @@ class ValuesTest(unittest.TestCase):
         )
 
     def test_json_keeps_half_a_character_and_the_digits_of_a_decimal(self):
-        self.assertEqual(
-            run_local(lambda job: job.read_json().write_json(), '{"t":"cut \\ud83d"}').output, [{"t": "cut \ud83d"}]
-        )
+        row = '{"t":"cut \\ud83d"}'
+        with self.assertRaisesRegex(ValueError, "unpaired surrogate.*detect_types"):
+            run_local(lambda job: job.read_json().write_json(), row)
+        copy = run_local(lambda job: job.read_json(detect_types=False).write_json(), row)
+        self.assertEqual(copy.output, [{"t": "cut \ud83d"}])
         from jangada._records import _text
 
         self.assertEqual(_text.dumps([Decimal("12345678901234567.80")]), b"[12345678901234567.80]")

@@ -191,7 +191,9 @@ def _is_shipped_path(own: Any, submitted: Any) -> bool:
         or not os.path.isabs(own)
     ):
         return False
-    shipped = os.path.dirname(os.path.realpath(".jangada"))
+    shipped = os.path.dirname(
+        os.path.realpath(os.path.join(os.environ.get("JANGADA_PROCESS_DIRECTORY", ""), ".jangada"))
+    )
     relative = os.path.relpath(os.path.realpath(own), shipped)
     return (
         not relative.startswith("..")

@@ -25,7 +25,7 @@ from typing import Any, Iterator, Mapping
 from .._errors import DefinitionError, describe
 from .._operators import _lines as _rows
 from .._records import _text, _values
-from . import _submit
+from . import _command
 
 _DECOMPRESSORS = {".gz": gzip.decompress, ".bz2": bz2.decompress, ".xz": lzma.decompress}
 
@@ -73,7 +73,7 @@ def _from_engine(node: dict, paths: list[str]) -> list[tuple[str, list[bytes]]]:
     """Returns the name and the records of each file."""
     members = {name: value for name, value in node.items() if name not in ("line", "method")}
     ended = subprocess.run(
-        [_submit.launcher(), "package-read", json.dumps(members), *paths], capture_output=True, check=False
+        [_command.launcher(), "package-read", json.dumps(members), *paths], capture_output=True, check=False
     )
     if ended.returncode != 0:
         raise ValueError(ended.stderr.decode("utf-8", "replace").strip().removeprefix("jangada: "))

@@ -22,7 +22,7 @@ from .._definition._plan import Node
 from .._errors import DefinitionError, JobFailed, describe
 from .._operators._functions import Function
 from .._records import _values
-from . import _submit
+from . import _command, _submit
 from ._submit import Result
 
 #: A job that ends sooner shows no progress bar.
@@ -240,7 +240,7 @@ class Session(Sources):
         self._directory = tempfile.TemporaryDirectory(prefix="jangada-python-")
         pipe = subprocess.PIPE
         self._process: Any = subprocess.Popen(
-            [_submit.launcher(), "session", *own_options],
+            [_command.launcher(), "session", *own_options],
             stdin=pipe,
             stdout=pipe,
             stderr=pipe,

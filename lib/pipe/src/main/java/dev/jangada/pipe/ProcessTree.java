@@ -40,7 +40,7 @@ final class ProcessTree {
     /**
      * All processes are stopped before the first is killed. Otherwise one could see its pipe close, and report that as
      * an error or take it for the end of its input. Later passes catch the processes that were started during an
-     * earlier one.
+     * earlier one. There are at least two, because a process has no readable environment while it is in {@code exec}.
      */
     private static final String GUARD = """
             trap '' HUP INT TERM
@@ -49,7 +49,7 @@ final class ProcessTree {
             [ -z "$group" ] || for signal in STOP KILL; do kill "-$signal" $known "-$group"; done
             for pass in 1 2 3 4 5; do
               files=$(grep -lsF "$0" /proc/[0-9]*/environ)
-              [ -n "$files" ] || break
+              [ -n "$files" ] || [ "$pass" = 1 ] || break
               for file in $files; do file=${file#/proc/}; kill -9 "${file%/environ}"; done
             done
             """;

@@ -74,6 +74,10 @@ class DamagedRowsSimTest {
         int splitBytes = 20 + random.nextInt(400);
         Map<String, String> options = new TreeMap<>(Map.of("sample", random.nextInt(2) == 0 ? "1" : "1MiB"));
 
+        // If the damaged row is the whole sample, it decides the types, and the other rows may be the bad ones.
+        boolean decidesTypes = damaged == 0 && "1".equals(options.get("sample"));
+        String named = decidesTypes ? "(?s).*1[0-9]\\.(csv|json).*line [12]\\b.*" : place;
+
         for (String onError : List.of("fail", "skip")) {
             options.put("on_error", onError);
             Outcome java = inJava(options, splitBytes);
@@ -81,13 +85,13 @@ class DamagedRowsSimTest {
             Outcome sql = inSql(options, splitBytes);
             if (java.error().isEmpty()) {
                 assertThat(java.ids().size() + java.rejects()).isEqualTo(ROWS);
-                assertThat(java.rejects()).isLessThanOrEqualTo(onError.equals("skip") ? 1 : 0);
+                assertThat(java.rejects()).isLessThanOrEqualTo(onError.equals("fail") ? 0 : decidesTypes ? ROWS : 1);
                 assertThat(python).isEqualTo(java);
                 assertThat(sql).isEqualTo(new Outcome(java.ids(), 0, ""));
             } else {
                 // An open quote hides where its row ends, so that error has only the offset of the row.
                 assertThat(List.of(java.error(), python.error(), sql.error()))
-                        .allMatch(error -> error.matches(place) || error.contains("ends inside a quoted field"), place);
+                        .allMatch(error -> error.matches(named) || error.contains("ends inside a quoted field"), named);
             }
         }
     }

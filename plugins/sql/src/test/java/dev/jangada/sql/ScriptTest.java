@@ -46,8 +46,8 @@ class ScriptTest {
                 "SET TimeZone = 'Asia/Tokyo'; SELECT hour(TIMESTAMPTZ '2026-01-01 00:00:00+00')",
                 "PIVOT '@/sales.csv' ON year USING sum(cents) ORDER BY country",
                 "PIVOT '@/sales.csv' ON cents USING count(*) GROUP BY year ORDER BY year",
-                "WITH a AS (FROM '@/sales.csv'), b AS (PIVOT a ON year, country USING sum(cents)) SELECT 1, * FROM b",
-                "CREATE VIEW p AS PIVOT '@/sales.csv' ON year USING sum(cents); SELECT \"2026\" FROM p ORDER BY 1",
+                "WITH b AS (PIVOT '@/sales.csv' ON year, country USING sum(cents)) SELECT 1, * FROM b",
+                "CREATE TABLE p AS PIVOT '@/sales.csv' ON year USING sum(cents); SELECT \"2026\" FROM p ORDER BY 1",
                 "SELECT column_name, column_type FROM (DESCRIBE FROM '@/sales.csv')",
                 "SELECT $tag$a;'b$tag$, e'c\\';d', \"x;\" FROM (SELECT 1 AS \"x;\")"
             })

@@ -14,6 +14,7 @@ import dev.jangada.sql.duck.Duck;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
+import dev.jangada.tables.describe.TextSample;
 import dev.jangada.tables.model.BlockCodec;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.parquet.ParquetExcerpt;
@@ -78,6 +79,10 @@ public final class TablePlanner {
         List<TableDescription.Column> all = description.columns();
         if (all.stream().noneMatch(column -> column.origin() == TableDescription.Origin.STORED)) {
             survey.checkFiles();
+            for (TextSample.BadRow row : survey.text().firstBadRow().stream().toList()) {
+                throw new FormatException("the table " + name + " has no good row; in file " + row.file() + ", "
+                        + row.problem().message() + ": set the option format, or correct the file");
+            }
             throw new FormatException("the table " + name + " has no columns: check its path, name its columns with"
                     + " the option types, or write it as Parquet if it is a result that may be empty");
         }

@@ -34,6 +34,9 @@ public final class TextSample {
     /** Each file adds at least one row. If rows are huge, files beyond this multiple of the sample add none. */
     private static final int MAX_EXCESS = 4;
 
+    /** Bad rows at the start of a table do not use up a small sample, unless they are longer than this. */
+    private static final long MAX_BAD_START_BYTES = 1 << 20;
+
     private final TableOptions options;
     private final boolean proposes;
     private final Map<Character, CsvDialect> dialects = new TreeMap<>();
@@ -117,6 +120,9 @@ public final class TextSample {
     }
 
     private boolean hasRoom(boolean isFirstRow, long offset, long share) {
+        if (rows == 0 && offset < MAX_BAD_START_BYTES) {
+            return true;
+        }
         boolean hasRoom = isFirstRow
                 ? bytes / MAX_EXCESS < options.typing().sampleBytes()
                 : offset

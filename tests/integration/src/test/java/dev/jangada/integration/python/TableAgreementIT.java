@@ -11,12 +11,14 @@ import dev.jangada.testing.LocalRunException;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Tool;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,7 +77,12 @@ class TableAgreementIT {
                     job -> job.read(AnyTable.rows()).map(Row::toString).writeText());
             try (Stream<Path> files = Files.walk(table)) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                    run.file(table.getParent().relativize(file).toString(), Files.readAllBytes(file));
+                    // LocalRun does not decompress.
+                    String name = table.getParent().relativize(file).toString();
+                    try (InputStream stored = Files.newInputStream(file);
+                            InputStream content = name.endsWith(".gz") ? new GZIPInputStream(stored) : stored) {
+                        run.file(name.replace(".gz", ""), content.readAllBytes());
+                    }
                 }
             }
             try {

@@ -105,7 +105,7 @@ class RowCopiesIT {
 
         assertThat(run(1, copy, path("*.csv"), "--split-size", "8", "--output", path("out"))
                         .err())
-                .contains("a.csv", "b.csv", "allowMissingColumns()");
+                .contains("a.csv", "b.csv", "allow_missing_columns");
         assertThat(run(0, copy, path("a.csv")).out()).contains("x", "y", "1", "2");
     }
 
