@@ -320,7 +320,7 @@ class ArrowTest(SessionTest):
         ]:
             with self.subTest(value), self.assertRaisesRegex(JobFailed, "do not fit"):
                 session.of([(value,)]).write_parquet(self.root / "out", schema={"a": kind})
-        with self.assertRaisesRegex(JobFailed, "'n'"):
+        with self.assertRaisesRegex(JobFailed, "different types"):
             session.of([1, "x"]).map(lambda n: {"n": n}).map_batches(lambda table: table).write_parquet(
                 self.root / "out"
             )

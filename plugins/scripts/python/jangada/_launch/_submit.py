@@ -11,6 +11,7 @@ from typing import Any, Callable, Iterable, Mapping, NamedTuple, Sequence
 from .. import _package, _worker
 from .._definition import _builder
 from .._errors import DefinitionError, JobFailed
+from . import _command
 
 _SHOWN_RECORDS = 20
 _USAGE = """\
