@@ -251,6 +251,8 @@ class Backend(SQLBackend):
 
     def _arrow(self, expr: Any, params: Any, limit: Any) -> Any:
         schema = expr.as_table().schema()
+        if any(kind.is_interval() and kind.unit.short in ("Y", "Q", "M") for kind in schema.types):
+            raise _refuse("return an interval of months or years", "add it to a date, or return the number")
         table = self.to_data_set(expr, params=params, limit=limit).to_arrow().rename_columns(list(schema.names))
         columns = []
         for column, field in zip(table.columns, schema.to_pyarrow()):

@@ -55,6 +55,16 @@ TEXTS = {
 }
 
 
+#: The files of the corpora that only some readers accept, and why. The others fail with an error.
+EXCEPTIONS = {
+    "ARROW-RS-GH-6229-LEVELS.parquet": "It is malformed, and DuckDB does not notice.",
+    "nation.dict-malformed.parquet": "It understates the sizes of its columns, which DuckDB and pyarrow tolerate.",
+    "int96_from_spark.parquet": "Python has no years after 9999.",
+    "nested_structs.rust.parquet": "Python has no years after 9999.",
+    "duckdb/types.parquet": "Without pyarrow, Python has no nanoseconds.",
+}
+
+
 def write(directory):
     for name, text in TEXTS.items():
         (directory / name).parent.mkdir(parents=True, exist_ok=True)
@@ -72,6 +82,13 @@ def write(directory):
     for name, columns in tables.items():
         (directory / name).parent.mkdir(parents=True, exist_ok=True)
         pq.write_table(pa.table(columns), directory / f"{name}.parquet")
+
+
+def number(text):
+    try:
+        return decimal.Decimal(text)
+    except decimal.InvalidOperation:  # The exponent is too large.
+        return decimal.Decimal(float(text))
 
 
 def is_same(value, stored):
@@ -132,7 +149,7 @@ def compare(tables):
     differences = []
     with jangada.connect() as session:
         for path, lines in tables.items():
-            java = None if lines is None else [json.loads(line, parse_float=decimal.Decimal) for line in lines]
+            java = None if lines is None else [json.loads(line, parse_float=number) for line in lines]
             results = {}
             for name, read in readers(session, path):
                 try:
@@ -143,7 +160,8 @@ def compare(tables):
                     agrees = results[name] == (results["Python"] and [repr(row) for row in results["Python"]])
                 else:
                     agrees = is_same(results[name], java)
-                if not agrees:
+                is_refused = (results[name] is None) != (java is None)
+                if not agrees and not (is_refused and path.endswith(tuple(EXCEPTIONS))):
                     differences.append(f"{path}: {name} has {str(rows)[:200]}, and Java {str(lines)[:200]}")
     print("\n".join(differences) or f"{len(tables)} tables agree")
 

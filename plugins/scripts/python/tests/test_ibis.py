@@ -31,9 +31,8 @@ EXPRESSIONS = {
     ),
     "pivot_longer": lambda t: t.select("id", "year", "mass_g").pivot_longer(["year", "mass_g"]),
     "nested": lambda t: t.group_by("species").agg(ids=_.id.collect().sort()).mutate(first=_.ids[0]),
-    "interval": lambda t: t.select(
-        "id", later=ibis.date(t.year, 1, 1) + ibis.interval(days=3), d=t.id.as_interval("s")
-    ),
+    "lambda": lambda t: t.select("id", next=ibis.array([t.id, t.year]).map(lambda each: each + 1)[0]),
+    "interval": lambda t: t.select("id", later=ibis.date(t.year, 1, 1) + t.id.as_interval("D")),
     "strings": lambda t: t.select(x=t.species.upper().substr(0, 3) + "?'$1;", y=t.sex.fill_null("none")),
     "sql": lambda t: t.alias("p").sql("SELECT species, count(*) AS n FROM p GROUP BY 1"),
     "union": lambda t: t.select("species").union(t.select(species="island"), distinct=True),
@@ -68,6 +67,9 @@ class IbisTest(unittest.TestCase):
                 frames = [expression(table).execute() for table in (self.table, theirs)]
                 ordered = [frame.iloc[frame.astype(str).agg("|".join, axis=1).argsort()] for frame in frames]
                 pandas.testing.assert_frame_equal(*(frame.reset_index(drop=True) for frame in ordered))
+
+    def test_interval_is_a_timedelta(self):
+        self.assertEqual(self.table.id.max().as_interval("s").execute(), pandas.Timedelta(seconds=299))
 
     def test_scalars_columns_and_views(self):
         self.assertEqual(self.table.count().execute(), 300)

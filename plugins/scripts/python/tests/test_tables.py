@@ -32,6 +32,19 @@ class TablesTest(unittest.TestCase):
         pathlib.Path(name).write_text(text)
         return name
 
+    def test_script_sees_paths_as_written_and_writes_maps_as_objects(self):
+        self.write("in/a.csv", "n\n1\n")
+        rows = self.session.sql("SELECT filename FROM read_csv('./in/*.csv', filename = true)").collect()
+        self.assertEqual(rows, [{"filename": "./in/a.csv"}])
+        self.session.sql("COPY (SELECT MAP {'a': 1} AS m) TO 'maps' (FORMAT json)")
+        self.assertEqual(self.session.read_json("maps").collect(), [{"m": {"a": 1}}])
+
+    def test_partitioned_copy_keeps_decimals_and_may_be_empty(self):
+        self.session.sql("COPY (SELECT 1 AS n, 0.1234567891 AS k) TO 'out' (FORMAT csv, PARTITION_BY k)")
+        self.assertEqual(self.session.sql("SELECT k::TEXT AS k FROM 'out'").collect(), [{"k": "0.1234567891"}])
+        self.session.sql("COPY (SELECT 1 AS n, 2 AS k WHERE false) TO 'none' (FORMAT parquet, PARTITION_BY k)")
+        self.assertEqual(self.session.read_table("none").collect(), [])
+
     def test_written_rows_come_back_with_their_types(self):
         row = {"n": 1, "x": 2.0, "code": "12", "empty": "", "none": None}
         keys = {"zip": "10115", "day": datetime.date(2026, 1, 2), "ok": False, "rate": 1.5}

@@ -267,6 +267,10 @@ def copy(rows: Any, output: dict) -> None:
         options["compression"] = codec
     if output["format"] == "csv":
         options["separator"] = output["separator"]
+    if output["format"] == "json":
+        from .._operators import _arrow
+
+        rows = rows.map(functools.partial(_arrow.with_objects, _arrow.pa.struct(rows.limit(0).to_arrow().schema)))
     getattr(rows, f"write_{output['format']}")(output["path"], **options)
 
 

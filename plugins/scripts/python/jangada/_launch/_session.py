@@ -331,7 +331,7 @@ class Session(Sources):
         return json.loads(self._command(*words).check())
 
     def _resolve(self, query: str, tables: list[str], options: dict[str, str]) -> dict:
-        request = {"language": "sql", "text": query, "tables": tables, "options": options}
+        request = {"language": "sql", "text": query, "tables": tables, "options": {**options, "directory": os.getcwd()}}
         try:
             return self._ask("package-query", json.dumps(request))
         except JobFailed as failure:

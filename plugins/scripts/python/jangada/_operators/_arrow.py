@@ -120,7 +120,9 @@ def _completed(table: Any, columns: list[dict], wanted: list | None, file: str |
                 " directory, or read with partitions=False"
             )
         own = table[name].type
-        if kind and type_name(own) != column["type"] and not pa.types.is_unsigned_integer(own):
+        if column["type"] == "instant" and pa.types.is_timestamp(own) and not own.tz:  # INT96 from Spark.
+            arrays[name] = table[name].cast(pa.timestamp(own.unit, "UTC"))
+        elif kind and type_name(own) != column["type"] and not pa.types.is_unsigned_integer(own):
             if _kind(own) in ("int", "float", "decimal", "null") or (_kind(own), kind) == ("binary", pa.string()):
                 arrays[name] = table[name].cast(kind)
     for name in set(wanted or table.schema.names) - set(arrays):
@@ -164,7 +166,13 @@ def read(columns: list | None, rejects: Any, footers: bool, pieces: Iterator[byt
                 sent.pieces[int.from_bytes(piece[1:9], "big")] = memoryview(piece)[9:]
             elif letter == b"F":
                 metadata = pq.read_metadata(pa.BufferReader(b"PAR1" + piece[1:]))
-                file = pq.ParquetFile(sent, metadata=metadata, pre_buffer=False, page_checksum_verification=True)
+                file = pq.ParquetFile(
+                    sent,
+                    metadata=metadata,
+                    pre_buffer=False,
+                    page_checksum_verification=True,
+                    coerce_int96_timestamp_unit="us",  # Nanoseconds would wrap around after the year 2262.
+                )
                 schema = file.schema_arrow
                 names = None if columns is None else [name for name in columns if name in schema.names]
                 yield completed(pa.Table.from_batches([], schema))
@@ -653,9 +661,20 @@ def partition(names: list[str], tables: Iterator[Any]) -> Iterator[tuple]:
             yield _paths.directories(names, key, types_of_keys), rest.take(own)
 
 
+def with_objects(kind: Any, value: Any) -> Any:
+    """Turns the maps in a value of an Arrow type from lists of pairs into dicts."""
+    if value is None or not pa.types.is_nested(kind):
+        return value
+    if pa.types.is_map(kind):
+        return {str(key): with_objects(kind.item_type, each) for key, each in value}
+    if pa.types.is_struct(kind):
+        return {field.name: with_objects(field.type, value[field.name]) for field in kind}
+    return [with_objects(kind.value_type, each) for each in value]
+
+
 def empty_file(schema: Any) -> bytes:
     sink = pa.BufferOutputStream()
-    pq.write_table(pa.Table.from_batches([], pa.schema([]) if schema is None else schema), sink)
+    pq.ParquetWriter(sink, pa.schema([]) if schema is None else schema).close()
     return sink.getvalue().to_pybytes()
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import decimal
 import itertools
 from typing import Any, Iterable, Iterator, Sequence
 
@@ -44,6 +45,12 @@ def columns_of(found: list) -> list[str]:
     return sorted(last, key=lambda name: (last[name], str(name)))
 
 
+def _type_of(value: Any) -> str:
+    if isinstance(value, decimal.Decimal) and value.is_finite():
+        return f"decimal(38,{max(0, -int(value.as_tuple().exponent))})"
+    return _columns.type_of(value)
+
+
 def partition(names: list[str], records: Iterator[Any]) -> Iterator[tuple]:
     """Yields each row with its directory, and without the columns that name it."""
     for record in records:
@@ -51,7 +58,7 @@ def partition(names: list[str], records: Iterator[Any]) -> Iterator[tuple]:
         if not set(names) < set(row):
             raise DefinitionError(f"partition_by needs some, but not all, of the columns {list(row)}, and not {names}")
         values = [row.pop(name) for name in names]
-        yield _paths.directories(names, values, [_columns.type_of(value) for value in values]), row
+        yield _paths.directories(names, values, [_type_of(value) for value in values]), row
 
 
 def _field(value: Any, separator: str) -> str:

@@ -48,12 +48,19 @@ class ScriptTest {
                 "PIVOT '@/sales.csv' ON cents USING count(*) GROUP BY year ORDER BY year",
                 "WITH b AS (PIVOT '@/sales.csv' ON year, country USING sum(cents)) SELECT 1, * FROM b",
                 "CREATE TABLE p AS PIVOT '@/sales.csv' ON year USING sum(cents); SELECT \"2026\" FROM p ORDER BY 1",
+                "SELECT list_transform([1, 2], x -> x + cents)[2] FROM '@/sales.csv'",
+                "CREATE TABLE t AS FROM '@/sales.csv'; DELETE FROM t WHERE cents < 80 OR NULL;"
+                        + " UPDATE t SET cents = cents / 3, year = cents WHERE t.year = 2026; FROM t",
+                "CREATE TABLE d (k VARCHAR, rate DECIMAL(4, 1)); INSERT INTO d VALUES ('BR', 1.26), ('DE', 2);"
+                        + " INSERT INTO d (k) SELECT max(country) FROM '@/sales.csv'; FROM d ORDER BY ALL",
+                "SET VARIABLE y = [2025]; SELECT cents FROM '@/sales.csv' WHERE year IN getvariable('y')",
                 "SELECT column_name, column_type FROM (DESCRIBE FROM '@/sales.csv')",
                 "SELECT $tag$a;'b$tag$, e'c\\';d', \"x;\" FROM (SELECT 1 AS \"x;\")"
             })
     void scriptGivesTheRowsOfDuckDb(String template) throws Exception {
         try (Oracle oracle = new Oracle(directory);
-                FileReferences files = new FileReferences(List.of())) {
+                FileReferences files = new FileReferences(List.of(), directory)) {
+            oracle.execute("SET lambda_syntax = 'ENABLE_SINGLE_ARROW'"); // Older scripts and Ibis use it.
             String rows =
                     "COPY (FROM (VALUES ('BR', 2025, 100), ('BR', 2026, 250), ('DE', 2026, 75)) v(country, year, cents))";
             oracle.execute(rows + " TO " + literal(directory.resolve("sales.csv")) + " (DELIMITER ';')");
@@ -76,8 +83,11 @@ class ScriptTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            INSERT INTO t VALUES (1); FROM t | cannot change a table
-            CREATE TABLE t (a INTEGER); FROM t | tables with AS and a query
+            INSERT INTO t VALUES (1); FROM t | only a table that it has created
+            CREATE TABLE t (a INTEGER PRIMARY KEY); FROM t | checks no constraints
+            CREATE TABLE t AS FROM u; UPDATE t SET a = b FROM v; FROM t | cannot change a table in this way
+            CREATE TABLE t AS FROM u; SET TimeZone = 'UTC'; FROM t | one time zone
+            CREATE VIEW v AS SELECT getvariable('k'); SET VARIABLE k = 2; FROM v | set it once
             COPY t FROM 'a.csv' | read files with CREATE TABLE
             COPY (FROM t) TO 'a.csv'; FROM t | COPY must be the last statement
             COPY (FROM t) TO 'a' (FORMAT parquet, APPEND) | cannot have the option append
@@ -102,5 +112,12 @@ class ScriptTest {
         assertThat(Script.parse("SELECT 1-$n, '$n', ?", Map.of("n", "-2", "1", "'a'"))
                         .queries())
                 .containsExactly("SELECT 1-(-2), '$n', 'a'");
+    }
+
+    @Test
+    void copyThatKeepsOtherPartitionsReplacesNothing() {
+        Script script = Script.parse("COPY (FROM t) TO 'o' (PARTITION_BY k, OVERWRITE_OR_IGNORE)", Map.of());
+
+        assertThat(script.copy().orElseThrow().overwrites()).isFalse();
     }
 }

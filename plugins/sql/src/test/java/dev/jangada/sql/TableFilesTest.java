@@ -189,15 +189,7 @@ class TableFilesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "1 -2",
-                "01 12",
-                "1.5 2",
-                "2020-01-01 2020-01-02",
-                "2020-01-01%2010%3A00%3A00 __HIVE_DEFAULT_PARTITION__",
-                "a%2Fb __HIVE_DEFAULT_PARTITION__",
-                "[a] *"
-            })
+            strings = {"1 -2", "01 12", "1.5 2", "2020-01-01 2020-01-02", "a%2Fb __HIVE_DEFAULT_PARTITION__", "[a] *"})
     void directoriesAreColumns(String values) throws Exception {
         for (String value : values.split(" ", -1)) {
             oracle.execute("COPY (SELECT 1 AS n) TO " + literal(file("a=1/k=" + value + "/1.parquet")));

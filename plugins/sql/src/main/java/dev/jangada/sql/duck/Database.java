@@ -106,6 +106,7 @@ final class Database {
             statement.execute("""
                     SELECT error('SQL needs DuckDB %1$s, but this process has loaded ' || version()) WHERE version() <> '%1$s';
                     SET GLOBAL TimeZone = %2$s; SET GLOBAL Calendar = 'gregorian';
+                    SET GLOBAL lambda_syntax = 'ENABLE_SINGLE_ARROW';
                     SET allowed_directories = [%3$s]; SET allowed_configs = ['enable_progress_bar', 'enable_progress_bar_print'];
                     SET enable_external_access = false; SET lock_configuration = true""".formatted(Duck.VERSION, literal(key.settings().timeZone()), literal(directory)));
             return (DuckDBConnection) root;

@@ -27,6 +27,8 @@ public record SqlType(@JsonValue String sql) {
     public static final SqlType BIGINT = new SqlType("BIGINT");
     public static final SqlType DOUBLE = new SqlType("DOUBLE");
     public static final SqlType VARCHAR = new SqlType("VARCHAR");
+    public static final SqlType TIMESTAMP = new SqlType("TIMESTAMP");
+    public static final SqlType INSTANT = new SqlType("TIMESTAMP WITH TIME ZONE");
     public static final SqlType BLOB = new SqlType("BLOB");
 
     /** Finds the punctuation of a type. It also matches quoted text, so that its punctuation is skipped. */

@@ -141,7 +141,7 @@ public final class SqlCommand implements JobCommand {
         Map<String, String> arguments = new TreeMap<>(readOptions);
         arguments.putAll(copy.isPresent() ? resultOf(copy.get(), output) : resultOf(prints, output));
         List<String> queries = script().queries();
-        try (FileReferences files = new FileReferences(tables)) {
+        try (FileReferences files = new FileReferences(tables, Path.of("").toAbsolutePath())) {
             arguments.put(
                     "query",
                     files.rewrite(

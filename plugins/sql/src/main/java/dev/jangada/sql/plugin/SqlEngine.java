@@ -13,6 +13,7 @@ import dev.jangada.sql.script.Copy;
 import dev.jangada.sql.script.FileReferences;
 import dev.jangada.sql.script.Script;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,11 +51,12 @@ public final class SqlEngine implements QueryEngine {
         if (script.explains()) {
             throw new JobDefinitionException("a program cannot run EXPLAIN: use jangada plan sql");
         }
-        try (FileReferences files = new FileReferences(tables)) {
+        try (FileReferences files = new FileReferences(
+                tables, Path.of(options.getOrDefault("directory", "")).toAbsolutePath())) {
             List<String> queries = script.queries();
             String rewritten = files.rewrite(script.macros(), queries.subList(queries.size() - 1, queries.size()));
             SortedMap<String, String> all = new TreeMap<>(options);
-            all.keySet().removeIf(name -> name.startsWith(Query.PARAMETER));
+            all.keySet().removeIf(name -> name.startsWith(Query.PARAMETER) || name.equals("directory"));
             all.putAll(files.options());
             script.timeZone().ifPresent(zone -> all.put("time-zone", zone));
             return new Resolved(

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * A statement {@code COPY ... TO}. Immutable.
@@ -90,13 +89,12 @@ public record Copy(
                         each.split(",").stream().map(name -> name.content(0)).toList())
                 .orElse(List.of());
         // DuckDB replaces a single file without being asked.
-        boolean overwrites =
-                Stream.of("overwrite", "overwrite_or_ignore")
-                                .flatMap(name -> take(given, name).stream())
-                                .toList()
-                                .stream()
-                                .anyMatch(value -> !value.is(0, "false", "0"))
-                        || (partitions.isEmpty() && !given.containsKey("per_thread_output"));
+        boolean overwrites = take(given, "overwrite")
+                        .filter(value -> !value.is(0, "false", "0"))
+                        .isPresent()
+                || (partitions.isEmpty() && !given.containsKey("per_thread_output"));
+        // With this option, DuckDB keeps the other partitions. A job cannot, so it must not replace the output.
+        given.remove("overwrite_or_ignore");
         SortedMap<String, String> options = new TreeMap<>();
         given.keySet().removeAll(IGNORED);
         given.forEach((name, value) -> options.put(name, value.size() == 0 ? "true" : value.toString()));

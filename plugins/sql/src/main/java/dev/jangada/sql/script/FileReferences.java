@@ -10,6 +10,7 @@ import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.script.Tokens.Edit;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -38,10 +39,12 @@ public final class FileReferences implements Closeable {
     private final Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> given = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<ReaderCall, String> names = new LinkedHashMap<>();
+    private final Path directory;
     private @Nullable Duck duck;
 
-    /** Starts with the names of the tables that the user has given. */
-    public FileReferences(Collection<String> tables) {
+    /** Starts with the names of the tables that the user has given, and the directory of relative paths. */
+    public FileReferences(Collection<String> tables, Path directory) {
+        this.directory = directory;
         taken.addAll(tables);
         given.addAll(tables);
     }
@@ -101,7 +104,12 @@ public final class FileReferences implements Closeable {
             if (ReaderCall.isReader(tokens.text(at)) && tokens.is(at + 1, "(")) {
                 int end = tokens.afterBrackets(at + 1);
                 ReaderCall call = ReaderCall.parse(tokens.text(at), tokens.slice(at + 2, end - 1), duck());
-                edits.put(at, new Edit(at, end, call.table(nameOf(call)) + (hasAlias ? "" : " AS " + tokens.text(at))));
+                edits.put(
+                        at,
+                        new Edit(
+                                at,
+                                end,
+                                call.table(nameOf(call), directory) + (hasAlias ? "" : " AS " + tokens.text(at))));
             } else if (isFileName(node.path("table_name").asText()) || isQuotedTable(tokens, at)) {
                 ReaderCall call = ReaderCall.of(node.path("table_name").asText());
                 edits.put(

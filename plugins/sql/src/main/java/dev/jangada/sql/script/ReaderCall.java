@@ -12,6 +12,7 @@ import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.duck.SqlText;
 import dev.jangada.tables.describe.TableOption;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -154,8 +155,26 @@ record ReaderCall(
         return name.indexOf('.') > 0 ? name.substring(0, name.indexOf('.')) : name;
     }
 
-    /** Returns what replaces the call, given the name of its table. */
-    String table(String name) {
+    /** Returns what replaces the call, given the name of its table and the directory of relative paths. */
+    String table(String name, Path directory) {
+        String column = options.get("file_column");
+        String path = paths.get(0);
+        if (column == null || path.startsWith("/") || path.contains("://")) {
+            return withCasts(name);
+        }
+        // A job has absolute paths, and DuckDB shows a path as it was written.
+        int dots = 0;
+        while (path.startsWith("./", dots) || path.startsWith("../", dots)) {
+            dots = path.indexOf('/', dots) + 1;
+        }
+        String lead = path.substring(0, dots);
+        String base = (directory.resolve(lead).normalize() + "/").replace("//", "/");
+        return withCasts(
+                "(SELECT * REPLACE (CASE WHEN starts_with(%1$s, %2$s) THEN %3$s || substr(%1$s, length(%2$s) + 1) ELSE %1$s END AS %1$s) FROM %4$s)"
+                        .formatted(identifier(column), SqlText.literal(base), SqlText.literal(lead), name));
+    }
+
+    private String withCasts(String name) {
         UnaryOperator<String> value = column -> casts.containsKey(column)
                 ? "CAST(" + identifier(column) + " AS " + casts.get(column) + ") AS " + identifier(column)
                 : identifier(column);

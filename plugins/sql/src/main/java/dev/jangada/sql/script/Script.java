@@ -2,6 +2,7 @@ package dev.jangada.sql.script;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.script.Tokens.Edit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,10 +39,16 @@ public final class Script {
     private final Map<String, String> parameters;
     private final Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<Definition> definitions = new ArrayList<>();
+    private final Map<String, List<TableChange.Declared>> declaredColumns =
+            new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<Macro> macros = new ArrayList<>();
     private final List<String> queries = new ArrayList<>();
     private final Set<String> usedParameters = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> dropped = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+    /** The variables that views and macros use. DuckDB would let these see a later value. */
+    private final Set<String> capturedVariables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
     private @Nullable Copy copy;
     private @Nullable String timeZone;
     private boolean explains;
@@ -114,15 +121,21 @@ public final class Script {
             } else if (statement.skip(i, "getvariable", "(") > i
                     && statement.kind(i + 2) == Tokens.Kind.STRING
                     && statement.is(i + 3, ")")) {
+                if (statement.is(0, "create")
+                        && !statement.is(statement.find(0, "view", "macro", "function", "table"), "table")) {
+                    capturedVariables.add(statement.content(i + 2));
+                }
                 edits.add(new Edit(i, i + 4, enclosed(variables.getOrDefault(statement.content(i + 2), "NULL"))));
             }
         }
         return statement.edited(edits);
     }
 
-    /** A single token stays bare, because a path after FROM or TO cannot be in parentheses. */
+    /** A path after FROM or TO cannot be in parentheses, and a list after IN would get another meaning. */
     private static String enclosed(String value) {
-        return Tokens.of(value).size() == 1 ? value : "(" + value + ")";
+        Tokens tokens = Tokens.of(value);
+        boolean isList = tokens.is(0, "[") && tokens.afterBrackets(0) == tokens.size();
+        return tokens.size() == 1 || isList ? value : "(" + value + ")";
     }
 
     private void add(Tokens statement) {
@@ -136,10 +149,10 @@ public final class Script {
         } else if (statement.is(0, "explain")) {
             explains = true;
             add(statement.slice(statement.skip(1, "analyze"), statement.size()));
-        } else if (statement.is(0, "insert", "update", "delete", "alter", "merge", "truncate")) {
-            throw refusal(
-                    "a script cannot change a table: define a new one with CREATE TABLE name AS and a query",
-                    statement);
+        } else if (statement.is(0, "insert", "update", "delete")) {
+            change(statement);
+        } else if (statement.is(0, "alter", "merge", "truncate")) {
+            throw TableChange.unsupported(statement);
         } else if (statement.is(0, "attach", "use", "export", "import", "call", "prepare", "execute", "reset")) {
             throw refusal("a job has no database, and reads only files: remove the statement", statement);
         } else if (statement.is(0, "drop")) {
@@ -147,6 +160,32 @@ public final class Script {
         } else if (!statement.is(0, "install", "load", "begin", "commit", "checkpoint", "analyze")) {
             queries.add(withDefinitions(Tokens.of(asQuery(statement))));
         }
+    }
+
+    private void change(Tokens statement) {
+        String name = TableChange.tableOf(statement);
+        if (definitions.stream().anyMatch(each -> each.isView && each.name.equalsIgnoreCase(name))
+                || !isDefined(name)) {
+            throw refusal("a script can change only a table that it has created", statement);
+        }
+        String query = TableChange.query(statement, declaredColumns.getOrDefault(name, List.of()));
+        define(new Definition(name, SqlText.identifier(name), Tokens.of(query), false), statement);
+    }
+
+    private void define(Definition next, Tokens statement) {
+        for (Definition view : definitions) {
+            // DuckDB would let the view see the new rows.
+            if (view.isView
+                    && !view.name.equalsIgnoreCase(next.name)
+                    && isDefined(next.name)
+                    && mentions(view.body, next.name)) {
+                throw refusal(
+                        "the view " + view.name + " uses " + next.name
+                                + ": create the view after the last change, or choose another name",
+                        statement);
+            }
+        }
+        definitions.add(next);
     }
 
     private void drop(Tokens statement) {
@@ -158,13 +197,15 @@ public final class Script {
         int kind = statement.skip(statement.skip(statement.skip(1, "or", "replace"), "temp"), "temporary");
         int name = statement.skip(kind + 1, "if", "not", "exists");
         int as = statement.is(name + 1, "(") ? statement.afterBrackets(name + 1) : name + 1;
+        boolean isEmptyTable = statement.is(kind, "table") && statement.is(name + 1, "(") && as == statement.size();
         if (statement.is(kind, "index") || statement.is(kind + 1, "index")) {
             return;
-        } else if (!statement.is(kind, "view", "table", "macro", "function") || !statement.is(as, "as")) {
+        } else if (!statement.is(kind, "view", "table", "macro", "function")
+                || !(statement.is(as, "as") || isEmptyTable)) {
             throw refusal(
                     statement.is(kind, "secret") || statement.is(kind + 1, "secret")
                             ? "workers have their own credentials: remove CREATE SECRET"
-                            : "a script can create only views, macros, and tables with AS and a query, without a schema",
+                            : "a script can create only views, macros and tables, and their names cannot have a dot",
                     statement.slice(0, Math.min(statement.size(), kind + 2)));
         }
         String given = statement.content(name);
@@ -185,20 +226,18 @@ public final class Script {
         } else if (exists && name == kind + 1 && !statement.is(1, "or")) {
             throw refusal(given + " exists already: write CREATE OR REPLACE, or choose another name", statement);
         } else if (!exists || name == kind + 1) {
-            for (Definition view : definitions) {
-                // DuckDB would let the view see the new rows.
-                if (view.isView
-                        && !view.name.equalsIgnoreCase(given)
-                        && isDefined(given)
-                        && mentions(view.body, given)) {
-                    throw refusal("the view " + view.name + " uses " + given + ": choose another name", statement);
-                }
-            }
-            definitions.add(new Definition(
-                    given,
-                    statement.text(name, as),
-                    statement.slice(as + 1, statement.size()),
-                    statement.is(kind, "view")));
+            List<TableChange.Declared> columns =
+                    isEmptyTable ? TableChange.columns(statement.slice(name + 2, as - 1)) : List.of();
+            declaredColumns.put(given, columns);
+            Tokens body =
+                    isEmptyTable ? Tokens.of(TableChange.empty(columns)) : statement.slice(as + 1, statement.size());
+            define(
+                    new Definition(
+                            given,
+                            statement.text(name, isEmptyTable ? name + 1 : as),
+                            body,
+                            statement.is(kind, "view")),
+                    statement);
         }
     }
 
@@ -214,8 +253,14 @@ public final class Script {
         int name = statement.skip(statement.skip(statement.skip(1, "global"), "session"), "local");
         String setting = statement.content(name).toLowerCase(Locale.ROOT);
         if (statement.is(1, "variable") && statement.is(3, "=", "to")) {
+            if (capturedVariables.contains(statement.content(2))) {
+                throw refusal("an earlier view or macro uses this variable: set it once, before them", statement);
+            }
             variables.put(statement.content(2), statement.text(4, statement.size()));
-        } else if ((setting.equals("timezone") || statement.skip(name, "time", "zone") > name) && queries.isEmpty()) {
+        } else if ((setting.equals("timezone") || statement.skip(name, "time", "zone") > name)) {
+            if (!queries.isEmpty() || definitions.stream().anyMatch(each -> !each.isView)) {
+                throw refusal("a job has one time zone: set it before the first table or query", statement);
+            }
             timeZone = statement.content(statement.size() - 1);
         } else if (!IGNORED_SETTINGS.contains(setting)) {
             throw refusal(

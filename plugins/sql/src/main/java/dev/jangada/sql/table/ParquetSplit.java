@@ -182,6 +182,8 @@ final class ParquetSplit implements SplitCopy {
     private static String converted(Column read, Column wanted) {
         if (read.type().equals(wanted.type())) {
             return read.sql();
+        } else if (read.type().equals(SqlType.TIMESTAMP) && wanted.type().equals(SqlType.INSTANT)) {
+            return "timezone('UTC', " + read.sql() + ")";
         }
         String value = wanted.cast(read.sql());
         return "CASE WHEN TRY_%s <> %s THEN error(%s || CAST(%s AS VARCHAR) || %s) ELSE %s END"

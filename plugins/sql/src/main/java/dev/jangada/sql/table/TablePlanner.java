@@ -9,8 +9,10 @@ import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.staged.Size;
 import dev.jangada.api.staged.StageContext;
 import dev.jangada.api.staged.StagePlanning;
+import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.SqlType;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
@@ -98,7 +100,10 @@ public final class TablePlanner {
         if (isParquet) {
             survey.checkFiles();
             stored = parquetColumns(
-                    survey.filesWithSchemas().stream().map(indexes::get).toList());
+                            survey.filesWithSchemas().stream().map(indexes::get).toList())
+                    .stream()
+                    .map(column -> withZone(column, all))
+                    .toList();
         } else {
             stored = columnsOf(all);
             sampled = new Size(survey.text().rows(), survey.text().bytes());
@@ -116,6 +121,17 @@ public final class TablePlanner {
                 files.size(),
                 given,
                 description.encode());
+    }
+
+    /** DuckDB takes Parquet's INT96 for a local time. Our readers take it for an instant, as Spark writes it. */
+    private static Column withZone(Column column, List<TableDescription.Column> described) {
+        boolean isInstant = described.stream()
+                .anyMatch(each -> each.name().equals(column.name())
+                        && each.shape().content() instanceof Shape.Scalar scalar
+                        && scalar.kind() == Primitive.INSTANT);
+        return isInstant && column.type().equals(SqlType.TIMESTAMP)
+                ? new Column(column.name(), SqlType.INSTANT)
+                : column;
     }
 
     private void open(int file, StageContext.Visitor<InputRange> visitor) throws Exception {

@@ -98,13 +98,17 @@ public final class TableReader<T> implements ReadFormat.Reader<T>, RecordBatch.S
                     && !isSame(
                             RowWriter.present(field.shape(), stored),
                             RowWriter.present(field.shape(), constant.getValue()))) {
-                throw scan.failure("has the value " + TextValues.quote(stored) + " in column "
+                throw scan.failure("has the value " + quote(field, stored) + " in column "
                         + PrintableText.quoted(field.column())
-                        + ", but a key=value directory in its path says " + TextValues.quote(constant.getValue())
+                        + ", but a key=value directory in its path says " + quote(field, constant.getValue())
                         + ": rename the directory, or move the file");
             }
             values[constant.getKey()] = constant.getValue();
         }
+    }
+
+    private static String quote(Shape.Field field, Object value) {
+        return TextValues.quote(String.valueOf(RowWriter.present(field.shape(), value)));
     }
 
     private static boolean isSame(@Nullable Object stored, @Nullable Object named) {

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -18,8 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.zip.CRC32;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.Util;
 
@@ -92,7 +96,11 @@ public final class ParquetExcerpt {
         byte[] buffer = new byte[0];
         long footerStart = file.fileLength() - footer.length();
         try (FileChannel channel = FileChannel.open(
-                target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE)) {
+                target,
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.SPARSE)) {
             OutputStream out = Channels.newOutputStream(channel);
             out.write(ParquetFormat.MAGIC.getBytes(UTF_8));
             for (ColumnChunk chunk : groups.stream()
@@ -111,6 +119,7 @@ public final class ParquetExcerpt {
                     for (long at = start; at < end; at += buffer.length) {
                         out.write(buffer, 0, file.read(at, buffer, 0, (int) Math.min(buffer.length, end - at)));
                     }
+                    verify(channel.position(start), column, buffer);
                     copied += column.getTotal_compressed_size();
                 }
             }
@@ -119,6 +128,36 @@ public final class ParquetExcerpt {
             out.write(encodedTail);
         }
         return copied;
+    }
+
+    /** Verifies the checksums of a copied chunk, which DuckDB ignores. It finds other damage itself. */
+    private void verify(FileChannel copy, ColumnMetaData column, byte[] buffer) throws IOException {
+        InputStream in = new BufferedInputStream(Channels.newInputStream(copy));
+        for (long values = 0; values < column.getNum_values(); ) {
+            PageHeader header;
+            try {
+                header = Util.readPageHeader(in);
+            } catch (IOException e) {
+                throw new FormatException("file " + file.fileName() + " is not valid Parquet: a page has no header", e);
+            }
+            if (!header.isSetCrc()) {
+                return;
+            }
+            CRC32 crc = new CRC32();
+            for (int left = header.getCompressed_page_size(); left > 0; left -= buffer.length) {
+                crc.update(buffer, 0, in.readNBytes(buffer, 0, Math.min(left, buffer.length)));
+            }
+            if ((int) crc.getValue() != header.getCrc()) {
+                throw new FormatException(
+                        "file " + file.fileName() + " is not valid Parquet: a page has a wrong checksum");
+            }
+            values += header.isSetData_page_header()
+                    ? header.getData_page_header().getNum_values()
+                    : 0;
+            values += header.isSetData_page_header_v2()
+                    ? header.getData_page_header_v2().getNum_values()
+                    : 0;
+        }
     }
 
     private byte[] tail() throws IOException {
