@@ -62,6 +62,17 @@ EXCEPTIONS = {
     "int96_from_spark.parquet": "Python has no years after 9999.",
     "nested_structs.rust.parquet": "Python has no years after 9999.",
     "duckdb/types.parquet": "Without pyarrow, Python has no nanoseconds.",
+    "i_structure_UTF-8_BOM_empty_object.json": "A table of SQL needs a column.",
+    "n_single_space.json": "A table of SQL needs a column.",
+    "n_structure_double_array.json": "A table of SQL needs a column.",
+    "y_array_empty.json": "A table of SQL needs a column.",
+    "y_object_escaped_null_in_key.json": "A name in SQL cannot have a zero character.",
+}
+
+#: The files of the corpora that SQL reads in another form.
+OTHER_FORM_IN_SQL = {
+    "i_structure_500_nested_arrays.json": "The innermost levels are JSON, which is text.",
+    "y_object_empty_key.json": "DuckDB gives a name to a column that has none.",
 }
 
 
@@ -160,6 +171,7 @@ def compare(tables):
                     agrees = results[name] == (results["Python"] and [repr(row) for row in results["Python"]])
                 else:
                     agrees = is_same(results[name], java)
+                agrees |= name == "SQL" and path.endswith(tuple(OTHER_FORM_IN_SQL))
                 is_refused = (results[name] is None) != (java is None)
                 if not agrees and not (is_refused and path.endswith(tuple(EXCEPTIONS))):
                     differences.append(f"{path}: {name} has {str(rows)[:200]}, and Java {str(lines)[:200]}")

@@ -73,9 +73,7 @@ class FilesTest(EngineTest):
         submit(jobs.read_tables, *inputs, output=self.root / "out", options=["--split-size", "20KiB"])
         rows = [[i, None if i % 5 else f'a,\n"{i}', i / 4, f"2026-01-0{1 + i % 2}"] for i in range(2000)]
         for name, copies in (("csv", 1), ("parquet", 1), ("any", 2)):
-            expected = [
-                [i, text or ("" if name == "csv" else None), *rest] for i, text, *rest in rows for _ in range(copies)
-            ]
+            expected = [row for row in rows for _ in range(copies)]
             with self.subTest(name):
                 self.assertEqual(sorted(self.read(f"out/{name}"), key=lambda row: row[0]), expected)
 
