@@ -347,15 +347,24 @@ class ArrowTest(SessionTest):
 @unittest.skipUnless(os.environ.get("JANGADA_CORPORA"), "needs the corpora")
 class CorpusTest(SessionTest):
     def test_records_equal_those_of_pyarrow_before_and_after_writing(self):
+        import pyarrow as pa
         import pyarrow.parquet as pq
+
+        def read(file):
+            """Every language takes INT96 for a time in UTC."""
+            table = file.read()
+            instants = {column.path for column in file.schema if column.physical_type == "INT96"}
+            utc = pa.timestamp("us", "UTC")
+            fields = [each.with_type(utc) if each.name in instants else each for each in table.schema]
+            return table.cast(pa.schema(fields)) if instants else table
 
         refused = []
         paths = sorted(glob.glob(os.environ["JANGADA_CORPORA"] + "/parquet/data/*.parquet"))
         for path in paths:
             try:
-                file = pq.ParquetFile(path, page_checksum_verification=True)
+                file = pq.ParquetFile(path, page_checksum_verification=True, coerce_int96_timestamp_unit="us")
                 expected = (
-                    repr(file.read().to_pylist())
+                    repr(read(file).to_pylist())
                     if sum(file.metadata.row_group(0).total_byte_size for _ in range(file.num_row_groups)) < 1e8
                     else None
                 )

@@ -316,10 +316,10 @@ class Sources:
         texts.update({f"$.{name}": _tables.literal(value) for name, value in values})
         resolved = self._resolve(query, list(tables), texts)
         files.update({name: self._inputs([paths]) for name, paths in resolved["paths"].items()})
-        rows = self._query(resolved["text"], pieces, files, resolved["options"])
+        result = self._query(resolved["text"], pieces, files, resolved["options"])
         if not resolved["output"]:
-            return rows
-        _tables.copy(rows, resolved["output"])
+            return result
+        _tables.copy(result, resolved["output"])
         return self.of([])
 
     def _query(self, text: str, pieces: dict[str, Node], files: dict, options: dict[str, str]) -> DataSet[Any]:

@@ -245,12 +245,14 @@ def write_lines(rows: Any, separator: str | None, partition_by: list[str]) -> Ca
     sides = (
         [] if separator is None else [job._add("collect", job._call(source, Function(_lines.positions, _values.pack)))]
     )
-    write: Any = functools.partial(_lines.write_csv, separator)
+    write: Any = functools.partial(_lines.write_csv, separator or "")
     if partition_by:
         keyed = Function(functools.partial(_lines.partition, partition_by), _values.pack_pair)
         source = job._add("group", job._call(source, keyed, "pairs"), form="groups")
         write = (
-            functools.partial(_lines.write_csv_groups, separator, partition_by) if sides else _lines.write_json_groups
+            functools.partial(_lines.write_csv_groups, separator or "", partition_by)
+            if sides
+            else _lines.write_json_groups
         )
     pieces = job._call(source, Function(write, bytes, (_lines.columns_of,) * len(sides)), "bytes", sides)
     extension = ".json" if separator is None else ".tsv.csv" if separator == "\t" else ".csv"

@@ -497,7 +497,7 @@ def conform_to_side(are_records: bool, items: Iterator[Any], schema: Any) -> Ite
 
 def column_types(tables: Iterator[Any]) -> Iterator[tuple]:
     """Yields each different schema of a task's tables, whether they have rows, and which columns have values."""
-    seen = set()
+    seen: set[Any] = set()
     for table in tables:
         filled = tuple(column.null_count < len(table) for column in table.columns)
         identity = table.schema.serialize().to_pybytes(), len(table) > 0, filled
