@@ -47,8 +47,8 @@ class JoinFaultIT {
     @ParameterizedTest
     @CsvSource({
         "broadcast, : broadcast join;",
-        "filtered, : shuffle hash join with a Bloom filter;",
-        "shuffle, : shuffle hash join;",
+        "filtered, : shuffle join with a Bloom filter;",
+        "shuffle, : shuffle join;",
         "merge, The job restarted"
     })
     void workerIsLostBetweenTheSteps(String strategy, String finding) throws IOException {
