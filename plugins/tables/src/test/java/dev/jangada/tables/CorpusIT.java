@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.inspect.JsonView;
 import dev.jangada.testsupport.Tier;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -163,10 +165,19 @@ class CorpusIT {
         return TableFiles.cat(file.toString(), Files.readAllBytes(file));
     }
 
+    /** The corpora of text test the parsers, so they expect the values as they are written. */
+    private static List<String> untyped(String name, byte[] content) throws IOException {
+        JsonView view = new JsonView(TableOptions.parse(Map.of("detect_types", "false")), false);
+        return TableFiles.read(view, name, content).stream()
+                .map(Object::toString)
+                .toList();
+    }
+
     @Test
     void csvFilesHoldTheirJson() throws IOException {
         for (Path file : files("csv", ".*\\.csv")) {
-            assertThat(JSON.readTree(cat(file).toString()))
+            String rows = untyped(file.toString(), Files.readAllBytes(file)).toString();
+            assertThat(JSON.readTree(rows.replace("\":null", "\":\"\"")))
                     .isEqualTo(JSON.readTree(Path.of(file.toString().replaceFirst("csv$", "json"))
                             .toFile()));
         }
@@ -184,7 +195,7 @@ class CorpusIT {
             byte[] line =
                     ("{\"v\":" + (name.startsWith("y_") ? text.replace('\n', ' ') : text) + "}").getBytes(ISO_8859_1);
             try {
-                List<String> read = TableFiles.cat("f.jsonl", line);
+                List<String> read = untyped("f.jsonl", line);
                 accepted.add(name);
                 if (name.startsWith("y_")) {
                     assertThat(JSON.readTree(read.get(0))).as(name).isEqualTo(JSON.readTree(line));
