@@ -32,6 +32,9 @@ TEXTS = {
     "refused-second-header.csv": "a,b\n1,2\na,b\n3,4\n",
     "refused-dialects/1.csv": "a,b\n1,2\n",
     "refused-dialects/2.csv": "a;b\n1;2\n",
+    "refused-first-row.csv": "ana,BR\nbo,DE\neve,BR\n",
+    "refused-addresses.csv": "ana,ana@example.org\nbo,bo@example.org\n",
+    "quoted-separator.csv": '"a;b"\nx;y\n\nz;w\n',
     "refused-line.json": '{"a": 1}\n{"a": 2\n',
     "refused-twice.json": '{"a": 1, "a": 2}\n',
     "numbers.csv": "n,x,zip,big,nan\n9,1.50,007,12345678901234567890,NaN\n100,2,10115,1,-inf\n",
@@ -93,6 +96,9 @@ def write(directory):
     for name, columns in tables.items():
         (directory / name).parent.mkdir(parents=True, exist_ok=True)
         pq.write_table(pa.table(columns), directory / f"{name}.parquet")
+    noon = datetime.datetime(2026, 1, 2, 12)
+    nested = pa.table({"at": [noon], "list": [[noon, None]], "record": [{"n": 1, "times": [noon]}]})
+    pq.write_table(nested, directory / "int96.parquet", use_deprecated_int96_timestamps=True, store_schema=False)
 
 
 def number(text):

@@ -98,6 +98,25 @@ def type_name(kind: Any) -> str:
     return next((name for name, each in _PLAIN_TYPES.items() if each == kind), others.get(word, word))
 
 
+def _with_instants(kind: Any, described: str) -> Any:
+    """Returns a type whose local times are in UTC where the engine has found instants. Spark writes those as INT96."""
+    found = re.findall(r"(?:^|[(:,])(instant|date_time)(?=$|[,)])", described)
+    wanted = itertools.repeat("instant") if set(found) == {"instant"} else iter(found)
+
+    def convert(part: Any) -> Any:
+        if pa.types.is_timestamp(part):
+            return pa.timestamp(part.unit, "UTC") if next(wanted, "") == "instant" and not part.tz else part
+        if pa.types.is_map(part):
+            return pa.map_(convert(part.key_type), convert(part.item_type))
+        if pa.types.is_list(part):
+            return pa.list_(part.value_field.with_type(convert(part.value_type)))
+        if pa.types.is_struct(part):
+            return pa.struct([field.with_type(convert(field.type)) for field in part])
+        return part
+
+    return convert(kind) if "instant" in found else kind
+
+
 def _completed(table: Any, columns: list[dict], wanted: list | None, file: str | None) -> Any:
     """Gives a table from one file the columns and the types that all files have."""
     arrays = {}
@@ -120,8 +139,9 @@ def _completed(table: Any, columns: list[dict], wanted: list | None, file: str |
                 " directory, or read with partitions=False"
             )
         own = table[name].type
-        if column["type"] == "instant" and pa.types.is_timestamp(own) and not own.tz:  # INT96 from Spark.
-            arrays[name] = table[name].cast(pa.timestamp(own.unit, "UTC"))
+        zoned = _with_instants(own, column["type"])
+        if zoned != own:
+            arrays[name] = table[name].cast(zoned)
         elif kind and type_name(own) != column["type"] and not pa.types.is_unsigned_integer(own):
             if _kind(own) in ("int", "float", "decimal", "null") or (_kind(own), kind) == ("binary", pa.string()):
                 arrays[name] = table[name].cast(kind)

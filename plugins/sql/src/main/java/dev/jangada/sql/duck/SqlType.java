@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.function.BiPredicate;
 
 /**
  * A type, with access to its kind and to the parts of its lists, maps and structs. Other classes do not look into the
@@ -96,8 +97,11 @@ public record SqlType(@JsonValue String sql) {
         return is(TypeKind.MAP) ? Optional.of(members().get(1).type) : Optional.empty();
     }
 
-    /** Returns this list with other elements. An array keeps its length. */
-    private SqlType withElement(SqlType element) {
+    /** Returns this list with other elements, or this map with other values. An array keeps its length. */
+    public SqlType withElement(SqlType element) {
+        if (is(TypeKind.MAP)) {
+            return new SqlType("MAP(" + members().get(0).type + ", " + element + ")");
+        }
         return new SqlType(element.sql + sql.substring(sql.lastIndexOf('[')));
     }
 
@@ -191,27 +195,40 @@ public record SqlType(@JsonValue String sql) {
         return members;
     }
 
-    /** Returns the type as SQL. */
     /** Returns a value of this type in which each BLOB is Base64, as in the text that Java and Python write. */
     public String withBase64(String value) {
-        if (!contains(kind -> kind == TypeKind.BLOB)) {
-            return value;
-        } else if (is(TypeKind.BLOB)) {
-            return "to_base64(" + value + ")";
-        } else if (is(TypeKind.LIST)) {
-            return "list_transform(" + value + ", lambda e: "
-                    + element().orElseThrow().withBase64("e") + ")";
-        } else if (is(TypeKind.MAP)) {
-            return "map(map_keys(" + value + "), list_transform(map_values(" + value + "), lambda e: "
-                    + element().orElseThrow().withBase64("e") + "))";
-        }
-        String members = SqlText.list(
-                fields().entrySet(),
-                field -> SqlText.literal(field.getKey()) + ": "
-                        + field.getValue().withBase64("(" + value + ")." + SqlText.identifier(field.getKey())));
-        return is(TypeKind.STRUCT) ? "CASE WHEN " + value + " IS NOT NULL THEN {" + members + "} END" : value;
+        return converted(value, this, (type, other) -> type.is(TypeKind.BLOB), "to_base64(%s)");
     }
 
+    /** Returns a value of this type in which each local time is in UTC, if another type has an instant in its place. */
+    public String inUtc(String value, SqlType wanted) {
+        return converted(
+                value, wanted, (type, other) -> type.equals(TIMESTAMP) && other.equals(INSTANT), "timezone('UTC', %s)");
+    }
+
+    /** Applies a function to the parts of a value that are chosen by their own type and by that of another value. */
+    private String converted(String value, SqlType other, BiPredicate<SqlType, SqlType> isChosen, String function) {
+        if (isChosen.test(this, other)) {
+            return function.formatted(value);
+        } else if (element().isPresent()) {
+            String each = element().get().converted("e", other.element().orElse(other), isChosen, function);
+            String values = is(TypeKind.MAP) ? "map_values(" + value + ")" : value;
+            String list = "list_transform(" + values + ", lambda e: " + each + ")";
+            return each.equals("e") ? value : is(TypeKind.MAP) ? "map(map_keys(" + value + "), " + list + ")" : list;
+        }
+        List<String> members = new ArrayList<>();
+        boolean isChanged = false;
+        for (Map.Entry<String, SqlType> field : fields().entrySet()) {
+            String member = "(" + value + ")." + SqlText.identifier(field.getKey());
+            SqlType counterpart = other.field(field.getKey()).orElse(field.getValue());
+            String result = field.getValue().converted(member, counterpart, isChosen, function);
+            isChanged |= !result.equals(member);
+            members.add(SqlText.literal(field.getKey()) + ": " + result);
+        }
+        return isChanged ? "CASE WHEN " + value + " IS NOT NULL THEN {" + String.join(", ", members) + "} END" : value;
+    }
+
+    /** Returns the type as SQL. */
     @Override
     public String toString() {
         return sql;

@@ -23,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import java.util.Set;
 
 /**
  * A call such as {@code read_csv('a.csv', delim = ';')}, in the options that all languages share. Immutable.
@@ -136,6 +137,10 @@ record ReaderCall(
         }
         if (paths.isEmpty()) {
             throw Script.refusal(function + " needs a path", arguments);
+        } else if (Set.copyOf(paths).size() < paths.size()) {
+            throw Script.refusal(
+                    "a table has each file once, but " + function + " repeats a path: remove it, or use UNION ALL",
+                    arguments);
         }
         return call.build(paths);
     }

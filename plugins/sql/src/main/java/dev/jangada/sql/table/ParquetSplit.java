@@ -182,14 +182,13 @@ final class ParquetSplit implements SplitCopy {
     private static String converted(Column read, Column wanted) {
         if (read.type().equals(wanted.type())) {
             return read.sql();
-        } else if (read.type().equals(SqlType.TIMESTAMP) && wanted.type().equals(SqlType.INSTANT)) {
-            return "timezone('UTC', " + read.sql() + ")";
         }
-        String value = wanted.cast(read.sql());
+        String stored = read.type().inUtc(read.sql(), wanted.type());
+        String value = wanted.cast(stored);
         return "CASE WHEN TRY_%s <> %s THEN error(%s || CAST(%s AS VARCHAR) || %s) ELSE %s END"
                 .formatted(
                         read.cast(value),
-                        read.sql(),
+                        read.cast(stored),
                         literal("the column " + read.sql() + " has the type " + wanted.type() + ", which cannot hold "),
                         read.sql(),
                         literal(

@@ -38,6 +38,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import dev.jangada.sql.duck.TypeKind;
 
 /** Turns the description that all languages share into a {@link Table}. Used once, by one thread. */
 public final class TablePlanner {
@@ -125,13 +126,31 @@ public final class TablePlanner {
 
     /** DuckDB takes Parquet's INT96 for a local time. Our readers take it for an instant, as Spark writes it. */
     private static Column withZone(Column column, List<TableDescription.Column> described) {
-        boolean isInstant = described.stream()
-                .anyMatch(each -> each.name().equals(column.name())
-                        && each.shape().content() instanceof Shape.Scalar scalar
-                        && scalar.kind() == Primitive.INSTANT);
-        return isInstant && column.type().equals(SqlType.TIMESTAMP)
-                ? new Column(column.name(), SqlType.INSTANT)
-                : column;
+        return described.stream()
+                .filter(each -> each.name().equals(column.name()))
+                .map(each -> new Column(column.name(), withZone(column.type(), each.shape())))
+                .findFirst()
+                .orElse(column);
+    }
+
+    private static SqlType withZone(SqlType type, Shape described) {
+        Shape shape = described.content();
+        if (shape instanceof Shape.Scalar scalar) {
+            return scalar.kind() == Primitive.INSTANT && type.equals(SqlType.TIMESTAMP) ? SqlType.INSTANT : type;
+        } else if (shape instanceof Shape.ListOf list && type.is(TypeKind.LIST)) {
+            return type.withElement(withZone(type.element().orElseThrow(), list.element()));
+        } else if (shape instanceof Shape.MapOf map && type.is(TypeKind.MAP)) {
+            return type.withElement(withZone(type.element().orElseThrow(), map.value()));
+        } else if (shape instanceof Shape.Struct struct && !type.fields().isEmpty()) {
+            Map<String, SqlType> fields = type.fields();
+            for (Shape.Field field : struct.fields()) {
+                fields.computeIfPresent(field.column(), (name, own) -> withZone(own, field.shape()));
+            }
+            List<Column> columns = new ArrayList<>();
+            fields.forEach((name, own) -> columns.add(new Column(name, own)));
+            return fields.equals(type.fields()) ? type : SqlType.ofRow(columns);
+        }
+        return type;
     }
 
     private void open(int file, StageContext.Visitor<InputRange> visitor) throws Exception {

@@ -85,6 +85,9 @@ public final class CsvRowWriter implements RowWriter {
 
         @Override
         public boolean quoteValue(int line, int field, String value) {
+            if (line == 1 && value.chars().anyMatch(c -> CsvSniffer.SEPARATORS.indexOf(c) >= 0)) {
+                return true; // A reader would take it for the separator.
+            }
             Shape.Scalar type = (Shape.Scalar) shape.fields().get(field).shape().content();
             return (type.kind() == Primitive.STRING || type.kind() == Primitive.TEXT)
                     && !type.equals(UNQUOTED)

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.Optional;
 
 /**
  * Guesses the dialect of a file. {@link #guess} makes only the guesses that cannot drop or change a row, and every
@@ -38,10 +39,13 @@ public final class CsvSniffer {
     private static final int MAX_PREAMBLE = 200;
 
     /** The separators, in the order that breaks a tie. A comma may be a decimal point. */
-    private static final String SEPARATORS = "\t;,|";
+    static final String SEPARATORS = "\t;,|";
 
     /** A number, a date or a time. Names of columns rarely look like this. */
     private static final Pattern VALUE = Pattern.compile(" *[-+$]?\\.?[0-9][-+0-9.,:/% TZeE]*");
+
+    /** An address of mail or of the web, which is no name of a column. */
+    private static final Pattern ADDRESS = Pattern.compile("[^@\\s]+@[^@\\s]+\\.[a-z]+|[a-z0-9]+://\\S+");
 
     private final InputRange head;
     private final Set<Choice> given;
@@ -134,6 +138,27 @@ public final class CsvSniffer {
         Trial trial = new CsvSniffer(head(file, GUESS_BYTES), Set.of(), List.of()).trial(dialect);
         return IntStream.range(0, trial.names().size())
                 .anyMatch(column -> isName(trial.names().get(column)) && hasValues(trial.rows(), column));
+    }
+
+    /**
+     * Returns a field that makes it doubtful that the first record of a file is a header: an address, or a text that
+     * other rows have in the same column. There is no doubt if some name stands above numbers or dates.
+     */
+    public static Optional<String> valueInHeader(InputRange file, CsvDialect dialect) throws IOException {
+        if (Header.isPart(file.fileName()) || showsHeader(file, dialect)) {
+            return Optional.empty();
+        }
+        Trial trial = new CsvSniffer(head(file, GUESS_BYTES), Set.of(), List.of()).trial(dialect);
+        List<String> names = trial.names();
+        // A copy of the whole header has an option of its own.
+        List<List<String>> rows =
+                trial.rows().stream().filter(row -> !row.equals(names)).toList();
+        return IntStream.range(0, names.size())
+                .filter(i -> isName(names.get(i)))
+                .filter(i -> ADDRESS.matcher(names.get(i)).matches()
+                        || rows.stream().anyMatch(row -> row.get(i).equals(names.get(i))))
+                .mapToObj(names::get)
+                .findFirst();
     }
 
     /** Returns the first whole lines of a file. They include the first line if it is not much longer than the limit. */

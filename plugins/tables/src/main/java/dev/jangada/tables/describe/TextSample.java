@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import dev.jangada.api.internal.text.PrintableText;
 
 /** The part of a {@link TableSurvey} that examines the rows of CSV and JSON files. Owned by one thread. */
 public final class TextSample {
@@ -42,7 +43,7 @@ public final class TextSample {
     private final Map<Character, CsvDialect> dialects = new TreeMap<>();
     private final Map<String, TextSurvey> fields = new LinkedHashMap<>();
     private final ValueSurvey objects;
-    private @Nullable String unexpectedHeader;
+    private @Nullable String doubtfulHeader;
     private boolean isComplete;
     private long rows;
     private long bytes;
@@ -70,8 +71,9 @@ public final class TextSample {
         CsvDialect dialect = dialects.get(implied.separator());
         if (dialect == null) {
             dialect = CsvSniffer.guess(file, implied, options.given());
-        } else if (isHeaderlessByGuess(dialect) && unexpectedHeader == null && CsvSniffer.showsHeader(file, dialect)) {
-            unexpectedHeader = file.fileName();
+        }
+        if (doubtfulHeader == null && isHeaderGuessed(dialect)) {
+            doubtfulHeader = doubtAboutHeader(file, dialect, !dialects.containsKey(implied.separator()));
         }
         CsvSample sample = new CsvSample(dialect, file);
         List<String> names = sample.columns();
@@ -99,9 +101,23 @@ public final class TextSample {
         return names;
     }
 
-    private boolean isHeaderlessByGuess(CsvDialect dialect) {
-        return !dialect.columns().isEmpty()
-                && dialect.layout().skippedLines() == options.csv().layout().skippedLines()
+    private static @Nullable String doubtAboutHeader(InputRange file, CsvDialect dialect, boolean isFirst)
+            throws IOException {
+        if (dialect.columns().isEmpty()) {
+            return (isFirst ? CsvSniffer.valueInHeader(file, dialect) : Optional.<String>empty())
+                    .map(value -> "the first line of file " + file.fileName() + " may be a header or a row, because "
+                            + PrintableText.quoted(value) + " looks like a value: set the option header to true or"
+                            + " false")
+                    .orElse(null);
+        }
+        return !isFirst && CsvSniffer.showsHeader(file, dialect)
+                ? "file " + file.fileName() + " seems to have a header, but the first file of its table has none: read"
+                        + " them as separate tables, or set the option header to true or false"
+                : null;
+    }
+
+    private boolean isHeaderGuessed(CsvDialect dialect) {
+        return dialect.layout().skippedLines() == options.csv().layout().skippedLines()
                 && Collections.disjoint(
                         options.given(), List.of(CsvSniffer.Choice.HEADER, CsvSniffer.Choice.NO_HEADER));
     }
@@ -165,11 +181,10 @@ public final class TextSample {
         }
     }
 
-    /** The header of a later file would become a row, and would turn its columns into text. */
+    /** A wrong guess would turn a row into names, or the header of a later file into a row. */
     void checkHeaders() throws FormatException {
-        if (unexpectedHeader != null) {
-            throw new FormatException("file " + unexpectedHeader + " seems to have a header, but the first file of"
-                    + " its table has none: read them as separate tables, or set the option header to true or false");
+        if (doubtfulHeader != null) {
+            throw new FormatException(doubtfulHeader);
         }
     }
 
