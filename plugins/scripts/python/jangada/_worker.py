@@ -17,7 +17,7 @@ from typing import Any, Iterator, Sequence
 from . import _package
 from ._code import _restore
 from ._errors import DefinitionError, describe
-from ._operators import _task
+from ._operators import _reads, _task
 
 _MAX_BATCH_RECORDS = 1000
 _MAX_BATCH_BYTES = 256 << 10
@@ -246,12 +246,24 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
     return {"error": text.encode("utf-8", "backslashreplace").decode(), "permanent": isinstance(error, DefinitionError)}
 
 
+def _dependencies(reads: _reads.Reads, task: _task.Task, is_tracked: bool, is_strict: bool) -> dict:
+    """Returns the members of the end frame that tell a cache for how long the results of a task are valid."""
+    if is_strict:
+        reads.check()
+    files = reads.files() if is_tracked else []
+    if task.has_failed_calls or (files is None and is_strict):
+        return {"unstored": "skipped" if task.has_failed_calls else "files"}
+    return {"reads": [*(files or ()), *reads.libraries(), *([["lines", "", ""]] if task.has_bad_rows else ())]}
+
+
 def main(settings: dict) -> int:
     sys.stdout.reconfigure(line_buffering=True)  # type: ignore
     engine = _Engine()
     threading.Thread(target=_report_progress, daemon=True).start()
     instances: dict = {}
     job = None
+    cache = settings["cache"]
+    outside = cache and _reads.Reads(os.getcwd(), cache["is_packed"])
     state = None  # Of the modules at the start. A process in which that has changed serves only its own call.
     for _, payload in iter(engine.receive, (b"", b"")):
         header = json.loads(payload)
@@ -270,13 +282,19 @@ def main(settings: dict) -> int:
             chain = job.chains[header["functions"]]
             reads = chain.reads
             sides = [_unlisted(engine.receive()[1])[0] for function in chain.functions for _ in function.sides]
+            is_strict = header["cache"] == "tracked"
+            is_tracked = is_strict or bool(header["cache"] and cache["is_of_session"])
+            if is_tracked:
+                outside.start(cache["paths"].get(str(header["functions"]), ()))
+                task.watch = outside.watch
             _task.enter(task)
             batches = engine.batches(task, header["store"], header["may_stop"])
             count = engine.send_all(chain.run(batches, sides, {}), task)
             collections.deque(batches, 0)
-            if instances or (state is not None and state != _restore.state(job)):
+            if instances or (outside and outside.service) or (state is not None and state != _restore.state(job)):
                 state = None
             last = {"count": count, "counters": task.counters, "reusable": True, "shared": state is not None}
+            last.update(_dependencies(outside, task, is_tracked, is_strict) if header["cache"] else {})
         except BaseException as error:
             last = _failure(error, task, reads)
         with _reporting:

@@ -16,6 +16,7 @@ import importlib.machinery
 import importlib.util
 import logging
 import os
+import pathlib
 import random
 import re
 import sys
@@ -25,7 +26,7 @@ from typing import Any, Iterator, MutableMapping, NamedTuple
 
 from .. import _package
 from .._errors import DefinitionError
-from .._operators import _calls, _task
+from .._operators import _calls, _reads, _task
 from .._records._values import PROTOCOL, SCALARS, BasePickler
 
 _ATOMS = SCALARS | {bytes, complex, type(...), type(NotImplemented)}
@@ -36,6 +37,10 @@ _SHIPPED_APART = ("jangada", "cloudpickle")
 _NEED_PYARROW = ("jangada._operators._arrow", "jangada._records._ipc")
 _STANDARD = tuple({os.path.join(os.path.realpath(sysconfig.get_path(name)), "") for name in ("stdlib", "platstdlib")})
 _PICKLERS = {"pickle", "pkl", "cloudpickle", "dill", "joblib", "torch", "allow_pickle"}
+_MAX_PATHS = 200
+_CLOCKS = frozenset(("now", "today", "utcnow"))
+_RANDOM_IDS = frozenset(("urandom", "uuid1", "uuid4"))
+
 #: Environment variables that describe a machine, so that a task should see its own.
 OF_THE_MACHINE = re.compile(
     r"HOME|PATH|USER|LOGNAME|HOSTNAME|PWD|TMPDIR|TZ|LANG|LC_.*|CUDA_VISIBLE_DEVICES|.*_THREADS|PYTHON.*"
@@ -231,6 +236,8 @@ class Reach:
         variables: The names that the code may look up in the environment, each with a function that does so.
         problems: Describes each variable that cannot be pickled.
         unpickles: Whether a function of the user may load a pickle.
+        paths: The strings in the functions and their variables that may name files.
+        volatile: Describes a function that reads the clock or draws random numbers, or is empty.
     """
 
     def __init__(self) -> None:
@@ -240,6 +247,8 @@ class Reach:
         self.variables: dict[str, str] = {}
         self.problems: list[str] = []
         self.unpickles = False
+        self.paths: set[str] = set()
+        self.volatile = ""
         self._imports: dict[str, list[str]] = {}
         self._data: dict[str, bytes] = {}
 
@@ -289,6 +298,10 @@ class Reach:
                 file_digest(file) for file in package_files(directory) if not file.endswith(".py")
             )
         return self._data.get(directory, b"")
+
+    def add_path(self, text: str) -> None:
+        if len(self.paths) < _MAX_PATHS and len(text) < 1024 and _reads.PATH.fullmatch(text):
+            self.paths.add(text)
 
     def define(self, value: Any) -> None:
         name = f"{value.__module__}:{value.__qualname__}"
@@ -430,6 +443,8 @@ class _Walk:
         if owner:
             self._where = f"the variable '{name}' of {owner}"
         self._note(name)
+        if owner and (type(value) is str or isinstance(value, pathlib.PurePath)):
+            self._reach.add_path(str(value))
         if isinstance(value, types.ModuleType) and user is not None:
             self._module(value.__name__, None if name in user.passed else user)
         else:
@@ -461,6 +476,8 @@ class _Walk:
                 values[name] = cell.cell_contents
             except ValueError:  # The variable has not been assigned.
                 pass
+        if owner:
+            self._outside(owner, function, code, values)
         if owner and {"environ", "getenv", "expandvars"} & {*code.names, *values}:
             self._environment(owner, code.strings.union(each for each in values.values() if type(each) is str))
         for name, value in values.items():
@@ -490,6 +507,17 @@ class _Walk:
         for name, members in imports:
             for each in (name, *(f"{name}.{member}" for member in members if own_path(f"{name}.{member}"))):
                 self._module(each, code)
+
+    def _outside(self, owner: str, function: Any, code: Code, values: dict) -> None:
+        """Notes what a cache must know of a function of the user."""
+        for text in (*sorted(code.strings), *(function.__defaults__ or ())):
+            if type(text) is str:
+                self._reach.add_path(text)
+        calls = (_CLOCKS - values.keys() | _RANDOM_IDS) & set(code.names)
+        if calls:
+            self._reach.volatile = f"{owner} calls {min(calls)}"
+        elif any(each is random for each in values.values()) and not {"seed", "Random"} & set(code.names):
+            self._reach.volatile = f"{owner} draws random numbers"
 
     def _environment(self, owner: str, names: frozenset) -> None:
         """Visits the environment variables that a function may read. Any of its strings may name one."""

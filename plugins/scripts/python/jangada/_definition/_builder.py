@@ -179,7 +179,7 @@ class Sources:
         stage = _functions.rows(_functions.table_row(converters), rejects)
         rows: DataSet[Any] = DataSet(self, self._call(source, Function(stage, _values.pack, skips=bool(rejects))))
         if not converters:
-            rows._types = functools.partial(self._types, source, kind, None)
+            rows._types = rows._columns = functools.partial(self._types, source, kind, None)
         return rows
 
     def _types(self, source: Node, kind: str, columns: list[str] | None) -> dict[str, str]:
@@ -261,7 +261,7 @@ class Sources:
         schemas.is_optional = schemas.inputs[0].is_optional = True
         batches = tables(False)
         result = DataSet._of_batches(self, batches, _tables.Origin((schemas,), True))
-        result._types = functools.partial(self._types, batches.inputs[0], "parquet", wanted)
+        result._types = result._columns = functools.partial(self._types, batches.inputs[0], "parquet", wanted)
         return result
 
     def sql(
@@ -290,16 +290,16 @@ class Sources:
         _tables.uses_pyarrow(True)
         from .._operators import _arrow
 
-        files, pieces, options = {}, {}, dict(options or {})
+        files, pieces, declared, options = {}, {}, {}, dict(options or {})
         for name, table in tables.items():
             if _is_table(table):
                 whole = _arrow.as_table(table)
                 options.setdefault(f"{name}.schema", whole.schema)
                 table = self.of(whole)
             if isinstance(table, DataSet) and table._job is self:
-                rows = self._call(
-                    *_tables.conformed(table, _arrow.query_schema(name, options.pop(f"{name}.schema", None)))
-                )
+                schema = _arrow.query_schema(name, options.pop(f"{name}.schema", None))
+                rows = self._call(*_tables.conformed(table, schema))
+                declared.update(_tables.known_columns(name, schema, table._columns))
                 pieces[name] = self._call(rows, Function(functools.partial(_arrow.query_input, name), bytes), "bytes")
             elif all(
                 isinstance(path, (str, os.PathLike))
@@ -316,13 +316,13 @@ class Sources:
         texts.update({f"$.{name}": _tables.literal(value) for name, value in values})
         resolved = self._resolve(query, list(tables), texts)
         files.update({name: self._inputs([paths]) for name, paths in resolved["paths"].items()})
-        result = self._query(resolved["text"], pieces, files, resolved["options"])
+        result = self._query(resolved["text"], pieces, files, resolved["options"], declared)
         if not resolved["output"]:
             return result
         _tables.copy(result, resolved["output"])
         return self.of([])
 
-    def _query(self, text: str, pieces: dict[str, Node], files: dict, options: dict[str, str]) -> DataSet[Any]:
+    def _query(self, text: str, pieces: dict[str, Node], files: dict, options: dict, declared: dict) -> DataSet[Any]:
         from .._operators import _arrow
 
         result = self._add(
@@ -335,6 +335,7 @@ class Sources:
             files={name: given["names"][0] for name, given in files.items()},
             paths=[path for given in files.values() for path in given.get("paths", ())],
             options=options,
+            declared=declared,
         )
         batches = self._call(result, Function(_arrow.query_result, _values.pack))
         schemas = self._call(batches, Function(_arrow.schemas, _values.pack))
@@ -343,9 +344,8 @@ class Sources:
 
         def limited(count: int) -> DataSet[Any]:
             result.is_optional = batches.is_optional = True
-            return self._query(
-                text, pieces, files, {**options, "limit": str(min(count, int(options.get("limit", count))))}
-            )
+            limit = str(min(count, int(options.get("limit", count))))
+            return self._query(text, pieces, files, {**options, "limit": limit}, declared)
 
         rows._limited = limited
         return rows

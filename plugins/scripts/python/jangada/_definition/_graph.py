@@ -106,11 +106,7 @@ _EQUIVALENTS = {
         ("fold_by_key", "aggregate_by_key", "combine_by_key"),
         "as_pairs().map_values(start).reduce(merge), where start makes a total of one value",
     ),
-    **dict.fromkeys(
-        ("cache", "persist", "materialize"),
-        "the data set as it is, because a job computes it only once; between actions, use write_parquet and"
-        " read_parquet, or loop with iterate",
-    ),
+    **dict.fromkeys(("persist", "materialize"), "cache()"),
 }
 
 
@@ -248,6 +244,8 @@ class _Elements:
         self._batches: Node | None = None
         #: Returns the types of the columns without a job, if the records are the rows of a table.
         self._types: Callable[[], dict[str, str]] | None = None
+        #: Like `_types`, but also after a filter, whose function could have changed the rows.
+        self._columns: Callable[[], dict[str, str]] | None = None
         #: Returns the first records, if the source can stop early by itself.
         self._limited: Callable[[int], Any] | None = None
 
@@ -356,6 +354,27 @@ class _Elements:
         if type(tasks) is not int or tasks < 1:
             raise DefinitionError(f"repartition needs a number of tasks of at least 1, not {describe(tasks)}")
         return self._then("repartition", tasks=tasks)
+
+    def cache(self: E, version: str | None = None) -> E:
+        """Keeps the records for later jobs, and returns this data set.
+
+        With ``--cache DIR``, a job computes the records only for the files and the code that have changed. Its output
+        equals that of a run with an empty cache. A session also keeps the records for its later actions.
+
+        The records must come from files or from `Session.of` through functions of single records or batches. After a
+        shuffle, a query or a loop, the call has no effect, and the job warns of that.
+
+        Args:
+            version: Stands for what the cache cannot check, such as a model behind a URL. Change it to compute the
+                records again. A function that uses the network, another program, the date or random numbers needs it.
+        """
+        if version is not None and (type(version) is not str or not version):
+            raise DefinitionError(f'cache takes a version such as "1", not {describe(version)}')
+        (self._batches or self._node).cache = _plan.CacheCall(_plan.caller()[1], version)
+        if self._node.form == "pairs" and self._node.function:  # A join checks the keys in the last function.
+            self._node = self._call(iter, self._PACK, "pairs")
+            self._node.is_optional = True
+        return self
 
     def named(self: E, name: str) -> E:
         """Names the data set in the console, in plans and in progress reports, and returns it.
@@ -511,11 +530,9 @@ class DataSet(_Elements, Generic[T]):
                 return (record for record in records if finished(condition(record, *sides)))
             return (record for record, holds in caller.results(records, sides, bool) if holds)
 
-        return (
-            self._records(stage, broadcasts, caller)
-            ._watched(_checks.state(condition, outcome=bool))
-            ._with(self._origin)
-        )
+        kept = self._records(stage, broadcasts, caller)._watched(_checks.state(condition, outcome=bool))
+        kept._columns = self._columns
+        return kept._with(self._origin)
 
     def _with(self, origin: Origin) -> DataSet[T]:
         self._origin = origin

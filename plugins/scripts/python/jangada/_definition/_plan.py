@@ -23,6 +23,11 @@ _MAX_LABEL_METHODS = 4
 _numbers = itertools.count()
 
 
+class CacheCall(NamedTuple):
+    line: str
+    version: str | None
+
+
 class Node:
     """One operator.
 
@@ -32,6 +37,7 @@ class Node:
         sides: The nodes of the broadcast variables. The end of a loop has its conditions here.
         is_located: Whether a record of this node is processed before the next one is read from its file.
         is_optional: Whether the package has added the node in case that it is needed.
+        cache: The call of ``cache`` on this node.
     """
 
     def __init__(self, op: str, inputs: Sequence[Node], form: str, loop: Node | None, members: dict) -> None:
@@ -45,6 +51,7 @@ class Node:
         self.variables: list[_Variable] = []
         self.is_located = op == "read"
         self.is_optional = False
+        self.cache: CacheCall | None = None
 
     @property
     def label(self) -> Label:
@@ -162,15 +169,26 @@ class Plan:
         waiting: dict[Node, list[Node]] = {}
         for node in order:
             if node.function is None:
-                self._ids[node] = self._add(node.op, node, [self._ids[each] for each in node.inputs], **node.members)
+                added = self._add(node.op, node, [self._ids[each] for each in node.inputs], **node.members)
+                self._ids[node] = self._add_cache(node, added)
                 continue
             chain = [*(waiting.pop(node.inputs[0], []) if node.inputs else []), node]
-            if node.op == "call" and len(readers[node]) == 1 and _may_share(chain, readers[node][0]):
+            if node.op == "call" and len(readers[node]) == 1 and not node.cache and _may_share(chain, *readers[node]):
                 waiting[node] = chain
             else:
                 self._ids[node] = self._add_chain(chain)
         if self._rejects:
             self._add_rejects(sinks)
+
+    def before_caches(self) -> dict[int, bool]:
+        """Returns the indexes of the nodes whose records lead to a cache, each with whether all such have a version."""
+        found: dict[int, bool] = {}
+        for index, node in reversed(list(enumerate(self.nodes))):
+            if node["op"] == "cache":
+                found[index] = node["version"] is not None
+            for each in node["inputs"] if index in found else ():
+                found[each] = found[index] and found.get(each, True)
+        return found
 
     def _check_keys(self, join: Node) -> None:
         """Lets the functions that compute the keys of a join compare their kinds.
@@ -187,6 +205,9 @@ class Plan:
     def _add(self, op: str, origin: Node, inputs: list[int], **members: Any) -> int:
         self.nodes.append({"op": op, "inputs": inputs, "method": origin.method, "line": origin.line, **members})
         return len(self.nodes) - 1
+
+    def _add_cache(self, node: Node, source: int) -> int:
+        return self._add("cache", node, [source], method="cache", **node.cache._asdict()) if node.cache else source
 
     def _add_call(self, op: str, origin: Node, inputs: list[int], chain: Chain, **members: Any) -> int:
         self.chains.append(chain)
@@ -213,6 +234,7 @@ class Plan:
             title=next((node.members["title"] for node in reversed(nodes) if "title" in node.members), None),
             resources=next(filter(None, map(_needs, nodes)), None),
         )
+        call = self._add_cache(nodes[-1], call)  # It holds the skipped records too.
         if not any(function.skips for function in functions):
             return call
         if first.loop:
@@ -242,9 +264,9 @@ class Plan:
 def _producers(nodes: Sequence[Node]) -> Iterator[Node]:
     """Yields the nearest functions whose pairs the engine passes on to some nodes.
 
-    A semi or anti join passes on its left side.
+    A semi or anti join passes on its left side. A cached function may not run at all.
     """
-    for node in nodes:
+    for node in (each for each in nodes if not each.cache):
         yield from [node] if node.function else _producers(node.inputs[:1] if node.op == "join" else node.inputs)
 
 

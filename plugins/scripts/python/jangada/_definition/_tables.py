@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import contextlib
 import datetime
 import decimal
 import functools
@@ -12,7 +13,7 @@ import os
 import uuid
 from typing import Any, Callable, Iterator, Mapping, NamedTuple, Sequence
 
-from .._errors import DefinitionError, describe
+from .._errors import DefinitionError, JobFailed, describe
 from .._operators import _lines
 from .._operators._functions import Function
 from .._records import _columns, _text, _values
@@ -274,6 +275,20 @@ def copy(rows: Any, output: dict) -> None:
 
         rows = rows.map(functools.partial(_arrow.with_objects, _arrow.pa.struct(rows.limit(0).to_arrow().schema)))
     getattr(rows, f"write_{output['format']}")(output["path"], **options)
+
+
+def known_columns(name: str, schema: Any, types: Callable[[], dict[str, str]] | None) -> dict[str, str]:
+    """Returns an empty file with the columns of a query's table, by its name, if they are known without its rows.
+
+    The engine then finds a mistake in the query before it computes the table.
+    """
+    from .._operators import _arrow
+
+    if schema is None and types is not None:
+        with contextlib.suppress(DefinitionError, JobFailed):  # Only a session can ask, and the job reports the rest.
+            columns = {column: _arrow.named_type(kind) for column, kind in types().items()}
+            schema = _arrow.pa.schema(columns) if columns and all(each is not None for each in columns.values()) else None
+    return {} if schema is None else {name: base64.b64encode(_arrow.empty_file(schema)).decode()}
 
 
 def conformed(rows: Any, schema: Any) -> tuple[Node, Function, str, Sequence[Node]]:

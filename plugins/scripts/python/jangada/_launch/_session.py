@@ -41,6 +41,7 @@ def connect(
     files: Iterable[Input] = (),
     resources: Mapping[str, int] | None = None,
     warehouse: Input | None = None,
+    cache: Input | None = None,
     options: Iterable[str] = (),
     progress: bool = True,
 ) -> Session:
@@ -54,6 +55,8 @@ def connect(
         files: Files and directories that the functions find in their working directory.
         resources: The resources of this machine, such as ``{"gpu": 2}``, if there is no cluster.
         warehouse: The directory of named data sets, and on a cluster of collected records.
+        cache: The directory in which `DataSet.cache` keeps records for later sessions and jobs. By default, it keeps
+            them until the session ends, on a cluster in the warehouse.
         options: Further options of ``jangada run`` for each job, such as ``["--priority", "high"]``.
         progress: Whether terminals and notebooks show a progress bar.
 
@@ -67,6 +70,7 @@ def connect(
     words = [f"--file={absolute(file)}" for file in ([files] if isinstance(files, (str, os.PathLike)) else files)]
     words += [f"--python={python}"] if python else []
     words += [f"--environment={absolute(environment)}"] if environment else []
+    words += [f"--cache={absolute(cache)}"] if cache else []
     return Session(own, [*words, *options], progress)
 
 
@@ -370,13 +374,25 @@ class Session(Sources):
         words = [*self._job_options, *words]
         shipment = Shipment(plan, take(words, "--file", removes=False))
         directory = tempfile.mkdtemp(dir=self._directory.name)
+        needs_cache = bool(plan.before_caches()) and not take(words, "--cache", removes=False)
+        name = f"{_submit.name_of(None)}-{sink.method}"
         words = shipment.write(
-            directory, f"{_submit.name_of(None)}-{sink.method}", self._options, words, self._is_remote
+            directory, name, self._options, words, self._is_remote, self._own_cache() if needs_cache else None
         )
         request = self._command(
             "run", "--json", *words, "--", *inputs, clean_up=lambda: shutil.rmtree(directory, ignore_errors=True)
         )
         return JobHandle(self, request), shipment.definitions
+
+    def _own_cache(self) -> str | None:
+        """Returns the directory that lasts as long as the session, or None if a cluster has no place for it."""
+        if not self._is_remote:
+            return os.path.join(self._directory.name, "cache")
+        try:
+            return self._command("cache").check()
+        except JobFailed as failure:
+            warnings.warn(f"cache keeps nothing for later actions, because {failure}", stacklevel=4)
+            return None
 
     @staticmethod
     def _await(handle: JobHandle) -> None:

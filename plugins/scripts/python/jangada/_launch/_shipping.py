@@ -55,7 +55,11 @@ class Shipment:
         context = decimal.getcontext()
         settings = context.prec, context.rounding, os.environ.get("TZ")
         identities: list[str] = []
-        for node in plan.nodes:
+        #: By the index of each chain before a cache, the strings that may name files.
+        self._paths: dict[int, list[str]] = {}
+        self._volatile = ""
+        cached = plan.before_caches()
+        for index, node in enumerate(plan.nodes):
             if "functions" in node:
                 chain = plan.chains[node["functions"]]
                 for caller in (
@@ -65,8 +69,11 @@ class Shipment:
                     caller.identity = (
                         f"{identities[-1]}-{identities.count(identities[-1])}"  # Two operators may have equal keys.
                     )
-                reach.unpickles = False
+                reach.unpickles, reach.paths, reach.volatile = False, set(), ""
                 node["code"] = reach.digest((chain.reads, chain.functions, shipped, settings))
+                if index in cached:
+                    self._paths[node["functions"]] = sorted(reach.paths)
+                    self._volatile = self._volatile or ("" if cached[index] else reach.volatile)
                 if reach.unpickles:
                     node["code"] = reach.digest((node["code"], _script_classes()))
         for name, path in reach.modules.items():
@@ -88,10 +95,16 @@ class Shipment:
             raise DefinitionError(problem + advice) from None
 
     def write(
-        self, directory: str, name: str, options: Mapping[str, bool], words: list[str], is_remote: bool
+        self,
+        directory: str,
+        name: str,
+        options: Mapping[str, bool],
+        words: list[str],
+        is_remote: bool,
+        session_cache: str | None = None,
     ) -> list[str]:
         """Writes the files into a private directory, and returns the words with the options for these files added."""
-        words = list(words)
+        words = [*([f"--cache={session_cache}"] if session_cache else ()), *words]
         is_elsewhere = is_remote or bool(take(words, "--environment", removes=False))
         python = (take(words, "--python") or ["" if is_elsewhere else sys.executable])[-1]
         is_same = not is_elsewhere and python == sys.executable
@@ -112,6 +125,7 @@ class Shipment:
             "path": _reach.library_paths() if is_same else [],
             "reads_environment": bool(self._reach.variables),
             "ships_package": not is_same,
+            "cache": self._prepare_cache(python, words, session_cache is not None),
             # On this machine, a relative path means what it means in the script.
             "directory": None if is_elsewhere or self._moves_files else os.getcwd(),
             "environment": None
@@ -133,6 +147,23 @@ class Shipment:
         }
         shipped = [f"--file={os.path.join(files, each)}#{each}" for each in sorted(os.listdir(files))]
         return ["--plan", _write(directory, "plan.json", _text.dumps(plan)), *shipped, *words]
+
+    def _prepare_cache(self, python: str, words: list[str], is_of_session: bool) -> dict | None:
+        """Completes the nodes before each cache, and returns the settings with which tasks find what they read."""
+        if self._volatile and not is_of_session and take(words, "--cache", removes=False):
+            raise DefinitionError(
+                f"{self._volatile}, so the cache cannot tell when its results are out of date: pass the value from"
+                ' outside the function, or give the cache a version, as in cache(version="1")'
+            )
+        interpreter = self._reach.digest((python or sys.executable, sys.version, sorted(_reach.library_paths())))
+        for node in self._plan.nodes:
+            if node.get("functions") in self._paths:
+                node["interpreter"] = interpreter
+            elif node["op"] == "cache" and is_of_session:
+                node["version"] = f"session {node['version']}"  # Within a session, a service may be used.
+        is_packed = bool(take(words, "--environment", removes=False))
+        has_cache = any(node["op"] == "cache" for node in self._plan.nodes)
+        return {"paths": self._paths, "is_packed": is_packed, "is_of_session": is_of_session} if has_cache else None
 
     def _check_variables(self, passed: list[str]) -> None:
         for name, function in self._reach.variables.items():

@@ -21,6 +21,7 @@ usage: {script} INPUT... [--output DIR] [--arg NAME=VALUE] [--python PATH] [OPTI
   --output DIR      the output directory; without it, the first records are printed
   --arg NAME=VALUE  an argument for the job; may be repeated
   --file PATH       a further file or directory that the functions need; may be repeated
+  --cache DIR       reuse the results of cache() that earlier jobs have left in this directory
   --masters PROFILE run on a cluster instead of this machine
   --token TOKEN     on a cluster, attach to the job that this token has already submitted
   --python PATH     the interpreter on the workers (default: this one if they have it, or else python3)

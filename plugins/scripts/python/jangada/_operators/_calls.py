@@ -134,7 +134,7 @@ class Rejects:
             raise DefinitionError('max_errors has no effect without on_error="skip"')
         return Rejects(label, options) if choice == "skip" else None
 
-    def recorder(self) -> Callable[[Any, Any, Place], None]:
+    def recorder(self, is_of_calls: bool) -> Callable[[Any, Any, Place], None]:
         """Returns a function that takes the errors of one task, each with its record and its place."""
         task = _task.current()
         count = 0
@@ -142,6 +142,8 @@ class Rejects:
         def record(error: Any, item: Any, place: Place) -> None:
             nonlocal count
             count += 1
+            task.has_failed_calls |= is_of_calls
+            task.has_bad_rows |= not is_of_calls
             reason = error if isinstance(error, str) else f"{type(error).__name__}: {error}"
             check_limit(self.label, count, self.limit, reason)
             entry = {
@@ -249,7 +251,7 @@ class Caller:
         kind = kind or Records
         function = self._instance() if self.is_class else self.function
         task = _task.current()
-        reject = self.rejects and self.rejects.recorder()
+        reject = self.rejects and self.rejects.recorder(True)
         memory = _Memory(self, sides) if self.remember else None
 
         def call(item: Any) -> Any:

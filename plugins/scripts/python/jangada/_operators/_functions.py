@@ -81,7 +81,7 @@ class Chain(NamedTuple):
             values = [convert(next(side_records)) for convert in function.sides]
             if function.watch is not None and self.is_checked:
                 records = function.watch.run(_checks.Context(label, samples), records, values)
-            records = iter(function.stage(records, *values))
+            records = iter(function.stage(task.watch(records) if function.caller else records, *values))
             stages.append(records)
         pack = self.functions[-1].pack
         try:
@@ -180,7 +180,7 @@ class Notices:
 
     def __init__(self, rejects: _calls.Rejects | None) -> None:
         self.task = _task.current()
-        self.reject = rejects.recorder() if rejects else None
+        self.reject = rejects.recorder(False) if rejects else None
         #: The columns of the table. Those that the path of the current file provides have a value.
         self.columns: list[dict] = []
 

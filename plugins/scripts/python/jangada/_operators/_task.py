@@ -41,6 +41,9 @@ class Task:
         first_row: The index in that file of the first row of the current Arrow table.
         code: The hash of the task's functions.
         column_types: The types of the columns of the table that the task reads, by their names.
+        watch: Passes on the records for a function of the user.
+        has_failed_calls: Whether a record was skipped because a function has failed.
+        has_bad_rows: Whether a record was skipped because it could not be read.
     """
 
     def __init__(self, store: Store, instances: dict, code: str) -> None:
@@ -51,6 +54,9 @@ class Task:
         self.instances = instances
         self.counters: dict[str, int] = {}
         self.rejects: list[tuple[Any, dict]] = []
+        self.watch: Callable[[Iterator[Any]], Iterator[Any]] = iter
+        self.has_failed_calls = False
+        self.has_bad_rows = False
         self.ticks = 0
         self.file: str | None = None
         self._records: Sequence[Any] = ()

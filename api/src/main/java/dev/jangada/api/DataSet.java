@@ -185,6 +185,40 @@ public interface DataSet<T> {
     DataSet<T> named(String name);
 
     /**
+     * Lets later jobs reuse these records. A job with {@code --cache DIR} computes them only for the files and the code
+     * that have changed. Its output and its counters equal those of a job with an empty cache.
+     *
+     * <pre>{@code
+     * job.readText().map(String::strip).cache().filter(line -> !line.isEmpty()).writeText();
+     * }</pre>
+     *
+     * <p>Only records that come from files without a shuffle are stored. After a shuffle or in a loop, the call has no
+     * effect, and the job's summary says so. The operators before it start anew for each piece of a file. The call
+     * implies {@link JobBuilder#expensiveFunctions}.
+     *
+     * <p>A job with {@code --cache} is refused if these operators may depend on something that it cannot identify,
+     * such as a service, a command or the host. Call {@link #cache(String)} instead.
+     *
+     * @return this data set
+     */
+    @Experimental
+    DataSet<T> cache();
+
+    /**
+     * Like {@link #cache()}, for operators that depend on something outside the job.
+     *
+     * <pre>{@code
+     * job.readText().map(String::strip).cache("model 3").writeText();
+     * }</pre>
+     *
+     * @param version stands for all that the job cannot see. Change it to compute the records again
+     * @return this data set
+     * @throws JobDefinitionException if the version is empty
+     */
+    @Experimental
+    DataSet<T> cache(String version);
+
+    /**
      * Declares what each task needs that runs the operator which produced this data set. A task waits until a worker
      * has the resources free. {@code LocalRun} ignores them. This implies {@link JobBuilder#expensiveFunctions}.
      *

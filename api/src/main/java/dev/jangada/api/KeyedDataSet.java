@@ -744,6 +744,32 @@ public interface KeyedDataSet<K, V> {
     KeyedDataSet<K, V> named(String name);
 
     /**
+     * Lets later jobs reuse these pairs; see {@link DataSet#cache()}.
+     *
+     * <pre>{@code
+     * job.readText().keyBy(String::length).cache().count().writeText();
+     * }</pre>
+     *
+     * @return this data set
+     */
+    @Experimental
+    KeyedDataSet<K, V> cache();
+
+    /**
+     * Lets later jobs with the same version reuse these pairs; see {@link DataSet#cache(String)}.
+     *
+     * <pre>{@code
+     * job.readText().keyBy(String::length).cache("model 3").count().writeText();
+     * }</pre>
+     *
+     * @param version stands for all that the job cannot see
+     * @return this data set
+     * @throws JobDefinitionException if the version is empty
+     */
+    @Experimental
+    KeyedDataSet<K, V> cache(String version);
+
+    /**
      * Computes the pairs and writes nothing; see {@link DataSet#discard}.
      *
      * <pre>{@code

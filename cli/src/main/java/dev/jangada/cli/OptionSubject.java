@@ -25,7 +25,7 @@ enum OptionSubject {
             "--upload",
             "--warehouse"),
     PLACE("Where the job runs", "--client-timeout", "--masters", "--resource", "--state-dir"),
-    TASKS("Tasks and scheduling", "--no-speculation", "--priority", "--reduce-tasks", "--split-size"),
+    TASKS("Tasks and scheduling", "--cache", "--no-speculation", "--priority", "--reduce-tasks", "--split-size"),
     FAILURES("Failures", "--attempt-timeout", "--attempts", "--checkpoint-every", "--deadline", "--skip-records"),
     RESUMING("Resuming", "--from-step", "--hold-after", "--hold-for", "--keep-results", "--resume"),
     REPEATING("Repeating a command", "--accept-stale", "--retry-failed", "--token"),

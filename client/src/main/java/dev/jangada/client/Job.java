@@ -145,6 +145,15 @@ public interface Job {
     Job compress(Codec codec);
 
     /**
+     * Keeps the results of {@link dev.jangada.api.DataSet#cache()} in a directory, and reuses those that earlier jobs
+     * of the same user have left there. The output equals that of a run with an empty cache.
+     *
+     * @param directory a path or an S3 URI that all workers can reach. It is created if it does not exist
+     * @return the changed job
+     */
+    Job cache(String directory);
+
+    /**
      * Adds the output to an existing named data set. Keys that already exist get the new values. The output must have
      * the form {@code data:NAME}.
      *

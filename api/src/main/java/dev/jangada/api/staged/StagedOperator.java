@@ -1,7 +1,10 @@
 package dev.jangada.api.staged;
 
 import dev.jangada.api.annotation.Experimental;
+import dev.jangada.api.text.Utf8;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * An operator that runs as a sequence of <i>stages</i>, and plans each one after the one before it has finished. The
@@ -49,6 +52,28 @@ public interface StagedOperator {
     default String id() {
         return "";
     }
+
+    /**
+     * Continues the stages that an operator with another {@link #id} has finished. A resume calls it after the user has
+     * changed the operator. No result can be read.
+     *
+     * @param state the {@linkplain StagePlan#passing state} of the last stage that the other operator has finished
+     * @param planning gives the files of the inputs
+     * @return empty (the default) unless this operator would have computed the same results in those stages
+     * @throws Exception to refuse the resume
+     */
+    default Optional<Continuation> resume(byte[] state, StagePlanning planning) throws Exception {
+        return Optional.empty();
+    }
+
+    /**
+     * How an operator continues the stages of another one.
+     *
+     * @param state the state for the next call of {@link #plan}
+     * @param reads the finished stages whose results it still needs. The job starts it again if one is gone
+     * @param caveat a clause that tells the user why the result may differ from a fresh one, or an empty string
+     */
+    record Continuation(Utf8 state, Set<Integer> reads, String caveat) {}
 
     /**
      * Returns the names of the job's inputs whose files the operator reads itself. The default is none.

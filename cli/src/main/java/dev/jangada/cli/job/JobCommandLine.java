@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 /** The arguments that describe a job: its program, its inputs and its parameters. Each command has its own subclass. */
 abstract class JobCommandLine {
     @Mixin
-    private JobOptions options =
-            new JobOptions(JobOption.REDUCE_TASKS, JobOption.SPLIT_SIZE, JobOption.ARG, JobOption.PRIORITY);
+    private JobOptions options = new JobOptions(
+            JobOption.REDUCE_TASKS, JobOption.SPLIT_SIZE, JobOption.CACHE, JobOption.ARG, JobOption.PRIORITY);
 
     @Mixin
     ScriptOptions scripts = new ScriptOptions();

@@ -1,5 +1,6 @@
 package dev.jangada.cli.job;
 
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.options.WarehouseOption;
@@ -16,6 +17,8 @@ import dev.jangada.console.view.GraphView;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.v1.JobGraphResponse;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.security.Credentials;
 import dev.jangada.worker.task.plan.PlanPreview;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -97,7 +100,8 @@ public final class PlanCommand implements Callable<Integer> {
         try {
             JobSubmission.Preview preview = JobSubmission.preview(job, () -> warehouse.find(terminal, cluster));
             PlanReport report = new PlanReport(
-                    JobSettings.of(job).name(), PlanPreview.of(preview.graph(), preview.request(), totalSlots));
+                    JobSettings.of(job).name(),
+                    PlanPreview.of(preview.graph(), preview.definition(), asUser(preview.request()), totalSlots));
             if (graph != null) {
                 JobGraphResponse steps = GraphView.ofPlan(
                         report.forecast().steps().stream()
@@ -110,6 +114,8 @@ public final class PlanCommand implements Callable<Integer> {
             } else {
                 report.print(terminal.out());
             }
+        } catch (JobDefinitionException e) {
+            throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (IOException | TaskException e) {
             throw new CommandException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         } finally {
@@ -117,5 +123,16 @@ public final class PlanCommand implements Callable<Integer> {
         }
         terminal.out().flush();
         return ExitCode.SUCCEEDED;
+    }
+
+    /** Names the job's owner as the masters would, because each user has a separate part of a cache. */
+    private JobRequest asUser(JobRequest request) {
+        return cluster.masters(terminal)
+                .flatMap(masters -> masters.security().credentials())
+                .map(Credentials::identity)
+                .map(user -> request.toBuilder()
+                        .setPrincipal(user.name() + "@" + user.domain())
+                        .build())
+                .orElse(request);
     }
 }

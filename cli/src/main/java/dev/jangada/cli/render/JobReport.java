@@ -1,5 +1,6 @@
 package dev.jangada.cli.render;
 
+import dev.jangada.api.internal.CacheReport;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JobStatus;
@@ -121,8 +122,10 @@ public final class JobReport {
         });
     }
 
-    /** Prints what a successful job has left out or left unfinished. */
+    /** Prints what a successful job has reused, left out or left unfinished. */
     public static void notes(JobStatus job, PrintStream to) {
+        CacheReport.summary(job.counters()).ifPresent(summary -> to.println("  cache   " + summary));
+        CacheReport.warnings(job.counters()).forEach(warning -> to.println("  warning " + warning));
         long skipped = job.counters().getOrDefault(SKIPPED_RECORDS, 0L);
         if (skipped > 0) {
             to.println(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.api.Resources;
+import dev.jangada.api.internal.CacheReport;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.split.ShuffleEstimate;
 import dev.jangada.planner.physical.JoinUse;
@@ -99,6 +100,7 @@ public final class PlanReport {
                 || forecast.steps().stream().anyMatch(step -> step.plan().sink() instanceof StepSink.Blocks)) {
             to.println("A running job measures each side after its filters, and may choose differently.");
         }
+        CacheReport.summary(forecast.cache()).ifPresent(summary -> to.println("\nExpected from the cache: " + summary));
         List<String> warnings = warnings();
         if (!warnings.isEmpty()) {
             to.println();
@@ -171,7 +173,7 @@ public final class PlanReport {
     }
 
     private List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(CacheReport.warnings(forecast.cache()));
         for (Step step : forecast.steps()) {
             step.forecast().shuffle().ifPresent(pairs -> warn(step, pairs, warnings));
         }
@@ -233,6 +235,11 @@ public final class PlanReport {
                     .put("maxIterations", loop.label().maxIterations())
                     .put("callSite", loop.label().callSite().toString());
         }
+        CacheReport.summary(forecast.cache())
+                .ifPresent(summary -> root.putObject("cache")
+                        .put("hits", forecast.cache().getOrDefault(CacheReport.HITS, 0L))
+                        .put("misses", forecast.cache().getOrDefault(CacheReport.MISSES, 0L))
+                        .put("summary", summary));
         warnings().forEach(root.putArray("warnings")::add);
         return root.toPrettyString();
     }

@@ -9,8 +9,11 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.SessionRequest;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.data.Warehouse;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.WorkerConfiguration;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -22,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SynchronousQueue;
@@ -45,6 +49,7 @@ public final class SessionCommand implements Callable<Integer> {
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
     private @Nullable RunConsole console; // Guarded by this.
+    private @Nullable String cache; // Guarded by this.
 
     @Option(names = "--state-dir", paramLabel = "DIR", description = "keep the state of an embedded session here")
     private @Nullable Path stateDirectory;
@@ -83,6 +88,7 @@ public final class SessionCommand implements Callable<Integer> {
             throw CommandException.usage("--state-dir and --resource are for an embedded session: remove them");
         }
         try (MasterClient client = cluster.client(terminal);
+                AutoCloseable cached = this::deleteCache;
                 AutoCloseable end = this::interruptRequests) {
             client.masterList();
             return serve(client, false);
@@ -127,9 +133,14 @@ public final class SessionCommand implements Callable<Integer> {
             } else if (words.equals(List.of("console"))) {
                 out.print(console(request.client()).url());
                 code = ExitCode.SUCCEEDED;
+            } else if (words.equals(List.of("cache"))) {
+                out.print(cache(own));
+                code = ExitCode.SUCCEEDED;
             } else {
                 code = commands.applyAsInt(own, words.toArray(String[]::new));
             }
+        } catch (InvalidJobException e) {
+            own.printMessage(String.valueOf(e.getMessage()));
         } catch (Exception | Error e) { // The caller would otherwise wait forever.
             own.printMessage("internal error: " + e);
             code = ExitCode.FAILED;
@@ -140,6 +151,22 @@ public final class SessionCommand implements Callable<Integer> {
     private synchronized RunConsole console(MasterClient client) throws Exception {
         console = console == null ? new RunConsole(terminal, client.masters()) : console;
         return console;
+    }
+
+    /** Returns a directory that the workers of a cluster can reach, and that is deleted when the session ends. */
+    private synchronized String cache(Terminal own) {
+        cache = cache == null ? warehouse.find(own, cluster).location() + "/_sessions/" + UUID.randomUUID() : cache;
+        return cache;
+    }
+
+    private synchronized void deleteCache() {
+        try {
+            if (cache != null) {
+                Storages.byPath().metadata(cache).delete(cache);
+            }
+        } catch (StorageException e) {
+            terminal.printMessage("warning: ask an operator to delete the cache of this session: " + e.getMessage());
+        }
     }
 
     /** Interrupts the requests, and gives them time to delete their temporary files. */

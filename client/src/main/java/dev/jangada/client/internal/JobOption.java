@@ -18,6 +18,7 @@ public enum JobOption {
     COMPRESS(Codec.class, "gzip|zstd", "compress the output; Parquet and Avro use the codec inside their files"),
     REDUCE_TASKS(Integer.class, "N", "number of reduce tasks and of output parts"),
     SPLIT_SIZE(String.class, "SIZE", "input size of a map task, such as 256MiB or 2GB (default: grows with the input)"),
+    CACHE(String.class, "DIR", "reuse the results of cache() that earlier jobs have left in this directory"),
     ARG(String[].class, "KEY=VALUE", "an argument for the job; may be repeated"),
     PRIORITY(
             Priority.class,
@@ -67,6 +68,7 @@ public enum JobOption {
             case APPEND -> job.append();
             case COMPRESS -> job.compress(constant(Codec.values(), "gzip or zstd", value));
             case PRIORITY -> job.priority(constant(Priority.values(), "low, normal, high or urgent", value));
+            case CACHE -> job.cache(value);
             case REDUCE_TASKS -> job.reducers(atLeastOne(value));
             case SPLIT_SIZE -> job.splitSize(ByteSizes.parse(option(), value));
             case LIBRARY -> {

@@ -28,7 +28,7 @@ public final class Limits {
     /** The maximum number of steps in a job. Checkpoint steps do not count; at most one follows each regular step. */
     public static final int STEPS_PER_JOB = 10_000;
     /** The maximum size of the position at which a step starts. */
-    public static final int STEP_FROM_BYTES = 64 << 10;
+    public static final int STEP_FROM_BYTES = 96 << 10;
     /** The maximum number of result parts that a step may read. Workers receive the location of each. */
     public static final int PARTS_PER_STEP = 100_000;
     /** The maximum size of the data that a plan sends to every task. */

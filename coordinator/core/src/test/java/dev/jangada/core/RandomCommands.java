@@ -3,6 +3,7 @@ package dev.jangada.core;
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
 import dev.jangada.core.cause.AssignmentReason;
+import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
@@ -414,7 +415,12 @@ final class RandomCommands {
                                         random.nextBoolean(),
                                         random.nextInt(4) == 0,
                                         "it has changed")),
-                        List.of());
+                        List.of(),
+                        InputNotice.NONE,
+                        random.nextInt(3) == 0
+                                ? Optional.of(new AttemptResult.Checked.Successor(next(step)))
+                                : Optional.empty(),
+                        "");
             case PUBLISH -> new AttemptResult.Done();
             case ABORT ->
                 random.nextInt(4) == 0 ? new AttemptResult.Done() : new AttemptResult.Cleaned(random.nextBoolean());

@@ -129,7 +129,16 @@ final class TranscriptCommands {
                 Blob.copyOf(new byte[] {1}),
                 change.step() == 0 ? List.of() : List.of(change),
                 needs(words),
-                new InputNotice(number(words, "newer", 0), words.contains("input") ? "a has changed" : ""));
+                new InputNotice(number(words, "newer", 0), words.contains("input") ? "a has changed" : ""),
+                successor(words),
+                words.contains("caveat") ? "they were planned for less memory" : "");
+    }
+
+    /** Parses {@code successor}, followed by the words of a plan for its next step, if it has one. */
+    private static Optional<AttemptResult.Checked.Successor> successor(List<String> words) {
+        return words.contains("successor")
+                ? Optional.of(new AttemptResult.Checked.Successor(next(words)))
+                : Optional.empty();
     }
 
     private static Command lost(List<String> words, FetchErrorKind errorKind) {

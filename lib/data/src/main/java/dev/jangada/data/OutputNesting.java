@@ -1,6 +1,7 @@
 package dev.jangada.data;
 
 import dev.jangada.storage.Ancestor;
+import dev.jangada.storage.CacheFiles;
 import dev.jangada.storage.Principal;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
@@ -54,6 +55,10 @@ public final class OutputNesting {
             if (at.isStaging()) {
                 throw StorageException.permanent(subject + " is inside " + at.path()
                         + ", a name that is reserved for the files of running jobs; choose another location.");
+            }
+            if (CacheFiles.isReserved(at.name())) {
+                throw StorageException.permanent(subject + " is inside " + at.path()
+                        + ", a name that is reserved for caches; choose another location.");
             }
             if (VersionLog.DIRECTORIES.contains(at.name())
                     && i + 1 < ancestors.size()

@@ -65,6 +65,12 @@ public final class MapRunner {
 
     private @Nullable BatchConsumer loop;
 
+    /** The reader of a unit of an earlier result. */
+    private Optional<RecordReader> given = Optional.empty();
+
+    /** The position of the first record, which differs between the units of a task. */
+    private long firstRecord;
+
     private MapRunner(PhysicalStep plan, MapTask task, TaskEnvironment environment, FailureLatch latch) {
         this.latch = latch;
         this.plan = plan;
@@ -90,8 +96,23 @@ public final class MapRunner {
      * @throws TaskException if the attempt fails for another reason
      */
     public static MapResult run(PhysicalStep plan, MapTask task, TaskEnvironment environment) throws TaskException {
+        return plan.hasUnits()
+                ? UnitRunner.run(plan, task, environment, Optional.empty())
+                : run(plan, task, environment, Optional.empty(), 0);
+    }
+
+    /** Runs a task, or one of its units. */
+    static MapResult run(
+            PhysicalStep plan,
+            MapTask task,
+            TaskEnvironment environment,
+            Optional<RecordReader> reader,
+            long firstRecord)
+            throws TaskException {
         try (FailureLatch latch = new FailureLatch()) {
             MapRunner attempt = new MapRunner(plan, task, environment, latch);
+            attempt.given = reader;
+            attempt.firstRecord = firstRecord;
             environment.cancellation().check();
             MapResult result = attempt.tally.counting(plan.graph(), attempt::write);
             latch.end(); // As late as possible, because threads started by user code may still emit.
@@ -165,7 +186,9 @@ public final class MapRunner {
 
     private RecordReader open() throws IOException, TaskException {
         Optional<TextSearch> search = branch.search();
-        if (plan.staged().isPresent()) {
+        if (given.isPresent()) {
+            return given.get();
+        } else if (plan.staged().isPresent()) {
             return new NumberReader(task.index()); // The stage reads its input itself.
         } else if (search.isPresent()
                 && task.split().data().isEmpty()
@@ -203,7 +226,7 @@ public final class MapRunner {
 
     private void readAll(RecordReader reader, Pipeline pipeline, Operator<Object, Object> first)
             throws IOException, TaskException {
-        long records = 0;
+        long records = firstRecord;
         long skipped = 0;
         SkipMode skipMode = pipeline.restrict(environment.skipMode());
         boolean maySkip = skipMode.isOn();
@@ -240,7 +263,7 @@ public final class MapRunner {
         }
         tally.add(Counter.RECORDS_SKIPPED, skipped);
         boolean isGenerated = branch.source() instanceof SourceKind.Generated;
-        tally.add(Counter.MAP_INPUT_RECORDS, isGenerated ? 0 : records + reader.filteredRecords());
+        tally.add(Counter.MAP_INPUT_RECORDS, isGenerated ? 0 : records - firstRecord + reader.filteredRecords());
         tally.add(Counter.MAP_INPUT_BYTES, reader.bytesRead());
         tally.add(Counter.DATA_FETCHED_BYTES, reader.fetchedBytes());
         for (Counter counter : Counter.values()) {
@@ -299,7 +322,7 @@ public final class MapRunner {
     /** Reads the split again to describe an earlier record. Remembering each location would slow down every task. */
     private String describe(long record) throws IOException, TaskException {
         try (RecordReader again = open()) {
-            for (long read = 0; read <= record && again.next(); read++) {
+            for (long read = firstRecord; read <= record && again.next(); read++) {
                 environment.cancellation().check();
             }
             return LocatedTaskContext.describe(again);

@@ -6,7 +6,9 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.model.JobTypes;
 import dev.jangada.planner.graph.OutputOptions;
+import dev.jangada.planner.graph.StatedCode;
 import dev.jangada.planner.transform.Throwables;
+import java.util.Optional;
 import java.util.Set;
 
 /** Calls the {@code define} method of a job and reports its failures as {@link JobDefinitionException}. */
@@ -30,7 +32,7 @@ final class DefinitionRunner {
         if (!EngineAccess.unknownArguments(arguments).isEmpty()) {
             throw new JobDefinitionException(unknownArgument(arguments));
         }
-        return builder.graph(output);
+        return builder.graph(output, definition instanceof StatedCode stated ? Optional.of(stated) : Optional.empty());
     }
 
     static JobGraph run(Class<?> definitionClass, Arguments arguments, OutputOptions output) {

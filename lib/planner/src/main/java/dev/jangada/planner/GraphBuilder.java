@@ -39,6 +39,7 @@ import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SaveTarget;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.graph.StatedCode;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.SortOrder;
 import dev.jangada.planner.transform.LazyType;
@@ -97,7 +98,7 @@ final class GraphBuilder implements JobBuilder {
         this.arguments = arguments;
     }
 
-    JobGraph graph(OutputOptions options) {
+    JobGraph graph(OutputOptions options, Optional<StatedCode> statedCode) {
         if (!reads) {
             throw new JobDefinitionException("the job reads nothing: begin with readText() or another read method");
         }
@@ -114,7 +115,7 @@ final class GraphBuilder implements JobBuilder {
         if (expensiveFunctions) {
             nodes.all().forEach(this::materializeSampledInput);
         }
-        JobTraits traits = new JobTraits(deterministic, inMemory, expensiveFunctions, saveTarget);
+        JobTraits traits = new JobTraits(deterministic, inMemory, expensiveFunctions, saveTarget, statedCode);
         JobGraph graph = new JobGraph(nodes, options.applyTo(sinks, nodes), values, traits);
         return saveTarget.isPresent() ? graph.intoDataSet() : graph;
     }
@@ -315,6 +316,20 @@ final class GraphBuilder implements JobBuilder {
     /** Returns whether checks may call the job's functions again. */
     boolean allowsExtraCalls() {
         return !expensiveFunctions;
+    }
+
+    /** Records a call of {@code cache}. A job that caches its records has expensive functions. */
+    void cache(Node node, String version) {
+        expensiveFunctions = true;
+        nodes.cached().put(node, new NodeTable.CacheCall(CallSite.current(), version));
+    }
+
+    /** Refuses the version of a call of {@code cache} if it is empty, which stands for none. */
+    static String checkVersion(String version) {
+        if (version.isEmpty()) {
+            throw new JobDefinitionException(CallSite.current() + " needs a version that is not empty, such as \"1\"");
+        }
+        return version;
     }
 
     Captures captures() {

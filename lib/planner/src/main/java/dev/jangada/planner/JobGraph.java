@@ -84,6 +84,7 @@ public final class JobGraph {
     private final ResultLifetimes lifetimes;
     private final int fingerprint;
     private int unconvergedLoops;
+    private boolean hasGuessedFilters;
     private JoinLimits joinLimits = JoinLimits.DEFAULT;
     /** The results of earlier steps, as set by {@link #bind}. Broadcast joins read their build side from here. */
     private StepResults results = StepResults.NONE;
@@ -165,6 +166,38 @@ public final class JobGraph {
         return nodes.callSite(node);
     }
 
+    /** Returns the API call that created each operator. The sinks follow the nodes. */
+    public List<CallSite> callSites() {
+        return Stream.concat(
+                        nodes.all().stream().map(nodes::callSite),
+                        sinks.stream().map(SinkNode::callSite))
+                .toList();
+    }
+
+    NodeTable nodeTable() {
+        return nodes;
+    }
+
+    PhysicalPlan physicalPlan() {
+        return physicalPlan;
+    }
+
+    ResultLifetimes lifetimes() {
+        return lifetimes;
+    }
+
+    /** Returns the calls of {@code cache} that have no effect. */
+    public List<CallSite> ignoredCaches() {
+        return physicalPlan.cached().ignored();
+    }
+
+    /** Returns the stored records of a broadcast variable at a cursor, or empty if it has none there. */
+    public Optional<SourceKind.StepResult> storedValue(BroadcastValue<?> value, PlanCursor cursor) {
+        return value.source()
+                .flatMap(node -> Optional.ofNullable(producingStep(node, cursor))
+                        .map(step -> new SourceKind.StepResult(step, resultTypes(node, cursor))));
+    }
+
     /** Returns the broadcast variables and counters in definition order. */
     public List<BroadcastValue<?>> broadcastValues() {
         return broadcastValues;
@@ -229,13 +262,6 @@ public final class JobGraph {
         return physicalPlan.locations().resultTypes(node, cursor.results());
     }
 
-    /** Returns whether the elements of a node are shuffled, sorted or kept between steps. */
-    boolean isEncoded(Node node) {
-        return physicalPlan.isMaterialized(node)
-                || !sortKey(node).isEmpty()
-                || nodes.consumers(node).stream().anyMatch(Node.Grouping.class::isInstance);
-    }
-
     /** Returns the signature of the sort key that a node computes, or an empty string. */
     public String sortKey(Node node) {
         return nodes.sortKey(node);
@@ -286,6 +312,11 @@ public final class JobGraph {
      */
     public int unconvergedLoops() {
         return unconvergedLoops;
+    }
+
+    /** Returns whether {@link #resolve} has chosen the first side of a join by a guess about its filters. */
+    boolean hasGuessedFilters() {
+        return hasGuessedFilters;
     }
 
     /** Returns the {@linkplain GraphFingerprint fingerprint} of this graph. It is never 0. */
@@ -363,7 +394,8 @@ public final class JobGraph {
             if (entries.get(cursor.entry()) instanceof ReadWindow window) {
                 Optional<PlanCursor> reading = LimitPlanner.enter(nodes, physicalPlan, window, cursor, inputs);
                 if (reading.isPresent()) {
-                    return reading.get();
+                    cursor = reading.get();
+                    break;
                 }
             } else if (!joins.skips(cursor)) {
                 break;
@@ -371,6 +403,7 @@ public final class JobGraph {
             cursor = cursor.movedTo(cursor.entry() + 1, cursor.iteration(), cursor.results(), cursor.loopOutputs())
                     .withCounters(cursor.counters());
         }
+        hasGuessedFilters |= joins.hasGuessedFilters();
         return cursor;
     }
 
@@ -647,7 +680,7 @@ public final class JobGraph {
     }
 
     /** Returns the key under which a cursor stores the result of an entry. */
-    private int resultKey(Entry entry) {
+    int resultKey(Entry entry) {
         if (entry instanceof ShuffleSide sort) {
             return JoinState.sideKey(nodes, sort.node(), sort.side());
         } else if (entry instanceof ReadWindow read) {

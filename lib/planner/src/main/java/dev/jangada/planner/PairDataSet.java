@@ -171,6 +171,18 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     @Override
+    public KeyedDataSet<K, V> cache() {
+        job.cache(node, "");
+        return this;
+    }
+
+    @Override
+    public KeyedDataSet<K, V> cache(String version) {
+        job.cache(node, GraphBuilder.checkVersion(version));
+        return this;
+    }
+
+    @Override
     public KeyedDataSet<K, V> filter(BiMapFunction<? super K, ? super V, Boolean> condition) {
         BiMapFunction<Object, Object, Boolean> function = erase(condition);
         return thenPairs(

@@ -111,6 +111,11 @@ public record PhysicalStep(
         return branches.stream().anyMatch(branch -> branch.source().isInput());
     }
 
+    /** Returns whether the tasks compute their records in units, each of which a cache can hold. */
+    public boolean hasUnits() {
+        return sink instanceof StepSink.Materialized result && result.hasUnits();
+    }
+
     /** Returns whether the step has no shuffle and no reduce tasks. */
     public boolean isMapOnly() {
         return shuffle.isEmpty();

@@ -186,6 +186,18 @@ final class RecordDataSet<T> implements DataSet<T> {
     }
 
     @Override
+    public DataSet<T> cache() {
+        job.cache(sort == null ? node.get() : sort.tagged(), "");
+        return this;
+    }
+
+    @Override
+    public DataSet<T> cache(String version) {
+        job.cache(sort == null ? node.get() : sort.tagged(), GraphBuilder.checkVersion(version));
+        return this;
+    }
+
+    @Override
     public DataSet<T> withResources(Resources resources) {
         if (sort != null || !(node.get() instanceof Node.Transformed)) {
             throw new JobDefinitionException("withResources must directly follow an operator such as map or transform");

@@ -13,7 +13,6 @@ import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.GraphSignature;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PlanPrinter;
 import dev.jangada.planner.PlanPrinter.BuildSide;
@@ -86,7 +85,7 @@ class StepNamesTest {
     void namesChangeNeitherThePlanNorWhatAResumeCompares(BuildSide side) {
         JobGraph named = report("people", "known", "totals", "ranking");
 
-        assertThat(GraphSignature.of(named)).isEqualTo(GraphSignature.of(report()));
+        assertThat(PlanHistoryTest.firstChange(report(), named)).isEmpty();
         assertThat(PlanPrinter.print(named, side).replaceAll("(?m)^step .*", ""))
                 .isEqualTo(PlanPrinter.print(report(), side).replaceAll("(?m)^step .*", ""));
     }

@@ -89,6 +89,8 @@ public final class PartNames {
         for (String name : names) {
             if (name.isEmpty() || name.equals(".") || name.equals("..")) {
                 return Optional.of("one of its levels is empty, '.' or '..'");
+            } else if (CacheFiles.isReserved(name)) {
+                return Optional.of("one of its levels is a name that Jangada reserves for caches");
             } else if (name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
                 return Optional.of("one of its levels has more than " + MAX_NAME_BYTES + " bytes");
             }

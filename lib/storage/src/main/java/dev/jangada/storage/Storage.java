@@ -110,6 +110,29 @@ public interface Storage {
     }
 
     /**
+     * Returns a text that differs whenever the content of a listed file does, and that is the same on all hosts. A cache
+     * relies on it for a long time. The default is the version itself, which suits a storage that derives it from the
+     * content.
+     *
+     * @param version an {@link InputFile#version}
+     * @return empty if the file is known to have changed since it was listed
+     * @throws StorageException if the storage fails
+     */
+    default Optional<String> stamp(String path, long version) throws StorageException {
+        return Optional.of(Long.toHexString(version));
+    }
+
+    /**
+     * Returns the files in one user's directory of a cache.
+     *
+     * @param creates whether to create the directory if it is missing
+     * @throws StorageException if the directory cannot be created, or if other users could write to it
+     */
+    default CacheFiles cache(String directory, boolean creates) throws StorageException {
+        throw StorageException.permanent("Cannot keep a cache at " + directory + ": choose a file system or S3.");
+    }
+
+    /**
      * What the code of a job may do in the storages. Each location stands for itself and everything below it.
      * Immutable.
      *

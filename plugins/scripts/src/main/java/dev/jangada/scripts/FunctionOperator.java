@@ -6,17 +6,20 @@ import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.internal.CacheReport;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.CommandScope;
 import dev.jangada.pipe.RunningCommand;
+import dev.jangada.planner.graph.UnitScope;
 import dev.jangada.scripts.json.JsonStrings;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -52,6 +55,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
 
     private @Nullable RunningCommand running;
     private @Nullable Utf8 answer;
+    private String header = "";
     private String file = "";
     private int batchesAhead;
     private long sent;
@@ -72,7 +76,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
      */
     record Call(
             Command command,
-            String header,
+            Supplier<String> header,
             List<Supplier<List<Utf8>>> sideInputs,
             boolean readsFiles,
             Optional<Broadcast<WriteOnceStore>> store,
@@ -120,10 +124,10 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
     }
 
     private RunningCommand start() {
-        RunningCommand process =
-                RunningCommand.connect(call.command(), call.header(), new Frames(this::receive)::accept);
+        header = call.header().get();
+        RunningCommand process = RunningCommand.connect(call.command(), header, new Frames(this::receive)::accept);
         running = process;
-        Frames.write('H', process.input(), Utf8.of(call.header()));
+        Frames.write('H', process.input(), Utf8.of(header));
         call.sideInputs().forEach(side -> Frames.write('S', process.input(), Frames.list(side.get())));
         return process;
     }
@@ -203,9 +207,21 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
                 .map(JsonValue::members)
                 .orElse(Map.of())
                 .forEach((name, amount) -> out.context().count(name, PlanNode.integer(amount)));
+        UnitScope.current().ifPresent(unit -> addDependencies(last, unit));
         isReusable = last.flag("reusable");
         isShared = last.flag("shared");
         hasEnded = true;
+    }
+
+    private static void addDependencies(PlanNode last, UnitScope unit) {
+        for (JsonValue each : last.find("reads").map(JsonValue::elements).orElse(List.of())) {
+            List<String> words = each.elements().stream().map(JsonValue::text).toList();
+            UnitScope.Kind kind = UnitScope.Kind.valueOf(words.get(0).toUpperCase(Locale.ROOT));
+            unit.add(new UnitScope.Dependency(kind, words.get(1), words.get(2)));
+        }
+        last.find("unstored")
+                .map(reason -> CacheReport.Obstacle.valueOf(reason.text().toUpperCase(Locale.ROOT)))
+                .ifPresent(unit::doNotStore);
     }
 
     private CommandException violation(String what) {
@@ -225,7 +241,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
             throw violation("exited before it had sent all of its results: do not end the process in a function");
         } else if (!isReusable) {
             process.finish(out.context());
-        } else if (process.release(call.header(), isShared, out.context())) {
+        } else if (process.release(header, isShared, out.context())) {
             running = null;
         }
     }

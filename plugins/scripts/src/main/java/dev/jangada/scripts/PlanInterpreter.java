@@ -8,10 +8,12 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.plugin.QueryEngine;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.tables.parquet.ParquetPieces;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,10 +67,21 @@ final class PlanInterpreter {
             if (node.op().equals("end")) {
                 return Optional.of(node);
             }
-            CallSite.as(node.method(), node.line(), () -> CallSite.withCode(node.code(), () -> interpret(node)))
+            // The id of a query's operator covers its members, so a resume may keep some of its stages.
+            String code = node.op().equals("query") ? node.op() : code(node);
+            CallSite.as(node.method(), node.line(), () -> CallSite.withCode(code, () -> interpret(node)))
                     .ifPresent(result -> results.put(node.id(), result));
         }
         return Optional.empty();
+    }
+
+    /** A call with the same code computes something else if it gets other side inputs, or the same in another order. */
+    private String code(PlanNode node) {
+        List<Integer> all = sideInputs.keySet().stream().sorted().toList();
+        return node.code()
+                + node.references("side_inputs").stream()
+                        .map(id -> all.indexOf(id) + " " + nodes.get(id).code())
+                        .toList();
     }
 
     private Optional<Elements> interpret(PlanNode node) {
@@ -106,6 +119,13 @@ final class PlanInterpreter {
             case "call" -> call(node);
             case "select" -> input(node, 0).select(PlanNode.integer(node.get("tag")));
             case "repartition" -> new Elements.Records(input(node, 0).records().repartition(tasks(node)));
+            case "cache" -> {
+                DataSet<Utf8> records = input(node, 0).records();
+                yield new Elements.Records(node.find("version")
+                        .map(JsonValue::text)
+                        .map(records::cache)
+                        .orElseGet(records::cache));
+            }
             case "group" -> input(node, 0).groups();
             case "join" -> input(node, 0).join(input(node, 1), node.get("kind").text());
             case "union" ->
@@ -134,11 +154,18 @@ final class PlanInterpreter {
         SortedMap<String, DataSet<Utf8>> dataSets = new TreeMap<>();
         node.strings("tables")
                 .forEach(name -> dataSets.put(name, input(node, dataSets.size()).records()));
+        Map<String, Utf8> columns = new TreeMap<>();
+        if (node.find("declared").isPresent()) {
+            node.texts("declared")
+                    .forEach((name, file) ->
+                            columns.put(name, Utf8.wrap(Base64.getDecoder().decode(file))));
+        }
         return new Elements.Records(engine.query(
                 job,
                 node.get("text").text(),
                 node.texts("files"),
                 dataSets,
+                columns,
                 node.texts("options"),
                 new ParquetPieces(Optional.empty(), false)));
     }
@@ -172,7 +199,7 @@ final class PlanInterpreter {
         DataSet<Utf8> input = input(node, 0).records();
         FunctionOperator.Call call = new FunctionOperator.Call(
                 command,
-                plan.header(node),
+                () -> plan.header(node),
                 sideInputs(node).stream()
                         .<Supplier<List<Utf8>>>map(side -> side::records)
                         .toList(),
@@ -210,7 +237,7 @@ final class PlanInterpreter {
     }
 
     private <T> void until(PlanNode node, SideInput<T> value) {
-        String header = plan.header(node);
+        Supplier<String> header = () -> plan.header(node);
         loop(node)
                 .until(
                         value.variable(),

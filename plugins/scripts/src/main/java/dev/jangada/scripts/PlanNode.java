@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 record PlanNode(int id, Map<String, JsonValue> members) {
     private static final Set<String> NOT_CODE =
-            Set.of("inputs", "side_inputs", "method", "line", "title", "functions", "resources");
+            Set.of("inputs", "side_inputs", "method", "line", "title", "functions", "resources", "names", "declared");
 
     String op() {
         return get("op").text();

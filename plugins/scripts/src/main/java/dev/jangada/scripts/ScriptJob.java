@@ -3,9 +3,10 @@ package dev.jangada.scripts;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.planner.graph.StatedCode;
 
 /** The job that {@code jangada run --plan FILE} submits. Its arguments come from {@link ScriptPlan#toArguments}. */
-public final class ScriptJob implements JobDefinition {
+public final class ScriptJob implements JobDefinition, StatedCode {
     @Override
     public void define(JobBuilder job) {
         try {
@@ -20,5 +21,10 @@ public final class ScriptJob implements JobDefinition {
         } catch (IllegalArgumentException e) {
             throw new JobDefinitionException("the plan is invalid: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public boolean covers(String argument) {
+        return ScriptPlan.isOfPlan(argument);
     }
 }

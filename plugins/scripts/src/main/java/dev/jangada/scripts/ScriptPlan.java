@@ -3,6 +3,7 @@ package dev.jangada.scripts;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.Command;
 import dev.jangada.api.type.JsonValue;
+import dev.jangada.planner.graph.UnitScope;
 import dev.jangada.scripts.streaming.CommandLines;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -83,6 +84,11 @@ public final class ScriptPlan {
         return arguments;
     }
 
+    /** Returns whether an argument holds a part of the plan, or the schemas of a data set. */
+    static boolean isOfPlan(String argument) {
+        return argument.startsWith(PIECE) || argument.startsWith(SCHEMAS);
+    }
+
     /** Returns the key schema and the value schema that a data set had at submission, or empty if it did not exist. */
     static Optional<List<String>> schemas(Arguments arguments, String dataSet) {
         return Optional.of(SCHEMAS + dataSet)
@@ -117,11 +123,14 @@ public final class ScriptPlan {
         return nodes;
     }
 
-    /** Returns the JSON that a process receives before the records of a node. */
+    /** Returns the JSON that a process receives before the records of a node, in the calling thread's task. */
     String header(PlanNode node) {
+        String cache = UnitScope.current()
+                .map(unit -> unit.hasVersion() ? "versioned" : "tracked")
+                .orElse("");
         return "{\"context\":" + member("context") + ",\"functions\":"
                 + node.get("functions") + ",\"code\":" + node.get("code") + ",\"store\":"
-                + node.flag("store") + ",\"may_stop\":" + node.flag("may_stop") + "}";
+                + node.flag("store") + ",\"may_stop\":" + node.flag("may_stop") + ",\"cache\":\"" + cache + "\"}";
     }
 
     boolean flag(String name) {

@@ -52,7 +52,7 @@ public final class Sql {
     private final String text;
     private final SortedMap<String, String> inputs = new TreeMap<>();
     private final SortedMap<String, DataSet<Utf8>> dataSets = new TreeMap<>();
-    private final SortedMap<String, Optional<Utf8>> schemas = new TreeMap<>();
+    private final SortedMap<String, Optional<Query.Columns>> schemas = new TreeMap<>();
     private final SortedMap<String, String> options = new TreeMap<>();
 
     private Sql(JobBuilder job, String text) {
@@ -88,7 +88,7 @@ public final class Sql {
         } catch (IOException | JobDefinitionException e) {
             throw refusal(name, e);
         }
-        if (schemas.put(name, Optional.of(Utf8.wrap(empty.toByteArray()))) != null) {
+        if (schemas.put(name, Optional.of(new Query.Columns(Utf8.wrap(empty.toByteArray()), true))) != null) {
             throw new JobDefinitionException("two tables are named " + name + ": rename one");
         }
         dataSets.put(

@@ -76,7 +76,7 @@ class DamagedRowsSimTest {
 
         // If the damaged row is the whole sample, it decides the types, and the other rows may be the bad ones.
         boolean decidesTypes = damaged == 0 && "1".equals(options.get("sample"));
-        String named = decidesTypes ? "(?s).*1[0-9]\\.(csv|json).*line [12]\\b.*" : place;
+        String named = decidesTypes ? "(?s).*1[0-9]\\.(csv|json).*line [123]\\b.*" : place;
 
         for (String onError : List.of("fail", "skip")) {
             options.put("on_error", onError);

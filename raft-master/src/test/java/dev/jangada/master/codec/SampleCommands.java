@@ -104,7 +104,10 @@ public final class SampleCommands {
                         Blob.copyOf(new byte[] {5}),
                         List.of(new AttemptResult.Checked.Change(2, true, true, "changed")),
                         List.of(),
-                        new InputNotice(3, "a has changed")),
+                        new InputNotice(3, "a has changed"),
+                        Optional.of(new AttemptResult.Checked.Successor(
+                                Optional.of(new NextStep(Blob.copyOf(new byte[] {6}), List.of(StepId.first(JOB)))))),
+                        "they had less memory"),
                 new AttemptResult.Cleaned(true),
                 new AttemptResult.Cleaned(false),
                 new AttemptResult.Done());

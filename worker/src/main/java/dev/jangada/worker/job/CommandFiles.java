@@ -1,6 +1,5 @@
 package dev.jangada.worker.job;
 
-import com.google.protobuf.ByteString;
 import dev.jangada.api.internal.Checksums;
 import dev.jangada.protocol.v1.Argument;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -31,14 +31,14 @@ public final class CommandFiles {
     private CommandFiles() {}
 
     /** Returns the hash for a job with the given arguments. */
-    public static ByteString hash(List<Argument> arguments) {
+    public static String hash(List<Argument> arguments) {
         MessageDigest hash = Checksums.sha256();
         arguments.stream()
                 .filter(argument -> COMMANDS.contains(argument.getKey()))
                 .flatMap(argument -> PATH.matcher(argument.getValue()).results())
                 .filter(path -> path.group(1) == null)
                 .forEach(path -> add(path.group(2), hash));
-        return ByteString.copyFrom(hash.digest());
+        return HexFormat.of().formatHex(hash.digest());
     }
 
     private static void add(String name, MessageDigest hash) {

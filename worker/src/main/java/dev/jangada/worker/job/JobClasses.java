@@ -5,30 +5,32 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
 import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.OperatorCode;
+import dev.jangada.planner.OperatorCode.Setting;
+import dev.jangada.planner.PlanIdentity;
 import dev.jangada.planner.check.code.CodeChecks;
 import dev.jangada.planner.graph.CallSiteCache;
 import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.planner.loader.UserClassLoader;
 import dev.jangada.protocol.JobRequests;
-import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.AttemptRef;
-import dev.jangada.protocol.v1.JobCode;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.worker.attempt.TaskHistory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.Driver;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +61,11 @@ public final class JobClasses implements Closeable {
 
     /** A definition class with its arguments, and what the calls of its {@code define} method have in common. */
     private record Definition(Class<?> type, JobRequest request, OutputOptions output, CallSiteCache sites) {}
+
+    private volatile @Nullable Hashed hashed;
+
+    /** The hashes of a definition class with its request. Reading the jars for them can take a second. */
+    private record Hashed(Class<?> type, JobRequest request, OperatorCode code) {}
 
     JobClasses(ArtifactPaths artifacts) {
         this.artifacts = artifacts;
@@ -110,11 +117,34 @@ public final class JobClasses implements Closeable {
         }
     }
 
-    /** Hashes the code of a graph that {@link #graph} has built, so that a resume can tell what has changed. */
-    public JobCode code(JobGraph graph, JobRequest request) {
-        return OperatorCode.of(graph, loaded()).toBuilder()
-                .setCommandFiles(CommandFiles.hash(request.getArgumentsList()))
-                .build();
+    /** Returns the identities of the results of a graph that {@link #graph} has built for a request. */
+    public PlanIdentity identity(JobGraph graph, JobRequest request) {
+        Class<?> type = loaded();
+        Hashed known = hashed;
+        if (known == null || known.type() != type || !known.request().equals(request)) {
+            known = new Hashed(type, request, code(graph, type, request));
+            hashed = known;
+        }
+        // These files can change at any time.
+        String files = CommandFiles.hash(request.getArgumentsList());
+        return new PlanIdentity(graph, known.code().with(Setting.COMMAND_FILES, files));
+    }
+
+    /** Hashes the code of a graph, and the settings in its request. */
+    public static OperatorCode code(JobGraph graph, Class<?> type, JobRequest request) {
+        WorkerOptions options = JobRequests.workerOptions(request);
+        boolean hasShippedFiles =
+                options.getShipsFiles() && graph.traits().statedCode().isEmpty();
+        return OperatorCode.of(graph, type, arguments(request))
+                .with(Setting.ENVIRONMENT, Long.toString(options.getEnvironmentVersion()))
+                .with(Setting.SHIPPED_FILES, hasShippedFiles ? request.getArtifacts(JobPaths.jarCount(request)) : "")
+                .with(Setting.COMMAND_FILES, CommandFiles.hash(request.getArgumentsList()));
+    }
+
+    private static SortedMap<String, String> arguments(JobRequest request) {
+        SortedMap<String, String> arguments = new TreeMap<>();
+        request.getArgumentsList().forEach(argument -> arguments.put(argument.getKey(), argument.getValue()));
+        return arguments;
     }
 
     /**
@@ -162,12 +192,8 @@ public final class JobClasses implements Closeable {
     }
 
     private JobGraph graph(Class<?> definition, JobRequest request, OutputOptions output) {
-        Map<String, String> arguments = new HashMap<>();
-        for (Argument argument : request.getArgumentsList()) {
-            arguments.put(argument.getKey(), argument.getValue());
-        }
         try {
-            JobGraph graph = JobGraph.of(definition, Arguments.of(arguments), output);
+            JobGraph graph = JobGraph.of(definition, Arguments.of(arguments(request)), output);
             if (request.getOutput().hasDataSet()) {
                 graph = graph.intoDataSet();
             }

@@ -1,6 +1,5 @@
 package dev.jangada.worker.job;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.engine.runtime.RuntimeJob;
 import dev.jangada.engine.runtime.TaskRuntime;
@@ -94,7 +93,8 @@ public final class JobRuntime implements Closeable {
     }
 
     /** Applies a newer description, such as one that includes the plan. */
-    public void describe(JobDescription newer) {
+    public void describe(JobDescription sent) {
+        JobDescription newer = PlannerStates.revised(sent);
         if (newer.hasPlan() && !newer.getPlan().getShared().isEmpty()) {
             stepPlan = StepPlan.decode(newer.getPlan().getShared());
         }
@@ -109,11 +109,7 @@ public final class JobRuntime implements Closeable {
 
     /** Returns the inputs as they were when the job was last resumed. All fields are empty if it never was. */
     public CheckedInputs checkedInputs() {
-        try {
-            return CheckedInputs.parseFrom(description.getCheckedInputs());
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("the checked inputs of " + job + " are damaged", e);
-        }
+        return PlannerStates.checkedInputs(description);
     }
 
     /** Returns the suffix of write-once entries. A job that discards all of its work must not see the old entries. */

@@ -2,10 +2,10 @@ package dev.jangada.worker.job;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.engine.source.InputPattern;
-import dev.jangada.planner.GraphSignature;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.PlanHistory;
+import dev.jangada.planner.PlanIdentity;
 import dev.jangada.planner.physical.MapBranch;
-import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.PlannerPaths;
 import dev.jangada.protocol.v1.PlannerState;
@@ -13,8 +13,6 @@ import dev.jangada.storage.HostName;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,40 +57,26 @@ public record PathFingerprints(PlannerPaths paths) {
                 .build());
     }
 
-    /** Returns a copy that records the job's graph and code for a later resume, unless they are recorded already. */
-    public PathFingerprints withGraph(JobGraph graph, JobRuntime job) {
-        if (paths.getOperatorsCount() > 0) {
-            return this;
-        }
+    /** Returns what the planners have recorded for a resume. */
+    public PlanHistory history() {
+        return PlanHistory.decode(paths.getHistory().toByteArray());
+    }
+
+    /** Returns a copy with another history of the job with this graph. */
+    public PathFingerprints with(PlanHistory history, JobGraph graph) {
         return new PathFingerprints(paths.toBuilder()
-                .addAllOperators(GraphSignature.of(graph))
-                .setSubmission(GraphSignature.ofSubmission(graph))
-                .setCode(job.classes().code(graph, job.request()))
+                .setHistory(ByteString.copyFrom(history.encode()))
+                .setSubmission(PlanIdentity.ofSubmission(graph))
                 .build());
     }
 
     /**
-     * Returns a copy that records which operators a step runs and which inputs it reads, for a later resume.
+     * Returns a copy that records which inputs a step reads, for a later resume.
      *
      * @param step the number of the step, as users see it
      */
-    public PathFingerprints withStep(
-            int step, JobGraph graph, StepOperators operators, List<MapBranch> branches, JobInputs inputs) {
-        int[] first = Arrays.copyOf(
-                paths.getFirstStepsList().stream().mapToInt(number -> number).toArray(),
-                graph.nodes().size() + graph.sinks().size());
-        BitSet ran = new BitSet();
-        operators.all().forEach(ran::set);
-        for (int operator = first.length - 1; operator >= 0; operator--) {
-            if (ran.get(operator) && first[operator] == 0) {
-                first[operator] = step;
-                if (operator < graph.nodes().size()) { // A step does not list the data sets that a merge join reads.
-                    graph.nodes().get(operator).inputs().forEach(input -> ran.set(graph.number(input)));
-                }
-            }
-        }
-        PlannerPaths.Builder next = paths.toBuilder().clearFirstSteps();
-        Arrays.stream(first).forEach(next::addFirstSteps);
+    public PathFingerprints withStep(int step, List<MapBranch> branches, JobInputs inputs) {
+        PlannerPaths.Builder next = paths.toBuilder();
         inputs.ofFiles().stream()
                 .map(InputPattern::name)
                 .filter(name ->

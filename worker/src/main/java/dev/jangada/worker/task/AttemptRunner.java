@@ -42,7 +42,6 @@ import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobListing;
 import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.JobRuntime;
-import dev.jangada.worker.job.OperatorCode;
 import dev.jangada.worker.job.PackedEnvironments;
 import dev.jangada.worker.job.StagingAttemptNumbers;
 import dev.jangada.worker.job.UnsharedPathException;
@@ -185,7 +184,7 @@ public final class AttemptRunner {
                 yield runStep(graphs());
             }
             case PUBLISH -> publish(part -> true);
-            case CHECK -> new CheckAttempt(job, assignment.getFinishedWork(), control).run(graphs().get());
+            case CHECK -> new CheckAttempt(job, assignment, control).run(graphs().get());
             case ABORT -> abort();
             case TASK_STAGE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new IllegalArgumentException("no known stage: " + attempt);
@@ -254,7 +253,7 @@ public final class AttemptRunner {
             throws TaskException, IOException {
         // A script names its entries after its code and their content, so they stay valid when its job starts again.
         BroadcastReader shared =
-                new BroadcastReader(environment, OperatorCode.isStated(graph) ? "" : job.writeOnceSuffix());
+                new BroadcastReader(environment, graph.traits().statedCode().isPresent() ? "" : job.writeOnceSuffix());
         try {
             if (attempt.getStage() == TaskStage.PLAN) {
                 OutputUpload.prune(job);
@@ -285,7 +284,7 @@ public final class AttemptRunner {
                 job.paths().checkInputs(job, listing, attempt.getStage());
             }
             return attempt.getStage() == TaskStage.MAP
-                    ? new MapAttempt(job, assignment, commands).run(plan, environment, usage)
+                    ? new MapAttempt(job, assignment, commands, log).run(plan, environment, usage)
                     : new ReduceAttempt(job, assignment, sources).run(plan, environment, usage);
         } catch (TaskException | RuntimeException e) {
             if (shared.failure().isPresent()) {

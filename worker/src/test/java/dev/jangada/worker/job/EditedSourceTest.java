@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.OperatorCode;
+import dev.jangada.planner.PlanIdentity;
+import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.loader.UserClassLoader;
-import dev.jangada.protocol.v1.JobCode;
 import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
@@ -22,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compiles a job before and after an edit. An edit that can change what a function returns must change its hash, or
@@ -42,7 +48,7 @@ class EditedSourceTest {
                 public void define(JobBuilder job) {
                     DataSet<Long> all = job.generate(1);
                     %s
-                    all.map(%s).writeText();
+                    all.map(%s)/* end */.writeText();
                 }
             }
             """;
@@ -120,6 +126,27 @@ class EditedSourceTest {
             """)
     void editThatAffectsAFunctionChangesIt(String members, String statements, String function) throws Exception {
         assertThat(changed(members, statements, function)).containsAnyOf("map", "setup");
+
+        String source = JOB.formatted(Objects.toString(members, ""), Objects.toString(statements, ""), function);
+        List<List<String>> keys = cacheKeys(source.replace("/* end */", ".cache()"));
+        if (!source.matches("(?s).*(iterate|count\\(\\)\\.keys).*")) { // A cache has no effect after these.
+            assertThat(keys.get(0)).isNotEmpty().isNotEqualTo(keys.get(1));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ".filter(n -> n > 11)",
+                "<<~.filter(n -> true)>>",
+                "<<.map(n -> n + 1)~.keyBy(n -> n % 2).count()>>",
+                ".orderBy(by -> by.<<asc~desc>>(n -> n))"
+            })
+    void editBelowACacheLeavesItValid(String operators) throws Exception {
+        List<List<String>> keys =
+                cacheKeys(JOB.formatted("", "", "n -> n + 1").replace("/* end */", ".cache()" + operators));
+
+        assertThat(keys.get(0)).isNotEmpty().isEqualTo(keys.get(1));
     }
 
     @ParameterizedTest
@@ -204,20 +231,48 @@ class EditedSourceTest {
                 JOB.formatted(members == null ? "" : members, statements == null ? "" : statements, function));
     }
 
+    /** Returns the methods of the operators that an edit changes, or {@code setup}. */
     private List<String> changedSource(String source) throws Exception {
+        List<PlanIdentity> both = new ArrayList<>();
+        List<OperatorCode> code = compare(source, both);
+        List<CallSite> sites = both.get(1).graph().callSites();
+        return !code.get(0).settings().equals(code.get(1).settings())
+                ? List.of("setup")
+                : IntStream.range(0, sites.size())
+                        .filter(i -> !wholeOf(code.get(0), i).equals(wholeOf(code.get(1), i)))
+                        .mapToObj(i -> sites.get(i).method())
+                        .toList();
+    }
+
+    private static String wholeOf(OperatorCode code, int operator) {
+        return code.operators().get(operator).whole();
+    }
+
+    /** Returns the code before and after an edit, and adds the identities of both programs to a list. */
+    private List<OperatorCode> compare(String source, List<PlanIdentity> identities) throws Exception {
         String edit = "(?s)<<(.*?)~(.*?)>>";
-        try (UserClassLoader before = compile(source.replaceAll(edit, "$1"), 0);
-                UserClassLoader after = compile(source.replaceAll(edit, "$2").replace("11", "12"), 1)) {
-            JobCode old = OperatorCode.of(graph(before), before.loadClass("Edited"));
-            JobGraph graph = graph(after);
-            JobCode now = OperatorCode.of(graph, after.loadClass("Edited"));
-            return !old.getSetup().equals(now.getSetup())
-                    ? List.of("setup")
-                    : OperatorCode.changed(graph, old, now).stream()
-                            .mapToObj(operator ->
-                                    OperatorCode.callSites(graph).get(operator).method())
-                            .toList();
+        List<String> sources = List.of(
+                source.replaceAll(edit, "$1"), source.replaceAll(edit, "$2").replace("11", "12"));
+        List<OperatorCode> code = new ArrayList<>();
+        for (String each : sources) {
+            try (UserClassLoader loader = compile(each, code.size())) {
+                JobGraph graph = graph(loader);
+                code.add(OperatorCode.of(graph, loader.loadClass("Edited"), new TreeMap<>()));
+                identities.add(new PlanIdentity(graph, code.get(code.size() - 1)));
+            }
         }
+        return code;
+    }
+
+    /** Returns the hashes that identify the cached records of a job, before and after an edit. */
+    private List<List<String>> cacheKeys(String source) throws Exception {
+        List<PlanIdentity> both = new ArrayList<>();
+        compare(source, both);
+        return both.stream()
+                .map(identity -> identity.ofCachedChains().stream()
+                        .flatMap(chain -> chain.parts().stream().map(PlanIdentity.Part::hash))
+                        .toList())
+                .toList();
     }
 
     private static JobGraph graph(ClassLoader loader) throws ClassNotFoundException {
@@ -226,7 +281,7 @@ class EditedSourceTest {
 
     /** Builds the job's jar and a library. A comment in the source tells whether the library or a resource changes. */
     private UserClassLoader compile(String source, int version) throws Exception {
-        Path classes = Files.createDirectory(directory.resolve("v" + version));
+        Path classes = Files.createTempDirectory(directory, "v" + version);
         Path job = Files.writeString(classes.resolve("Edited.java"), source);
         Path library = Files.writeString(
                 classes.resolve("Library.java"), LIBRARY.formatted(source.contains("/* library */") ? version : 0));

@@ -144,7 +144,7 @@ class JobListingTest {
         FinishedWork.Builder work = FinishedWork.newBuilder()
                 .setStep(TestJobs.JOB)
                 .setStepNumber(1)
-                .setLatest(first.getPlan().getShared())
+                .setShared(first.getPlan().getShared())
                 .setHasPlan(true)
                 .addAllOpenSplits(splits)
                 .setRequest(first.getRequest())

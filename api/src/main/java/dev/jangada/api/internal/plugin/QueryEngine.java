@@ -21,6 +21,7 @@ public interface QueryEngine {
      * @param inputs the name of the job's input for each table of files
      * @param dataSets the other tables, as pieces of Parquet files; a piece has the prefix byte 1 if it starts a file,
      *     and otherwise 0
+     * @param columns an empty Parquet file for some of these tables, with which mistakes are found before they exist
      * @param result reads the Parquet file with the rows of each task
      */
     <R> DataSet<R> query(
@@ -28,6 +29,7 @@ public interface QueryEngine {
             String text,
             SortedMap<String, String> inputs,
             SortedMap<String, DataSet<Utf8>> dataSets,
+            Map<String, Utf8> columns,
             SortedMap<String, String> options,
             ReadFormat<R> result);
 

@@ -114,9 +114,8 @@ public final class JobResumption {
     /** Says how to resume a job with new code, if its program runs scripts. */
     public static Optional<String> scriptAdvice(String job, String program) {
         String advice = "To change a script, repeat the command that submitted the job with --resume " + job
-                + ". To skip bad records, catch the error in the script; in Python, on_error=\"skip\" also"
-                + " lists them, but"
-                + " adding it repeats the finished work.";
+                + ". To skip bad records, catch the error in the script, or in Python add on_error=\"skip\","
+                + " which also lists them.";
         return program.startsWith("dev.jangada.scripts.") ? Optional.of(advice) : Optional.empty();
     }
 

@@ -70,6 +70,7 @@ public final class JobSettings implements Job, Cloneable {
     private boolean acceptsStale;
     private @Nullable Codec compression;
     private boolean profiles;
+    private String cache = "";
     private Priority priority = Priority.NORMAL;
 
     private JobSettings(String definition, String name) {
@@ -186,6 +187,12 @@ public final class JobSettings implements Job, Cloneable {
     @Override
     public JobSettings compress(Codec codec) {
         return with(job -> job.compression = codec);
+    }
+
+    @Override
+    public JobSettings cache(String directory) {
+        String absolute = AbsolutePaths.of(checkNotEmpty("cache", directory));
+        return with(job -> job.cache = absolute);
     }
 
     @Override
@@ -462,6 +469,7 @@ public final class JobSettings implements Job, Cloneable {
                 .setEnvironment(environment)
                 .addAllSideInputs(environment.isEmpty() ? List.of() : List.of(environment))
                 .setEnvironmentVersion(environmentVersion)
+                .setCache(cache)
                 .setReducers(reducers)
                 .setSplitBytes(splitSize)
                 .setProfile(profiles);

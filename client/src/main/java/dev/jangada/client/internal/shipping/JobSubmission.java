@@ -28,8 +28,10 @@ import dev.jangada.storage.AbsolutePaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,7 +69,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
             JobSettings job, boolean embedded, Supplier<Warehouse> warehouse, OptionalLong resultLimit) {
         checkFiles(job);
         Map<String, byte[]> artifacts = artifacts(job, embedded);
-        PhysicalStep plan = plan(job, artifacts, embedded, resultLimit);
+        PhysicalStep plan = plan(job, artifacts, embedded, resultLimit, definition -> {});
         try {
             Map<String, byte[]> uploads = new LinkedHashMap<>(artifacts);
             JobRequest.Builder builder = request(job, artifacts, embedded);
@@ -119,9 +121,13 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         JobSettings job = JobSettings.of(given);
         checkFiles(job);
         Map<String, byte[]> artifacts = artifacts(job, true);
-        PhysicalStep plan = plan(job, artifacts, true, OptionalLong.empty());
-
-        return new Preview(plan.graph(), withPlaces(request(job, artifacts, true), job, plan, warehouse, places -> {}));
+        List<Class<?>> loaded = new ArrayList<>();
+        PhysicalStep plan = plan(job, artifacts, true, OptionalLong.empty(), loaded::add);
+        JobRequest.Builder request = request(job, artifacts, true);
+        if (!job.workerOptions().getCache().isEmpty()) { // The files are part of the identity of cached results.
+            addShippedFiles(job, request, new LinkedHashMap<>());
+        }
+        return new Preview(plan.graph(), loaded.get(0), withPlaces(request, job, plan, warehouse, places -> {}));
     }
 
     /** Packs the code with which a job resumes. The job may lack inputs and an output, and a worker validates it. */
@@ -140,8 +146,8 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         return ofRuntimeJob(request, job);
     }
 
-    /** The graph of a job and the request that would be submitted. */
-    public record Preview(JobGraph graph, JobRequest request) {}
+    /** The graph of a job, the class that defines it, and the request that would be submitted. */
+    public record Preview(JobGraph graph, Class<?> definition, JobRequest request) {}
 
     /** Returns whether a job was refused only because it writes an output and was given no path for it. */
     public static boolean lacksOutputPath(InvalidJobException refusal) {
@@ -184,9 +190,14 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
     }
 
     private static PhysicalStep plan(
-            JobSettings job, Map<String, byte[]> artifacts, boolean embedded, OptionalLong resultLimit) {
+            JobSettings job,
+            Map<String, byte[]> artifacts,
+            boolean embedded,
+            OptionalLong resultLimit,
+            Consumer<Class<?>> onLoad) {
         OutputOptions output = new OutputOptions(job.compression(), resultLimit);
         Function<Class<?>, PhysicalStep> planner = definition -> {
+            onLoad.accept(definition);
             if (job.builtInName().isEmpty()) {
                 CodeChecks.check(definition);
             }

@@ -1,5 +1,6 @@
 package dev.jangada.console.view.explain;
 
+import dev.jangada.api.internal.CacheReport;
 import dev.jangada.console.view.Finding;
 import dev.jangada.console.view.StepsView;
 import dev.jangada.console.view.diagnosis.ConnectivityProblems;
@@ -26,6 +27,8 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Builds the response to {@code jobs explain}: a job's history, its unfinished or retried tasks, and findings derived
@@ -65,6 +68,7 @@ public final class JobExplanation {
         spreads.stream().filter(StageDistribution::getSkewed).map(Skew::finding).forEach(findings::add);
         findings.sort(Comparator.comparingLong(Finding::costMillis).reversed());
         findings.stream().limit(FINDINGS_SHOWN).forEach(finding -> explanation.addFindings(finding.text()));
+        cacheFinding(job.counters().values()).ifPresent(explanation::addFindings);
         findings.stream()
                 .skip(FINDINGS_SHOWN)
                 .limit(MINOR_FINDINGS_SHOWN)
@@ -75,6 +79,14 @@ public final class JobExplanation {
                 .addAllDistributions(spreads)
                 .addAllSteps(steps.times())
                 .addAllWaiting(reasons);
+    }
+
+    /** A job with a cache always reports on it, because an unexpected miss costs time that no other finding shows. */
+    private static Optional<String> cacheFinding(Map<String, Long> counters) {
+        List<String> sentences = new ArrayList<>();
+        CacheReport.summary(counters).ifPresent(summary -> sentences.add("The cache had " + summary + "."));
+        CacheReport.warnings(counters).forEach(warning -> sentences.add("Warning: " + warning + "."));
+        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 
     private static void addTasks(Stage stage, ExplainJobResponse.Builder explanation) {

@@ -213,9 +213,12 @@ final class AttemptResultValidator {
         if (result.notice().newerFiles() < 0 || result.notice().change().length() > InputNotice.MAX_CHANGE_LENGTH) {
             return Optional.of("the check reports a negative number of files, or too long a change");
         }
+        if (result.caveat().length() > InputNotice.MAX_CHANGE_LENGTH) {
+            return Optional.of("the check reports too long a caveat");
+        }
         return Math.max(result.inputs().size(), result.freshInputs().size()) > Limits.CHECKED_INPUTS_BYTES
                 ? Optional.of("the description of the inputs is too large: run the job again")
-                : Optional.empty();
+                : ResumeDecisions.validate(step.job(), result);
     }
 
     private Optional<String> done(AttemptResult.Done result) {

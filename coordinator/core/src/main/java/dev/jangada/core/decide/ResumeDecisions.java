@@ -13,6 +13,8 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.plan.NextStep;
+import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.progress.Checkpoint;
 import dev.jangada.core.progress.ResumeState;
 import dev.jangada.core.progress.Suspension;
@@ -24,6 +26,7 @@ import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.StateBytes;
 import dev.jangada.core.state.Step;
+import dev.jangada.core.state.StoredOutputs;
 import java.util.List;
 import java.util.Optional;
 
@@ -155,7 +158,7 @@ final class ResumeDecisions {
             checkAgain(context, job, request);
             return;
         }
-        ResumeChoice choice = new ResumeChoice(job, request, point.get(), result.changes());
+        ResumeChoice choice = new ResumeChoice(job, request, point.get(), result);
         if (choice.refusal().isPresent()) {
             refuse(context, job, choice.refusal().get());
         } else if (listsAgainUnasked(job, request, choice.point(), result.notice())) {
@@ -164,6 +167,7 @@ final class ResumeDecisions {
             context.emit(new Event.ResumePreviewed(job.id(), choice.plan(result.notice())));
         } else if (onlyContinues(job, request)
                 && result.changes().isEmpty()
+                && result.successor().isEmpty()
                 && !ResumePoint.current(job).startsOver(job)) {
             context.emit(continued(job, request, result.notice().afterResume(false)));
         } else {
@@ -174,6 +178,9 @@ final class ResumeDecisions {
                     request.token(),
                     new ResumeAnswer.Accepted(
                             ResumePoint.finishedWork(job), plan.ignoredChange(), plan.repetition(), plan.notice())));
+            if (result.successor().isPresent() && StoredOutputs.isWaiting(job.currentStep())) {
+                UploadDecisions.endOrWait(context, job.currentStep()); // It may no longer need what it waits for.
+            }
         }
     }
 
@@ -195,6 +202,10 @@ final class ResumeDecisions {
             LossDecisions.loseUnwatchedOutputs(context, step);
             Stage reduces = step.stage(TaskKind.REDUCE).orElseThrow();
             LossDecisions.resetReduces(context, reduces);
+            if (reduces.size() > 0) {
+                // The size decides the tasks of the next step, which must be those of a fresh run.
+                context.emit(new Event.ResultSizeForgotten(job.id()));
+            }
             if (step.isCommitted(TaskKind.MAP) && reduces.count(TaskState.BLOCKED) > 0) {
                 context.emit(new Event.StageReady(step.id(), TaskKind.REDUCE));
             }
@@ -203,7 +214,42 @@ final class ResumeDecisions {
         context.emit(new Event.JobRevised(job.id(), inputs, result.needs()));
         if (!point.keepsCurrentStep()) {
             discard(context, job, step, point);
+        } else if (result.successor().isPresent()) {
+            context.emit(new Event.NextStepReplaced(
+                    job.id(), result.successor().get().next()));
         }
+    }
+
+    /**
+     * Returns why a check cannot replace what follows the current step. A step that becomes the last, or ceases to be,
+     * must not keep what its last tasks have written. Otherwise:
+     *
+     * <ol>
+     *   <li>Reduce 0 of the last step commits a part of the output, and reduce 1 fails.
+     *   <li>The new program has a further step, which reads the results of the reduces.
+     *   <li>Reduce 0 stays committed, although it has no result that a step could read.
+     * </ol>
+     */
+    static Optional<String> validate(Job job, AttemptResult.Checked result) {
+        Step step = job.currentStep();
+        boolean isCurrent = job.resume()
+                .pending()
+                .filter(pending -> pending.step().equals(step.id()))
+                .isPresent();
+        if (result.successor().isEmpty() || !isCurrent) {
+            return Optional.empty();
+        }
+        Optional<NextStep> next = result.successor().get().next();
+        PlanSummary plan = step.plan().orElse(null);
+        if (plan == null || plan.isTentative() || step.state() != StepState.RUNNING) {
+            return Optional.of("the check replaces what follows " + step + ", which has no plan to continue");
+        } else if (next.isPresent() != step.next().isPresent()
+                && result.changes().stream()
+                        .noneMatch(change -> change.isIncompatible() && change.step() <= job.position())) {
+            return Optional.of("the check changes whether " + step + " is the last step, but keeps its results");
+        }
+        return next.flatMap(each -> StepDecisions.checkPlan(step, plan.maps(), (int) plan.maxReduces(), each))
+                .map(refusal -> "the new program cannot continue after " + step + ": resume it with --from-step 1");
     }
 
     /** Refuses the pending request. The job stays suspended and keeps its results. */

@@ -58,7 +58,7 @@ final class StepDecisions {
                         step, planned.plan().maps(), (int) planned.plan().maxReduces(), next));
     }
 
-    private static Optional<Reply> checkPlan(Step step, int maps, int reduces, NextStep next) {
+    static Optional<Reply> checkPlan(Step step, int maps, int reduces, NextStep next) {
         if (next.from().size() > Limits.STEP_FROM_BYTES) {
             return refused(
                     Refusal.INVALID,

@@ -83,6 +83,12 @@ public sealed interface Event {
     /** The pending request passed its check. The job's spec changes, and its unfinished tasks get new budgets. */
     record JobRevised(JobId job, Blob inputs, List<Resources> needs) implements OfSuspension {}
 
+    /** A resume has voided the reduce tasks of the current step, so the size of their result is measured again. */
+    record ResultSizeForgotten(JobId job) implements OfSuspension {}
+
+    /** The job's new program continues in another way after the current step. */
+    record NextStepReplaced(JobId job, Optional<NextStep> next) implements OfSuspension {}
+
     /** The results of all but the first {@code keptSteps} steps were discarded by a resume. */
     record StepsDiscarded(JobId job, int keptSteps) implements OfSuspension {}
 

@@ -78,8 +78,17 @@ public sealed interface AttemptResult {
      * @param changes the differences from what the finished work has used
      * @param needs replaces the needs in the plan of the current step
      * @param notice how the files at the job's input paths differ from its listing
+     * @param successor replaces what follows the current step, if the job keeps that step
+     * @param caveat a clause that says why the kept steps may differ from those of a fresh run, or an empty string
      */
-    record Checked(Blob inputs, Blob freshInputs, List<Change> changes, List<Resources> needs, InputNotice notice)
+    record Checked(
+            Blob inputs,
+            Blob freshInputs,
+            List<Change> changes,
+            List<Resources> needs,
+            InputNotice notice,
+            Optional<Successor> successor,
+            String caveat)
             implements AttemptResult {
         /** The maximum number of changes in a result. */
         public static final int MAX_CHANGES = 16;
@@ -90,8 +99,15 @@ public sealed interface AttemptResult {
 
         /** Creates the result for a job whose input files are as it listed them. */
         public Checked(Blob inputs, Blob freshInputs, List<Change> changes, List<Resources> needs) {
-            this(inputs, freshInputs, changes, needs, InputNotice.NONE);
+            this(inputs, freshInputs, changes, needs, InputNotice.NONE, Optional.empty(), "");
         }
+
+        /**
+         * What follows the current step in the new program.
+         *
+         * @param next empty if the current step is now the last
+         */
+        public record Successor(Optional<NextStep> next) {}
 
         /**
          * A difference that can alter the results of a step, and so those of all later steps.

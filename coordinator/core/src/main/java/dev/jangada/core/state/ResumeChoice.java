@@ -5,6 +5,7 @@ import dev.jangada.core.cause.ChangeReason;
 import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ResumeAnswer;
 import dev.jangada.core.lifecycle.StepState;
+import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.report.AttemptResult.Checked.Change;
 import dev.jangada.core.spec.ResumeRequest;
 import dev.jangada.core.summary.StepDetails;
@@ -29,6 +30,7 @@ import java.util.Optional;
 public final class ResumeChoice {
     private final Job job;
     private final boolean keepsResults;
+    private final String caveat;
     /** The position of the job if nothing had changed. */
     private final ResumePoint wanted;
     /** The changes that affect the earliest work come first. */
@@ -43,7 +45,7 @@ public final class ResumeChoice {
         }
     }
 
-    public ResumeChoice(Job job, ResumeRequest request, ResumePoint asked, List<Change> found) {
+    public ResumeChoice(Job job, ResumeRequest request, ResumePoint asked, AttemptResult.Checked found) {
         Step step = job.currentStep();
         this.job = job;
         this.keepsResults = request.keepsResults();
@@ -51,7 +53,8 @@ public final class ResumeChoice {
         this.wanted =
                 step.state() == StepState.RUNNING && !step.isCommitted(TaskKind.MAP) ? asked.withoutReduces() : asked;
         this.skipping = request.skippableRecords().flatMap(limit -> ofSkipping(job, limit));
-        changes.addAll(found);
+        this.caveat = found.caveat();
+        changes.addAll(found.changes());
         skipping.map(Skipping::change).ifPresent(changes::add);
         changes.sort(Comparator.comparingInt(Change::step).thenComparing(Change::isOfReduces));
     }
@@ -110,13 +113,14 @@ public final class ResumeChoice {
         ResumePoint point = point();
         Optional<Change> cause = firstLoss(false);
         InputNotice notice = found.afterResume(point.startsOver(job));
+        Optional<ChangeReason> tolerated = caveat.isEmpty() || point.keptSteps() == 0
+                ? Optional.empty()
+                : Optional.of(new ChangeReason.Found(caveat));
         return keepsResults
-                ? new ResumeAnswer.Accepted(point.retainedWork(job), cause.map(this::reason), Optional.empty(), notice)
+                ? new ResumeAnswer.Accepted(
+                        point.retainedWork(job), cause.map(this::reason).or(() -> tolerated), Optional.empty(), notice)
                 : new ResumeAnswer.Accepted(
-                        point.retainedWork(job),
-                        Optional.empty(),
-                        cause.map(change -> repetition(point, change)),
-                        notice);
+                        point.retainedWork(job), tolerated, cause.map(change -> repetition(point, change)), notice);
     }
 
     private ResumeAnswer.Repetition repetition(ResumePoint point, Change cause) {

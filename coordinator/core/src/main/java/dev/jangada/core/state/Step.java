@@ -379,9 +379,18 @@ public final class Step {
 
     /** Counts the output of a task that is about to commit, unless it has committed before. */
     void measure(Task task, ShuffleSize size) {
-        if (!size.equals(ShuffleSize.NONE) && !task.hasCommittedBefore()) {
-            shuffle = shuffle.plus(size, task.kind() == StepResult.producerKind(this));
+        boolean isResult = task.kind() == StepResult.producerKind(this);
+        if (!size.equals(ShuffleSize.NONE) && !task.hasCommittedSince(isResult ? shuffle.resultSinceMillis() : 0)) {
+            shuffle = shuffle.plus(size, isResult);
         }
+    }
+
+    void forgetResultSize(long nowMillis) {
+        shuffle = shuffle.withoutResult(nowMillis);
+    }
+
+    void setNext(@Nullable NextStep following) {
+        next = following;
     }
 
     /** Replaces the planned reduce tasks, none of which has been assigned. */

@@ -49,6 +49,10 @@ record SuspensionApplier(ClusterState cluster, Job job, EntryPosition now, Trans
         } else if (event instanceof Event.JobRevised revised) {
             revise(revised.inputs());
             job.currentStep().setNeeds(revised.needs());
+        } else if (event instanceof Event.ResultSizeForgotten) {
+            job.currentStep().forgetResultSize(now.timeMillis());
+        } else if (event instanceof Event.NextStepReplaced replaced) {
+            job.currentStep().setNext(replaced.next().orElse(null));
         } else if (event instanceof Event.StepsDiscarded discarded) {
             job.keepSteps(discarded.keptSteps());
         } else if (event instanceof Event.JobResumed resumed) {

@@ -154,9 +154,17 @@ public final class Task {
         return committed.isPresent() ? committed : inState(AttemptState.OUTPUT_LOST);
     }
 
-    /** Returns whether a retained attempt has committed, even if its output has since been lost or voided. */
-    boolean hasCommittedBefore() {
-        return lastCommitted().isPresent() || inState(AttemptState.VOIDED).isPresent();
+    /**
+     * Returns whether a retained attempt that was assigned at or after a time has committed, even if its output has
+     * since been lost or voided.
+     */
+    boolean hasCommittedSince(long millis) {
+        return attempts.stream()
+                .filter(attempt -> attempt.assignedMillis() >= millis)
+                .map(Attempt::state)
+                .anyMatch(state -> state == AttemptState.COMMITTED
+                        || state == AttemptState.OUTPUT_LOST
+                        || state == AttemptState.VOIDED);
     }
 
     private Optional<Attempt> inState(AttemptState state) {

@@ -57,6 +57,14 @@ public final class StoredLocation implements RecordLocation {
         out.append(name, 0, name.length, encoded.bytes(), 0, encoded.length());
     }
 
+    /**
+     * Appends the mark that starts a unit. It is a location of no kind with a key, and describes no record. The
+     * locations after it start from zero, so units can be concatenated.
+     */
+    public static void writeMark(byte[] identity, RunWriter out) throws IOException {
+        out.append(identity, 0, identity.length, new byte[] {NONE}, 0, 1);
+    }
+
     /** Writes a signed number as a varint in zigzag encoding. */
     private void writeNumber(long number) {
         long rest = (number << 1) ^ (number >> (Long.SIZE - 1));
@@ -66,8 +74,15 @@ public final class StoredLocation implements RecordLocation {
         encoded.write((byte) rest);
     }
 
-    /** Loads the location from the current record of a cursor. */
-    public void read(RecordCursor cursor) {
+    /** Loads the location from the current record of a cursor. Returns false if that record is the mark of a unit. */
+    public boolean read(RecordCursor cursor) {
+        if (cursor.keyLength() > 0 && cursor.bytes()[cursor.valueOffset()] == NONE) {
+            kind = NONE;
+            file = "";
+            offset = 0;
+            lineNumber = 0;
+            return false;
+        }
         position = cursor.valueOffset();
         long first = readNumber(cursor.bytes());
         kind = (byte) (first & ((1 << KIND_BITS) - 1));
@@ -81,6 +96,7 @@ public final class StoredLocation implements RecordLocation {
                     .asCharBuffer()
                     .toString();
         }
+        return true;
     }
 
     private long readNumber(byte[] bytes) {

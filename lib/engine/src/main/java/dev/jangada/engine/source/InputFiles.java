@@ -6,6 +6,7 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.FormatReader;
 import dev.jangada.engine.input.RecordReader;
+import dev.jangada.engine.input.Split;
 import dev.jangada.engine.input.StorageRange;
 import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -13,6 +14,7 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.storage.InputFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +93,26 @@ abstract class InputFiles implements SourceInput {
     @Override
     public final int files() {
         return files.size();
+    }
+
+    /** Groups consecutive ranges into splits of at most {@code splitBytes}. A larger range gets a split of its own. */
+    final List<Split> pack(List<FileRange> all, long splitBytes) {
+        List<Split> splits = new ArrayList<>();
+        List<FileRange> ranges = new ArrayList<>();
+        long size = 0;
+        for (FileRange range : all) {
+            if (!ranges.isEmpty() && (size + range.length() > splitBytes || ranges.size() == MAX_RANGES)) {
+                splits.add(new Split(splits.size(), source, ranges));
+                ranges = new ArrayList<>();
+                size = 0;
+            }
+            ranges.add(range);
+            size += range.length();
+        }
+        if (!ranges.isEmpty()) {
+            splits.add(new Split(splits.size(), source, ranges));
+        }
+        return splits;
     }
 
     /** Returns at most {@code limit} files, spread evenly over the input. */

@@ -25,6 +25,15 @@ public interface SourceInput {
         return window.start() == 0 ? splits(splitBytes) : List.of();
     }
 
+    /**
+     * Returns splits of about {@code splitBytes} whose ranges are {@link Unit}s. A range depends only on its own file.
+     *
+     * @param unitBytes the size of a range, or 0 to choose it by the size of the file
+     */
+    default List<Split> units(long splitBytes, long unitBytes) throws IOException, TaskException {
+        return splits(splitBytes);
+    }
+
     /** Returns the same splits as {@link #splits}, but without details that require a scan, such as line numbers. */
     List<Split> cut(long splitBytes) throws IOException, TaskException;
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 /**
@@ -46,6 +47,15 @@ final class SplittableFiles extends InputFiles {
 
     private static final int MAX_CLUSTERED_PLACES = 1 << 15;
 
+    /** Each unit costs a file in the cache, and a new start of its operators. */
+    private static final long MIN_UNIT_BYTES = 1 << 20;
+
+    /** A failure repeats at most one unit for each task. */
+    private static final long MAX_UNIT_BYTES = 64 << 20;
+
+    /** A single new file can then keep several slots busy. */
+    private static final int MIN_UNITS = 4;
+
     /** The offset of each file in the concatenation, followed by the total size. */
     private final long[] starts;
 
@@ -65,7 +75,32 @@ final class SplittableFiles extends InputFiles {
 
     @Override
     public List<Split> splits(long splitBytes) throws IOException, TaskException {
-        List<Split> splits = cut(splitBytes);
+        return numbered(cut(splitBytes));
+    }
+
+    @Override
+    public List<Split> units(long splitBytes, long unitBytes) throws IOException, TaskException {
+        ToLongFunction<InputFile> size = file -> unitBytes > 0
+                ? unitBytes
+                : Math.max(MIN_UNIT_BYTES, Math.min(MAX_UNIT_BYTES, Long.highestOneBit(file.length() / MIN_UNITS)));
+        examine(files.stream()
+                .filter(file -> file.length() > size.applyAsLong(file))
+                .toList());
+        List<FileRange> ranges = new ArrayList<>();
+        for (InputFile file : files) {
+            SplitMethod method = examined.getOrDefault(file.path(), SplitMethod.NONE);
+            long step = method == SplitMethod.NONE ? file.length() : size.applyAsLong(file);
+            for (long from = 0; from < file.length(); from += step) {
+                ranges.add(
+                        step >= file.length()
+                                ? whole(file)
+                                : whole(file).part(from, Math.min(step, file.length() - from), method));
+            }
+        }
+        return numbered(pack(ranges, splitBytes));
+    }
+
+    private List<Split> numbered(List<Split> splits) throws IOException, TaskException {
         return format.splitting() == Splitting.NUMBERED_LINES
                 ? LineNumbering.number(splits, environment.storage(), environment.cancellation())
                 : splits;

@@ -88,6 +88,28 @@ public final class StagePlanner extends StageSources implements StagePlanning {
         }
     }
 
+    /**
+     * Asks the operator at a cursor whether it can continue the stages that another one has run up to there.
+     *
+     * @return empty if it cannot, or if it needs a result that is gone
+     */
+    public static Optional<StagedOperator.Continuation> resume(
+            JobGraph graph, PlanCursor at, SplitRequest request, TaskEnvironment environment) throws TaskException {
+        StagePlanner planner = new StagePlanner(Map.of(), at, Optional.empty(), request, environment);
+        try {
+            return graph.staged(at)
+                    .orElseThrow()
+                    .operator()
+                    .resume(at.stages().bytes().toByteArray(), planner)
+                    .filter(next -> next.reads().stream()
+                            .allMatch(stage -> stage < 0 || at.stages().kept().containsKey(stage)));
+        } catch (NoResultException e) {
+            return Optional.empty();
+        } catch (Exception e) {
+            throw planner.failure(e);
+        }
+    }
+
     @Override
     public void read(int result, int part, int firstPartition, int partitions, Visitor<Utf8> blocks) throws Exception {
         if (measured.isEmpty()) {

@@ -16,6 +16,8 @@ import dev.jangada.engine.user.TypedValues;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.transform.Pair;
 import java.io.IOException;
+import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,12 @@ final class StepResultReader extends RecordReader {
     private final StoredLocation location = new StoredLocation();
     private long count;
     private long bytes;
+
+    /** Whether {@link #next} ends at each unit, and {@link #close} leaves the part open. */
+    private boolean readsUnits;
+
+    private boolean isAtBoundary;
+    private byte @Nullable [] mark;
 
     private StepResultReader(ElementTypes types, RecordCursor cursor, Grouper grouper) {
         this.keys = types.keyType().map(TypedValues::copyingDecoder).orElse(null);
@@ -57,16 +65,39 @@ final class StepResultReader extends RecordReader {
 
     @Override
     public boolean next() throws IOException, TaskException {
-        boolean isThere = cursor.advance();
-        if (isThere && hasLocations) {
-            location.read(cursor);
-            isThere = cursor.advance();
+        boolean isThere = !isAtBoundary && cursor.advance();
+        while (isThere && hasLocations && !location.read(cursor)) {
+            mark = Arrays.copyOfRange(cursor.bytes(), cursor.keyOffset(), cursor.keyOffset() + cursor.keyLength());
+            isThere = !readsUnits && cursor.advance();
         }
+        isThere = isThere && (!hasLocations || cursor.advance());
+        isAtBoundary = !isThere && readsUnits;
         if (isThere) {
             count++;
             bytes += (long) cursor.keyLength() + cursor.valueLength();
         }
         return isThere;
+    }
+
+    /** Skips the rest of the current unit, and returns the identity of the next one, or empty at the end. */
+    Optional<byte[]> nextUnit() throws IOException, TaskException {
+        readsUnits = true;
+        while (next()) {
+            // The unit came from the cache.
+        }
+        Optional<byte[]> found = Optional.ofNullable(mark);
+        mark = null;
+        isAtBoundary = found.isEmpty();
+        count = 0;
+        bytes = 0;
+        return found;
+    }
+
+    /** Adds the encoding of the current record to a hash. */
+    void addTo(MessageDigest hash) {
+        byte[] record = new byte[cursor.recordLength()];
+        cursor.copyTo(record, 0);
+        hash.update(record);
     }
 
     @Override
@@ -79,7 +110,7 @@ final class StepResultReader extends RecordReader {
 
     @Override
     public Counters counters() {
-        return grouper.counters();
+        return readsUnits ? Counters.NONE : grouper.counters();
     }
 
     @Override
@@ -116,6 +147,13 @@ final class StepResultReader extends RecordReader {
 
     @Override
     public void close() throws IOException {
+        if (!readsUnits) {
+            release();
+        }
+    }
+
+    /** Closes the part, also after {@link #nextUnit}. */
+    void release() throws IOException {
         grouper.close();
     }
 }

@@ -1,7 +1,6 @@
 package dev.jangada.engine.source;
 
 import dev.jangada.api.format.ReadFormat;
-import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
@@ -41,22 +40,7 @@ final class WholeFiles extends InputFiles {
     }
 
     private List<Split> cut(List<InputFile> chosen, long splitBytes) {
-        List<Split> splits = new ArrayList<>();
-        List<FileRange> ranges = new ArrayList<>();
-        long size = 0;
-        for (InputFile file : chosen) {
-            if (!ranges.isEmpty() && (size + file.length() > splitBytes || ranges.size() == MAX_RANGES)) {
-                splits.add(new Split(splits.size(), source, ranges));
-                ranges = new ArrayList<>();
-                size = 0;
-            }
-            ranges.add(whole(file));
-            size += file.length();
-        }
-        if (!ranges.isEmpty()) {
-            splits.add(new Split(splits.size(), source, ranges));
-        }
-        return splits;
+        return pack(chosen.stream().map(this::whole).toList(), splitBytes);
     }
 
     @Override

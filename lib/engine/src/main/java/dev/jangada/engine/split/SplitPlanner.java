@@ -185,7 +185,8 @@ public final class SplitPlanner {
             long splitBytes = splitBytes(plan, request, bytes);
             int maps = 0;
             for (SourceInput input : inputs) {
-                maps += input.cut(splitBytes).size();
+                maps += (plan.hasUnits() ? input.units(splitBytes, request.splitBytes()) : input.cut(splitBytes))
+                        .size();
             }
             return new StepEstimate(
                     maps == 0 && plan.isMapOnly() ? 1 : maps, bytes, ShuffleSampler.sample(plan, inputs, environment));
@@ -204,7 +205,11 @@ public final class SplitPlanner {
         long splitBytes = window != null && window.number() == 0 ? window.end() : splitBytes(plan, request, planned);
         List<Split> splits = new ArrayList<>();
         for (SourceInput input : inputs) {
-            splits.addAll(window == null ? input.splits(splitBytes) : input.splits(splitBytes, window));
+            if (plan.hasUnits()) {
+                splits.addAll(input.units(splitBytes, request.splitBytes()));
+            } else {
+                splits.addAll(window == null ? input.splits(splitBytes) : input.splits(splitBytes, window));
+            }
         }
         if (splits.isEmpty() && plan.isMapOnly()) {
             splits.add(new Split(0, List.of())); // Empty input still produces a part, which a later job can read.

@@ -28,6 +28,9 @@ public final class SplitSizing {
     /** With fewer tasks for each slot, the last ones would leave the other slots idle for long. */
     private static final int AGGREGATED_WAVES = 4;
 
+    /** The new files of a cached input are often neighbors. Smaller tasks spread them over more slots. */
+    private static final int CACHED_WAVES = 4;
+
     /** Fetching a smaller segment costs more for the request than for the bytes. */
     static final long SEGMENT_BYTES = 256L << 10;
 
@@ -67,6 +70,7 @@ public final class SplitSizing {
         } else {
             splits = divideUp(splits, slots) * slots;
         }
+        splits *= plan.hasUnits() ? CACHED_WAVES : 1;
         return Math.max(1, divideUp(bytes, Math.max(1, Math.min(splits, MAX_TASKS))));
     }
 

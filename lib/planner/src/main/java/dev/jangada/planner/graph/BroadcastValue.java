@@ -28,6 +28,7 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
     private @Nullable Context context;
 
     private int loop = NO_LOOP;
+    private boolean wasRead;
     /** True while the stop conditions of a loop are being tested. */
     private boolean isTestingConditions;
 
@@ -129,9 +130,16 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
     /** Sets the context from which this value is read. */
     public void bind(Context newContext) {
         context = newContext;
+        wasRead = false;
+    }
+
+    /** Returns whether a function has used this value since it was bound. */
+    public boolean wasRead() {
+        return wasRead;
     }
 
     Context context() {
+        wasRead = true;
         if (context == null) {
             throw new IllegalStateException(
                     "a broadcast variable has no value while the job is" + " being defined: read it inside a function");

@@ -42,7 +42,15 @@ public final class NodeTable {
 
     private final Map<Integer, Resources> resources = new TreeMap<>();
     private final Set<Node> materialized = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Map<Node, CacheCall> cached = new IdentityHashMap<>();
     private Optional<CallSite.Instruction> definition = Optional.empty();
+
+    /**
+     * A call of {@code cache}.
+     *
+     * @param version the user's version, or an empty string
+     */
+    public record CacheCall(CallSite site, String version) {}
 
     private record Entry(
             int number,
@@ -143,6 +151,11 @@ public final class NodeTable {
     /** Returns the nodes whose results are stored however many consumers they have. The caller may add to the set. */
     public Set<Node> materialized() {
         return materialized;
+    }
+
+    /** Returns the mutable table of the nodes on which the job has called {@code cache}. */
+    public Map<Node, CacheCall> cached() {
+        return cached;
     }
 
     private Entry entry(Node node) {

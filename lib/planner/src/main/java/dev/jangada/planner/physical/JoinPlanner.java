@@ -52,6 +52,7 @@ public final class JoinPlanner {
     private final StepResults results;
     private final JoinPlanner.InputSizes inputs;
     private final JoinLimits limits;
+    private boolean hasGuessedFilters;
 
     public JoinPlanner(
             NodeTable nodes, PhysicalPlan plan, StepResults results, JoinPlanner.InputSizes inputs, JoinLimits limits) {
@@ -177,6 +178,10 @@ public final class JoinPlanner {
         long rightBytes = estimate(state, JoinSide.RIGHT.of(join).pairs());
         // A wrong guess about filters must not prevent a broadcast that is certain.
         int divisor = rightBytes > limits.broadcastBytes() ? FILTER_DIVISOR : 1;
+        if (left && divisor > 1) {
+            long leftBytes = estimate(state, JoinSide.LEFT.of(join).pairs());
+            hasGuessedFilters |= 2 * (leftBytes / divisor) <= rightBytes && 2 * leftBytes >= rightBytes / divisor;
+        }
         boolean isLeftFarSmaller = left
                 && 2 * estimate(state, JoinSide.LEFT.of(join).pairs(), divisor)
                         < estimate(state, JoinSide.RIGHT.of(join).pairs(), divisor);
@@ -184,6 +189,11 @@ public final class JoinPlanner {
                 isLeftFarSmaller && rightBytes > limits.broadcastBytes() / TINY_DIVISOR
                         ? JoinSide.LEFT
                         : JoinSide.RIGHT);
+    }
+
+    /** Returns whether a filter more or less could have changed a choice of this planner. */
+    public boolean hasGuessedFilters() {
+        return hasGuessedFilters;
     }
 
     /** Returns the size of the input from which the given pairs still have to be computed. */

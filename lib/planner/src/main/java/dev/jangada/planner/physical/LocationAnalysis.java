@@ -28,7 +28,10 @@ public final class LocationAnalysis {
     /** The nodes whose records reach a function before they are grouped or joined. */
     private final Set<Node> needed;
 
-    LocationAnalysis(NodeTable nodes) {
+    private final CachedNodes cached;
+
+    LocationAnalysis(NodeTable nodes, CachedNodes cached) {
+        this.cached = cached;
         this.nodes = nodes;
         for (Node node : nodes.all()) {
             if (node instanceof Node.Loop loop) {
@@ -89,7 +92,8 @@ public final class LocationAnalysis {
             producer = sources(producer).get(isLaterIteration ? 1 : 0);
         }
         ElementTypes types = nodes.types(node);
-        return new ElementTypes(
-                types.keyType(), types.valueType(), located.contains(producer) && needed.contains(producer));
+        // The form of a cached result must not depend on what follows it. Its locations also mark its units.
+        boolean hasLocations = cached.contains(producer) || (located.contains(producer) && needed.contains(producer));
+        return new ElementTypes(types.keyType(), types.valueType(), hasLocations);
     }
 }

@@ -56,6 +56,7 @@ public final class PhysicalPlan {
      */
     private final Set<Node> ordered = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    private final CachedNodes cached;
     private final LocationAnalysis locations;
 
     /** An entry of the plan. It runs as at most one step each time the cursor reaches it. */
@@ -83,7 +84,7 @@ public final class PhysicalPlan {
      */
     public record ShuffleSide(Node.Grouping node, int order, JoinSide side, Phase phase) implements Entry {
         /** The points at which a side can be shuffled. A feeder is a grouping whose reduce tasks write a side. */
-        enum Phase {
+        public enum Phase {
             BEFORE_FEEDERS,
             AFTER_FEEDERS,
             /** Shuffles a side once for all iterations of a loop. */
@@ -122,9 +123,9 @@ public final class PhysicalPlan {
     }
 
     /** A later grouping, and the function that emits the pairs for its shuffle. */
-    record ShuffleTarget(Node.Grouping grouping, PairFlatMapFunction<Object, Object, Object> function) {
+    public record ShuffleTarget(Node.Grouping grouping, PairFlatMapFunction<Object, Object, Object> function) {
         /** Returns the side that the function emits, if the grouping is a join. */
-        JoinSide side() {
+        public JoinSide side() {
             return Join.isProbeSide(function) ? JoinSide.LEFT : JoinSide.RIGHT;
         }
     }
@@ -134,7 +135,8 @@ public final class PhysicalPlan {
         this.hasOneOutput = hasOneOutput;
         this.partitioning = CoPartitioning.of(nodes);
         this.mergeJoins = partitioning.joins();
-        this.locations = new LocationAnalysis(nodes);
+        this.cached = new CachedNodes(nodes, node -> loopOf(node).isPresent());
+        this.locations = new LocationAnalysis(nodes, cached);
     }
 
     /**
@@ -146,6 +148,7 @@ public final class PhysicalPlan {
     public static PhysicalPlan of(NodeTable nodes, List<Node> sinkInputs, Iterable<Node> broadcastSources) {
         PhysicalPlan plan = new PhysicalPlan(nodes, sinkInputs.size() == 1);
         plan.materialized.addAll(nodes.materialized());
+        plan.materialized.addAll(plan.cached.all());
         broadcastSources.forEach(plan.materialized::add);
         broadcastSources.forEach(plan.ordered::add);
         plan.ordered.addAll(sinkInputs);
@@ -159,6 +162,7 @@ public final class PhysicalPlan {
             }
         }
         plan.findMaterialized();
+        plan.cached.addEarlier(plan.materialized::contains);
         plan.addEntries();
         plan.findOrdered();
         plan.addSideEntries();
@@ -173,6 +177,10 @@ public final class PhysicalPlan {
 
     public LocationAnalysis locations() {
         return locations;
+    }
+
+    public CachedNodes cached() {
+        return cached;
     }
 
     /** Returns the id of the loop that contains the entry at an index, or {@link BroadcastValue#NO_LOOP}. */
@@ -221,7 +229,7 @@ public final class PhysicalPlan {
     }
 
     /** Returns the loop in whose body a node was defined. */
-    Optional<Node.Loop> loopOf(Node node) {
+    public Optional<Node.Loop> loopOf(Node node) {
         int number = nodes.number(node);
         return nodes.all().stream()
                 .filter(Node.Loop.class::isInstance)
@@ -308,7 +316,7 @@ public final class PhysicalPlan {
      * Returns whether a map task must sort the pairs of a node, which it reads or joins without a shuffle. The pairs of
      * a loop are thereby sorted once, instead of in each iteration.
      */
-    boolean isSortedByReader(Node node) {
+    public boolean isSortedByReader(Node node) {
         return ordered.contains(node)
                 && (mergeJoins.contains(node) || (node instanceof Node.Loop && partitioning.isPartitioned(node)));
     }
@@ -370,18 +378,18 @@ public final class PhysicalPlan {
     }
 
     /** Returns whether a join may broadcast a side. Its results are then not sorted. */
-    boolean mayBroadcast(Node.Grouping join, JoinSide side) {
+    public boolean mayBroadcast(Node.Grouping join, JoinSide side) {
         ValueJoin kind = Join.valueJoin(join).orElseThrow();
         return kind.kind().canBroadcast(side) && !(kind.isSorted() && ordered.contains(join));
     }
 
     /** Returns whether a join is in a loop, and a side of it was defined before that loop. */
-    boolean isLoopInvariant(Node.Grouping join, JoinSide side) {
+    public boolean isLoopInvariant(Node.Grouping join, JoinSide side) {
         return isUsedInLaterLoop(side.of(join).pairs(), join);
     }
 
     /** Returns the join that the reduce tasks of a grouping perform on their results. */
-    Optional<ReduceSideJoin> reduceSideJoin(Node grouping) {
+    public Optional<ReduceSideJoin> reduceSideJoin(Node grouping) {
         return Optional.ofNullable(reduceSideJoins.get(grouping));
     }
 
@@ -391,7 +399,7 @@ public final class PhysicalPlan {
     }
 
     /** Returns the nodes at which the chains of operators that compute a node start. */
-    List<Node> origins(Node node) {
+    public List<Node> origins(Node node) {
         return isOrigin(node)
                 ? List.of(node)
                 : node.inputs().stream()
@@ -511,7 +519,7 @@ public final class PhysicalPlan {
     }
 
     /** Returns whether a chain of fused operators starts at this node: it is a source or the result of a step. */
-    boolean isOrigin(Node node) {
+    public boolean isOrigin(Node node) {
         return materialized.contains(node)
                 || node instanceof Node.Read
                 || node instanceof Node.Staged
@@ -521,7 +529,7 @@ public final class PhysicalPlan {
     }
 
     /** Returns whether the step of a node writes its result as shuffle output for a later grouping. */
-    boolean writesShuffleOutput(Node node) {
+    public boolean writesShuffleOutput(Node node) {
         return groupings.containsKey(node) && compute(node).chain().target().isPresent();
     }
 

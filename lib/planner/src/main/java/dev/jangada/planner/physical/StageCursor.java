@@ -34,6 +34,11 @@ public record StageCursor(int extraSteps, int stage, boolean isPlanned, Utf8 byt
         return new StageCursor(extraSteps, stage, true, Utf8.wrap(plan), kept);
     }
 
+    /** Returns a copy with another state from the previous stage. */
+    public StageCursor continued(Utf8 state) {
+        return new StageCursor(extraSteps, stage, false, state, kept);
+    }
+
     /** Returns the cursor after the current stage. */
     public StageCursor after(StagePlan current) {
         return current.isLast()

@@ -148,7 +148,9 @@ public final class StepCompiler {
             return stage(staged.get(), entry, end);
         } else if (grouped.isEmpty()) {
             addWithin(entry.node(), List.of(), Optional.empty());
-            return new CompiledStep(branches, mergedSteps, List.of(), new StepSink.Materialized(types(entry.node())));
+            StepSink sink =
+                    new StepSink.Materialized(types(entry.node()), plan.cached().contains(entry.node()));
+            return new CompiledStep(branches, mergedSteps, List.of(), sink);
         }
         Node.Grouping grouping = grouped.get();
         OperatorChain chain = entry.chain();

@@ -34,11 +34,15 @@ public sealed interface StepSink {
     record ShuffleOutput(Shuffle shuffle, PairFlatMapFunction<Object, Object, Object> function) implements StepSink {}
 
     /**
-     * A run file on the worker, in the order of production. Later map tasks and broadcast variables read it.
+     * Records that later steps read in the order in which they were produced.
      *
-     * @param types the encoding of the elements
+     * @param hasUnits whether the tasks compute them in units, each of which a cache can hold
      */
-    record Materialized(ElementTypes types) implements StepSink {}
+    record Materialized(ElementTypes types, boolean hasUnits) implements StepSink {
+        Materialized(ElementTypes types) {
+            this(types, false);
+        }
+    }
 
     /** A run file on the worker, with the blocks that a stage writes for later stages of its operator. */
     record Blocks(int partitions) implements StepSink {}

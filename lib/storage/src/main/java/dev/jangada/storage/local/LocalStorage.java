@@ -2,6 +2,8 @@ package dev.jangada.storage.local;
 
 import dev.jangada.api.internal.Platform;
 import dev.jangada.storage.Ancestor;
+import dev.jangada.storage.CacheFiles;
+import dev.jangada.storage.FileVersion;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.MetadataStore;
@@ -10,13 +12,18 @@ import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.FileStamp;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.support.GlobPattern;
 import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Storage on a local file system, or on one that all workers mount at the same path. With another resolver, it works on
@@ -92,6 +99,30 @@ public final class LocalStorage implements Storage {
     @Override
     public MetadataStore metadata(String place) {
         return new LocalMetadata(paths);
+    }
+
+    @Override
+    public Optional<String> stamp(String path, long version) throws StorageException {
+        Path file = paths.absolute(path, path);
+        try {
+            FileStamp.settle(file);
+            String stamp = FileStamp.of(file);
+            BasicFileAttributes attributes = FileVersion.attributes(file);
+            // HDFS has no change time, but gives each new file another key.
+            Object key = file.getFileSystem() == FileSystems.getDefault() ? "" : attributes.fileKey();
+            return FileVersion.isSame(FileVersion.of(file, attributes), version)
+                    ? Optional.of(stamp + " " + key)
+                    : Optional.empty();
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot read the times of " + path, e, "check that its file system is mounted");
+        }
+    }
+
+    @Override
+    public CacheFiles cache(String directory, boolean creates) throws StorageException {
+        return LocalCacheFiles.open(paths.absolute(directory, directory), creates);
     }
 
     @Override

@@ -7,14 +7,10 @@ import dev.jangada.storage.StoredFiles;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.LocalPaths;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
@@ -35,11 +31,11 @@ final class LocalStoredFiles implements StoredFiles {
                 DurableFiles.createDirectory(directory()); // Not its parents: a late attempt must not recreate them.
             }
             DurableFiles.syncDirectory(layout.staging().directory());
-            return new Draft(file);
+            return new DraftFile(file, true);
         } catch (NoSuchFileException e) {
             throw LocalOutputArea.gone(layout, e);
         } catch (IOException e) {
-            throw failure("Cannot create " + file, e);
+            throw DraftFile.failure("Cannot create " + file, e);
         }
     }
 
@@ -67,54 +63,7 @@ final class LocalStoredFiles implements StoredFiles {
         } catch (NoSuchFileException none) {
             // Nothing was stored, or the job has ended.
         } catch (IOException e) {
-            throw failure("Cannot delete old stored outputs in " + directory(), e);
-        }
-    }
-
-    private static StorageException failure(String tried, IOException e) {
-        return LocalPaths.failure(tried, e, "check the free space and the permissions of the worker's user");
-    }
-
-    private final class Draft implements StoredFiles.Writer {
-        private final Path file;
-        private final Path draft;
-        private final FileChannel channel;
-
-        Draft(Path file) throws IOException {
-            this.file = file;
-            this.draft = directory().resolve(file.getFileName() + "." + UUID.randomUUID());
-            this.channel = FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws StorageException {
-            try {
-                DurableFiles.writeAll(channel, ByteBuffer.wrap(bytes, offset, length));
-            } catch (IOException e) {
-                throw failure("Cannot write " + file, e);
-            }
-        }
-
-        @Override
-        public void commit() throws StorageException {
-            try {
-                channel.force(true);
-                channel.close();
-                DurableFiles.rename(draft, file);
-                DurableFiles.syncDirectory(directory());
-            } catch (IOException e) {
-                throw failure("Cannot write " + file, e);
-            }
-        }
-
-        @Override
-        public void close() throws StorageException {
-            try {
-                channel.close();
-                Files.deleteIfExists(draft);
-            } catch (IOException e) {
-                throw failure("Cannot remove " + draft, e);
-            }
+            throw DraftFile.failure("Cannot delete old stored outputs in " + directory(), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.jangada.storage.support;
 
 import dev.jangada.storage.Ancestor;
+import dev.jangada.storage.CacheFiles;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.MetadataStore;
@@ -51,6 +52,16 @@ public abstract class ForwardingStorage implements Storage {
     @Override
     public MetadataStore metadata(String place) throws StorageException {
         return storageFor(place).metadata(place);
+    }
+
+    @Override
+    public Optional<String> stamp(String path, long version) throws StorageException {
+        return storageFor(path).stamp(path, version);
+    }
+
+    @Override
+    public CacheFiles cache(String directory, boolean creates) throws StorageException {
+        return storageFor(directory).cache(directory, creates);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.jangada.storage.upload;
 
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
@@ -13,10 +14,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,7 @@ public final class UploadedFiles extends ForwardingStorage {
 
     private final Artifacts artifacts;
     private final Storage others;
+    private final Map<String, String> stamps = new ConcurrentHashMap<>();
 
     /** Guarded by this. */
     private @Nullable Index index;
@@ -114,6 +119,24 @@ public final class UploadedFiles extends ForwardingStorage {
     @Override
     public Optional<ReadableFile> openAhead(String path, long length) throws StorageException {
         return isUploaded(path) ? Optional.empty() : others.openAhead(path, length);
+    }
+
+    /** All uploaded files have the same version, so their stamps are hashes of their contents. */
+    @Override
+    public Optional<String> stamp(String path, long version) throws StorageException {
+        if (!isUploaded(path)) {
+            return others.stamp(path, version);
+        } else if (!stamps.containsKey(path)) {
+            MessageDigest hash = Checksums.sha256();
+            byte[] buffer = new byte[64 << 10];
+            try (ReadableFile file = open(path)) {
+                for (long at = 0; at < file.length(); at += buffer.length) {
+                    hash.update(buffer, 0, file.readFully(at, buffer, 0, buffer.length));
+                }
+            }
+            stamps.put(path, HexFormat.of().formatHex(hash.digest()));
+        }
+        return Optional.ofNullable(stamps.get(path));
     }
 
     @Override

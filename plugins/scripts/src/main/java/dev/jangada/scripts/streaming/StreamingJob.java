@@ -13,6 +13,7 @@ import dev.jangada.api.type.Type;
 import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.PipeOperator;
 import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.graph.StatedCode;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.scripts.json.JsonStrings;
 import dev.jangada.scripts.table.LinesOrRows;
@@ -27,7 +28,7 @@ import java.util.function.UnaryOperator;
 /**
  * The job that {@code jangada stream --mapper CMD --reducer CMD} submits. {@link StreamingOptions} reads its arguments.
  */
-public final class StreamingJob implements JobDefinition {
+public final class StreamingJob implements JobDefinition, StatedCode {
     /** A line for a named output, whose text is the line without the name. */
     private static final Type<Utf8> NAMED_LINE = new Type<>() {
         @Override
@@ -140,6 +141,11 @@ public final class StreamingJob implements JobDefinition {
                     + " a tab, but the command wrote " + PrintableText.quoted(line.toString(StandardCharsets.UTF_8)));
         }
         return line.slice(0, line.indexOf('\t')).toString();
+    }
+
+    @Override
+    public boolean covers(String argument) {
+        return argument.matches("streaming\\.(mapper|combiner|reducer|files|all-files)");
     }
 
     /** Names the operators after the option that they implement, and not after a line of this class. */

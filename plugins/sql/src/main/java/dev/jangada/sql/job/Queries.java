@@ -63,7 +63,7 @@ public final class Queries {
             Supplier<OpenPivot> pivot = () -> OpenPivot.in(before.get()).orElseThrow();
             label += " after a pivot";
             QueryOperator.Statement values = new QueryOperator.Statement(
-                    label + "'s values", () -> pivot.get().valuesQuery(), isKnown, false);
+                    label + "'s values", written, () -> pivot.get().valuesQuery(), isKnown, false);
             Broadcast<List<Utf8>> found = job.runStages(
                             new QueryOperator(query, values, new PivotValues()), dataSets, Type.TEXT)
                     .broadcastList();
@@ -78,7 +78,7 @@ public final class Queries {
             isKnown = false;
         }
         return job.runStages(
-                new QueryOperator(query, new QueryOperator.Statement(label, text, isKnown, true), sink),
+                new QueryOperator(query, new QueryOperator.Statement(label, written, text, isKnown, true), sink),
                 dataSets,
                 type);
     }

@@ -25,20 +25,28 @@ import java.util.stream.Stream;
  * A script with its tables and options, as the user has given them. Immutable.
  *
  * @param inputs the name of the job's input for each table of files
- * @param dataSets for each table that the job computes, an empty Parquet file with its columns if they are known
+ * @param dataSets for each table that the job computes, its columns if they are known
  * @param options {@code memory}, {@code broadcast-limit}, {@code time-zone}, {@code TABLE.OPTION} for the readers, and
  *     {@code limit} for the most rows of the result
  */
 public record Query(
         String text,
         SortedMap<String, String> inputs,
-        SortedMap<String, Optional<Utf8>> dataSets,
+        SortedMap<String, Optional<Columns>> dataSets,
         SortedMap<String, String> options) {
     /** The prefix of the options that are the values of parameters, as SQL. */
     public static final String PARAMETER = "$.";
 
     /** DuckDB needs about this much for its buffers alone. */
     private static final long MIN_MEMORY_BYTES = 128 << 20;
+
+    /**
+     * The columns of a data set.
+     *
+     * @param emptyFile a Parquet file without rows
+     * @param isExact whether the rows have exactly these types. Otherwise they only serve to find mistakes early
+     */
+    public record Columns(Utf8 emptyFile, boolean isExact) {}
 
     /** Refuses unknown options, and tables whose names differ only in case. */
     public Query {

@@ -1,19 +1,18 @@
 package dev.jangada.sql.job;
 
 import static dev.jangada.sql.duck.SqlText.identifier;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.api.Resources;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
-import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.api.staged.Size;
 import dev.jangada.api.staged.StagePlan;
 import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.planner.OperatorCode;
 import dev.jangada.planner.physical.StagedStep;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
@@ -44,14 +43,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -66,10 +66,12 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
      * Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could
      * alter them.
      */
-    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 10";
+    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 11";
 
     /** A guess for the size of Parquet data after decoding. */
     private static final int COMPRESSION_RATIO = 4;
+
+    private static final int HASH_DIGITS = 24;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -81,13 +83,24 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
      * One query of a script.
      *
      * @param label tells it from the others
+     * @param written the query as the script has it
      * @param isKnown whether the text is available before any step has run
      * @param isResult whether the user sees its rows
      */
-    record Statement(String label, Supplier<String> text, boolean isKnown, boolean isResult) {}
+    record Statement(String label, String written, Supplier<String> text, boolean isKnown, boolean isResult) {}
 
-    /** What a planning attempt passes to the next. The last of the results is only expected. */
-    record State(Duck.Settings settings, Sizing sizing, BoundQuery query, List<Distributor.Measurement> results) {}
+    /**
+     * What a planning attempt passes to the next.
+     *
+     * @param results those of the planned stages. The last is only expected
+     * @param stages a hash of what each of these stages computes
+     */
+    record State(
+            Duck.Settings settings,
+            Sizing sizing,
+            BoundQuery query,
+            List<Distributor.Measurement> results,
+            List<String> stages) {}
 
     /** What it passes to its tasks. The state and the bits of the excluded files are in Base64. */
     record Planned(
@@ -101,14 +114,13 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
 
     @Override
     public String id() {
-        return HexFormat.of()
-                .formatHex(Checksums.sha256()
-                        .digest((statement.label()
-                                        + query.text()
-                                        + query.inputs()
-                                        + query.dataSets().keySet()
-                                        + query.options())
-                                .getBytes(UTF_8)));
+        return OperatorCode.digest(statement.label()
+                + statement.written()
+                + query.script().macros()
+                + query.script().timeZone()
+                + query.inputs()
+                + query.dataSets().keySet()
+                + query.options());
     }
 
     @Override
@@ -126,13 +138,17 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
     public void check(StagePlanning planning) throws Exception {
         if (statement.isKnown()) {
             try (Duck duck = new Duck(planning, query.settings(), Duck.Mode.PLAN)) {
-                bind(duck, planning);
+                bind(duck, planning, List.of());
             }
         }
     }
 
-    /** Returns the bound query, or empty if it reads a data set whose columns are not known yet. */
-    private Optional<BoundQuery> bind(Duck duck, StagePlanning planning) throws Exception {
+    /**
+     * Returns the bound query, or empty if it reads a data set whose columns are not known yet.
+     *
+     * @param known the tables of data sets that have been examined before
+     */
+    private Optional<BoundQuery> bind(Duck duck, StagePlanning planning, List<Table> known) throws Exception {
         if (!statement.isKnown() && planning.measured().isEmpty()) {
             return Optional.empty();
         }
@@ -150,42 +166,119 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
                 duck.rows("CREATE TEMP VIEW " + identifier(name) + " AS SELECT error('the table was not surveyed')");
             }
         }
-        for (var dataSet : query.dataSets().entrySet()) {
-            int result = StagedOperator.resultOfInput(
-                    query.dataSets().headMap(dataSet.getKey()).size());
-            OptionalLong bytes = planning.bytes(result);
-            int parts = bytes.isPresent() ? planning.parts(result) : 1;
-            List<Path> files = new ArrayList<>();
-            if (dataSet.getValue().isPresent()) {
-                files.add(Files.write(duck.newFile(), dataSet.getValue().get().toByteArray()));
-            } else if (bytes.isEmpty()) {
+        for (String name : query.dataSets().keySet()) {
+            Optional<Table> table =
+                    known.stream().filter(each -> each.name().equals(name)).findFirst();
+            table = table.isPresent() ? table : tableOf(name, duck, planning);
+            if (table.isEmpty()) {
                 return Optional.empty();
             }
-            for (int part = 0; part < parts && files.isEmpty(); part++) {
-                planning.read(result, part, 0, 1, Blocks.joining(duck, files));
-            }
-            if (files.isEmpty()) {
-                throw new FormatException("the table " + dataSet.getKey()
-                        + " has no rows, so its columns are unknown: declare them, as in options={\"" + dataSet.getKey()
-                        + ".schema\": {\"word\": str}}");
-            }
-            List<Column> columns = duck.describe("FROM " + Blocks.reader(files));
-            Size size = new Size(bytes.orElse(0) * COMPRESSION_RATIO / Column.width(columns), bytes.orElse(0));
-            tables.put(Table.ofDataSet(dataSet.getKey(), columns, size, parts), Map.of());
+            tables.put(table.get(), Map.of());
         }
         BoundQuery bound = BoundQuery.of(duck, text, macros, tables);
         sink.check(duck, bound.result());
         return Optional.of(bound);
     }
 
+    /** Returns the table of a data set, or empty if it has not been computed and its columns are not known. */
+    private Optional<Table> tableOf(String name, Duck duck, StagePlanning planning) throws Exception {
+        int result = StagedOperator.resultOfInput(query.dataSets().headMap(name).size());
+        OptionalLong bytes = planning.bytes(result);
+        int parts = bytes.isPresent() ? planning.parts(result) : 1;
+        List<Path> files = new ArrayList<>();
+        Optional<Query.Columns> declared = Objects.requireNonNull(
+                        query.dataSets().get(name))
+                .filter(columns -> columns.isExact() || bytes.isEmpty());
+        if (declared.isPresent()) {
+            files.add(Files.write(duck.newFile(), declared.get().emptyFile().toByteArray()));
+        } else if (bytes.isEmpty()) {
+            return Optional.empty();
+        }
+        for (int part = 0; part < parts && files.isEmpty(); part++) {
+            planning.read(result, part, 0, 1, Blocks.joining(duck, files));
+        }
+        if (files.isEmpty()) {
+            throw new FormatException("the table " + name
+                    + " has no rows, so its columns are unknown: declare them, as in options={\"" + name
+                    + ".schema\": {\"word\": str}}");
+        }
+        List<Column> columns = duck.describe("FROM " + Blocks.reader(files));
+        Size size = new Size(bytes.orElse(0) * COMPRESSION_RATIO / Column.width(columns), bytes.orElse(0));
+        return Optional.of(Table.ofDataSet(name, columns, size, parts));
+    }
+
+    /**
+     * Plans this query with the sizes that the finished stages have measured, and compares the stages. If more memory
+     * would have changed them, the query keeps its tasks and its strategies, and each task gets the new memory.
+     */
+    @Override
+    public Optional<Continuation> resume(byte[] previous, StagePlanning planning) throws Exception {
+        State old = decode(previous, State.class);
+        List<Table> dataSets = old.query().tables().stream()
+                .filter(table -> table.kind() == Table.Kind.DATA_SET)
+                .toList();
+        if (!dataSets.stream()
+                .map(Table::name)
+                .toList()
+                .equals(List.copyOf(query.dataSets().keySet()))) {
+            return Optional.empty();
+        }
+        Optional<BoundQuery> bound;
+        try (Duck duck = new Duck(planning, query.settings(), Duck.Mode.PLAN)) {
+            bound = bind(duck, planning, dataSets);
+        }
+        Sizing wanted = query.sizing(planning);
+        // A task that has less memory than it was planned for may fail.
+        boolean mayKeepSizing = wanted.memoryBytes() > old.sizing().memoryBytes();
+        for (Sizing sizing : bound.isEmpty() ? List.<Sizing>of() : List.of(wanted, old.sizing())) {
+            State state = new State(query.settings(), sizing, bound.get(), old.results(), old.stages());
+            List<Fragment> fragments = schedule(state, planning).fragments();
+            int finished = old.stages().size();
+            if ((sizing.equals(wanted) || mayKeepSizing)
+                    && fragments.size() > finished
+                    && hashes(state, fragments.subList(0, finished)).equals(old.stages())) {
+                Set<Integer> reads = readsOf(fragments.subList(finished, fragments.size()));
+                reads.removeIf(stage -> stage >= finished);
+                String caveat = "they were planned for a memory of " + ByteSizes.format(sizing.memoryBytes())
+                        + ", which can affect the last digits of a sum and any order that the query leaves open";
+                return Optional.of(
+                        new Continuation(Utf8.wrap(encode(state)), reads, sizing.equals(wanted) ? "" : caveat));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Hashes all that decides the results of some fragments. */
+    private List<String> hashes(State state, List<Fragment> fragments) throws IOException {
+        List<String> hashes = new ArrayList<>();
+        for (Fragment fragment : fragments) {
+            StringBuilder text = new StringBuilder(JSON.writeValueAsString(fragment))
+                    .append(state.settings().timeZone())
+                    .append(state.query().macros());
+            for (TableAccess scan : fragment.branch().scans()) {
+                text.append(query.inputOf(scan.table().name()))
+                        .append(state.sizing().splitBytes(scan.table()));
+            }
+            hashes.add(OperatorCode.digest(text.toString()).substring(0, HASH_DIGITS));
+        }
+        return hashes;
+    }
+
+    private static Set<Integer> readsOf(List<Fragment> fragments) {
+        return fragments.stream()
+                .flatMap(each -> each.reads(Channel.Share.values()).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     @Override
     public byte[] plan(byte[] previous, StagePlanning planning) throws Exception {
         if (previous.length == 0) {
             try (Duck duck = new Duck(planning, query.settings(), Duck.Mode.PLAN)) {
-                Optional<BoundQuery> bound = bind(duck, planning);
+                Optional<BoundQuery> bound = bind(duck, planning, List.of());
+                Sizing sizing = query.sizing(planning);
                 return bound.isEmpty()
                         ? previous
-                        : next(new State(query.settings(), query.sizing(planning), bound.get(), List.of()), planning);
+                        : next(new State(query.settings(), sizing, bound.get(), List.of(), List.of()), planning);
             }
         }
         State state = decode(previous, State.class);
@@ -195,34 +288,38 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
                 last,
                 new Distributor.Measurement(
                         planning.measured().orElse(results.get(last).size()), planning.parts(last)));
-        return next(new State(state.settings(), state.sizing(), state.query(), results), planning);
+        return next(new State(state.settings(), state.sizing(), state.query(), results, state.stages()), planning);
     }
 
-    private byte[] next(State state, StagePlanning planning) throws Exception {
+    private Distributor.Schedule schedule(State state, StagePlanning planning) throws Exception {
         Translator.Result translated = translate(state, planning);
         Plan.Output output = translated.output();
-        Distributor.Schedule schedule = new Distributor(
-                        state.sizing(), List.copyOf(query.dataSets().keySet()), translated, state.results())
+        return new Distributor(state.sizing(), List.copyOf(query.dataSets().keySet()), translated, state.results())
                 .cut(
                         new Plan.Output(
                                 sink.wanted(statement.isResult() ? query.limited(output.plan()) : output.plan()),
                                 output.columns()),
                         state.query().result());
+    }
+
+    private byte[] next(State state, StagePlanning planning) throws Exception {
+        Distributor.Schedule schedule = schedule(state, planning);
         int stage = state.results().size();
         Fragment fragment = schedule.fragments().get(stage);
         // Other sizes can change the later fragments, but not which of the stored results they need.
         List<Fragment> later =
                 schedule.fragments().subList(stage + 1, schedule.fragments().size());
-        Set<Integer> keeps = later.stream()
-                .flatMap(each -> each.reads(Channel.Share.values()).stream())
-                .collect(Collectors.toSet());
+        Set<Integer> keeps = readsOf(later);
+        List<String> stages = new ArrayList<>(state.stages());
+        stages.addAll(hashes(state, List.of(fragment)));
         byte[] carried = later.isEmpty()
                 ? new byte[0]
                 : encode(new State(
                         state.settings(),
                         state.sizing(),
                         state.query(),
-                        schedule.results().subList(0, stage + 1)));
+                        schedule.results().subList(0, stage + 1),
+                        stages));
         if (carried.length > StagePlan.MAX_STATE_BYTES) {
             throw new FormatException("the query and the schemas of its tables take more than "
                     + ByteSizes.format(StagePlan.MAX_STATE_BYTES)

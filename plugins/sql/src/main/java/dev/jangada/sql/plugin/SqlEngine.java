@@ -33,10 +33,13 @@ public final class SqlEngine implements QueryEngine {
             String text,
             SortedMap<String, String> inputs,
             SortedMap<String, DataSet<Utf8>> dataSets,
+            Map<String, Utf8> columns,
             SortedMap<String, String> options,
             ReadFormat<R> result) {
-        SortedMap<String, Optional<Utf8>> schemas = new TreeMap<>();
-        dataSets.keySet().forEach(name -> schemas.put(name, Optional.empty()));
+        SortedMap<String, Optional<Query.Columns>> schemas = new TreeMap<>();
+        for (String name : dataSets.keySet()) {
+            schemas.put(name, Optional.ofNullable(columns.get(name)).map(file -> new Query.Columns(file, false)));
+        }
         return Queries.result(
                 job,
                 new Query(text, inputs, schemas, options),

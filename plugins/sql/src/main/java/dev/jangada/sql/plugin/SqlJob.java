@@ -8,6 +8,7 @@ import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.graph.StatedCode;
 import dev.jangada.sql.job.Queries;
 import dev.jangada.sql.job.Query;
 import dev.jangada.sql.result.FileResult;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  * {@code max-rows}. To write the last, it needs {@code format}, and takes {@code partition-by} and {@code
  * write:OPTION}.
  */
-public final class SqlJob implements JobDefinition {
+public final class SqlJob implements JobDefinition, StatedCode {
     /** The prefix of the arguments for DuckDB's writer. */
     static final String WRITE = "write:";
 
@@ -50,17 +51,29 @@ public final class SqlJob implements JobDefinition {
                 .filter(name -> !name.isEmpty())
                 .forEach(name -> inputs.put(name, name));
         Query query = new Query(arguments.string("query"), inputs, new TreeMap<>(), options);
-        CallSite.as("query", "", () -> {
-            if (arguments.contains("max-rows")) {
-                print(job, query, new PrintedResult(arguments.intValue("max-rows", 1, 1, 100_000)));
-            } else if (arguments.contains("partition-by")) {
-                writePartitions(job, query, arguments, writing);
-            } else {
-                FileResult files = new FileResult(arguments.string("format", "parquet"), writing);
-                Queries.result(job, query, List.of(), files, Type.TEXT).write(files);
-            }
-            return query;
-        });
+        // The id of a query's operator covers the other arguments, so a resume may keep some of its stages.
+        SortedMap<String, String> code = new TreeMap<>(arguments.asMap());
+        code.keySet()
+                .removeIf(name ->
+                        name.matches("query|tables|memory|broadcast-limit") || name.startsWith(Query.PARAMETER));
+        CallSite.withCode(
+                code.toString(),
+                () -> CallSite.as("query", "", () -> {
+                    if (arguments.contains("max-rows")) {
+                        print(job, query, new PrintedResult(arguments.intValue("max-rows", 1, 1, 100_000)));
+                    } else if (arguments.contains("partition-by")) {
+                        writePartitions(job, query, arguments, writing);
+                    } else {
+                        FileResult files = new FileResult(arguments.string("format", "parquet"), writing);
+                        Queries.result(job, query, List.of(), files, Type.TEXT).write(files);
+                    }
+                    return query;
+                }));
+    }
+
+    @Override
+    public boolean covers(String argument) {
+        return true;
     }
 
     private static void print(JobBuilder job, Query query, PrintedResult sink) {

@@ -13,6 +13,7 @@ import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.duck.SqlType;
+import dev.jangada.sql.duck.TypeKind;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
@@ -38,7 +39,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import dev.jangada.sql.duck.TypeKind;
 
 /** Turns the description that all languages share into a {@link Table}. Used once, by one thread. */
 public final class TablePlanner {

@@ -1,6 +1,7 @@
 package dev.jangada.storage.s3;
 
 import dev.jangada.storage.Ancestor;
+import dev.jangada.storage.CacheFiles;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.MetadataStore;
@@ -96,6 +97,11 @@ public final class S3Storage implements Storage {
     @Override
     public MetadataStore metadata(String location) {
         return new S3Metadata(objects);
+    }
+
+    @Override
+    public CacheFiles cache(String directory, boolean creates) throws StorageException {
+        return new S3CacheFiles(objects, S3Location.of(directory));
     }
 
     @Override

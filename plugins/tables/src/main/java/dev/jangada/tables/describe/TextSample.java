@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.csv.CsvDialect;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import dev.jangada.api.internal.text.PrintableText;
 
 /** The part of a {@link TableSurvey} that examines the rows of CSV and JSON files. Owned by one thread. */
 public final class TextSample {

@@ -102,20 +102,21 @@ public final class JobMessages {
 
     private static FinishedWork finishedWork(Job job) {
         Step step = job.currentStep();
-        Blob latest = step.plan()
-                .map(PlanSummary::shared)
-                .filter(shared -> shared.size() > 0)
-                .orElse(step.spec().from());
         FinishedWork.Builder kept = FinishedWork.newBuilder()
                 .setStep(step.id().value())
                 .setStepNumber(job.position())
-                .setLatest(BlobCodec.encode(latest))
+                .setFrom(BlobCodec.encode(step.spec().from()))
+                .setShared(BlobCodec.encode(step.plan().map(PlanSummary::shared).orElse(Blob.EMPTY)))
                 .setHasPlan(step.plan().isPresent())
                 .setListsAgain(job.resume()
                         .pending()
                         .filter(pending -> pending.request().fromStep() == 1)
                         .isPresent())
                 .setRequest(Codecs.SPEC.encode(job.spec()));
+        job.checkpoints()
+                .latest()
+                .ifPresent(to ->
+                        kept.setCheckpointFrom(BlobCodec.encode(to.from())).setCheckpointSteps(to.steps()));
         for (int i = 0; kept.getHasPlan() && i < step.splits().size(); i++) {
             if (step.stage(TaskKind.MAP).orElseThrow().state(i) == TaskState.COMMITTED) {
                 kept.addCommittedSplits(BlobCodec.encode(split(step, i)));

@@ -150,6 +150,24 @@ class ResumeEqualsFreshRunIT {
                         "The reduce tasks of step 1 run again");
     }
 
+    @Test
+    void newFilterKeepsTheStepsBeforeIt() throws IOException {
+        assertThat(resumeAndCompare("", """
+                        sales.keyBy(Sale::country).aggregate(Total.class, all -> all.sum(Sale::net))
+                            .keyBy(Total::sum).count()<<~.filter((sum, count) -> sum != 20 + 7)>>
+                            .map((sum, count) -> 100 / (sum - 27))"""))
+                .contains("keeps the results of step 1")
+                .doesNotContain("Step 1 runs again");
+    }
+
+    @Test
+    void newStepsFollowTheKeptOnes() throws IOException {
+        assertThat(resumeAndCompare("", """
+                        sales.keyBy(Sale::country).aggregate(Total.class, all -> all.sum(Sale::net))
+                            .keyBy(Total::sum).count().map((sum, count) -> check(sum, sum > 1000))
+                            <<~.keyBy(sum -> sum % 2).count().keys().orderBy(by -> by.asc(n -> n))>>""")).contains("keeps the results of step 1");
+    }
+
     /** The step before a grouping runs its combiner. */
     @Test
     void combinerOfTheLastStepChanges() throws IOException {

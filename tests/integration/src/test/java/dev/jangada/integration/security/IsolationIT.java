@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.Text;
 import dev.jangada.api.annotation.Check;
 import dev.jangada.api.annotation.SuppressCheck;
+import dev.jangada.api.internal.CacheReport;
 import dev.jangada.api.type.Type;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Jangada;
@@ -19,8 +21,10 @@ import dev.jangada.client.internal.shipping.JobSubmission;
 import dev.jangada.data.Warehouse;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.OperatorSession;
+import dev.jangada.integration.support.Outputs;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.security.CertificateAuthority;
+import dev.jangada.storage.CacheFiles;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Tool;
 import java.io.IOException;
@@ -32,8 +36,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,6 +56,14 @@ class IsolationIT {
 
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
     private static final Map<String, Path> PROFILES = new HashMap<>();
+
+    /** Caches the lengths of lines. */
+    public static final class Lengths implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            job.read(Text.lines()).map(String::length).cache().writeText();
+        }
+    }
 
     /** Prints a secret in each task, and shuffles between the workers. */
     public static final class Printing implements JobDefinition {
@@ -151,6 +165,38 @@ class IsolationIT {
                 .hasMessageContaining("belongs to ana");
         run("ana", job);
         cluster.client().run(job);
+    }
+
+    @Test
+    void userNeitherReadsNorPlantsTheCacheEntriesOfAnother() throws IOException {
+        Path cache = cluster.data().resolve("cache");
+        Job job = Job.of(Lengths.class)
+                .input(Files.writeString(cluster.data().resolve("lines"), "a\nbb\n"))
+                .cache(cache.toString());
+        Path[] outputs = Stream.of("1", "2", "3")
+                .map(name -> cluster.data().resolve("lengths" + name))
+                .toArray(Path[]::new);
+
+        assertThat(run("ana", job.output(outputs[0])).counters()).containsEntry(CacheReport.MISSES, 1L);
+        Path ofAna = Objects.requireNonNull(cache.toFile().listFiles())[0].toPath();
+        assertThat(run("bob", job.output(outputs[1])).counters()).containsEntry(CacheReport.MISSES, 1L);
+        assertThatThrownBy(() -> run("bob", count().output(ofAna.resolve("planted"))))
+                .hasMessageContaining(CacheFiles.DIRECTORY_MARK);
+        JobStatus again = run("ana", job.output(outputs[2]));
+        assertThat(again.counters()).containsEntry(CacheReport.HITS, 1L);
+        assertThat(OPERATOR.jangada("jobs", "explain", again.id()).out()).contains("The cache had 1 hit, 0 misses");
+
+        assumeSandbox();
+        String script = "ls %1$s && echo listed; touch %1$s/planted; echo x > %2$s/planted".formatted(ofAna, cache);
+        run(
+                "bob",
+                Job.of(FileAccessAttack.class)
+                        .arg("script", script)
+                        .cache(cache.toString())
+                        .output(outputs[0].resolveSibling("loot")));
+        assertThat(Outputs.counts(outputs[0].resolveSibling("loot"))).doesNotContainKey("listed");
+        assertThat(ofAna.resolve("planted")).doesNotExist();
+        assertThat(cache.resolve("planted")).doesNotExist();
     }
 
     @Test

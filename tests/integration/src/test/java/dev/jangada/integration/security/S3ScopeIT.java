@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.jangada.api.internal.CacheReport;
 import dev.jangada.chaos.cluster.ProcessCluster;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.client.Jangada;
@@ -61,6 +62,14 @@ class S3ScopeIT {
 
                 assertThat(part(s3, "own")).isEqualTo(part(s3, "built-in")).contains("a\t2");
                 assertThat(part(s3, "loot")).isEqualTo("temporary\t1\n");
+                for (String counter : List.of(CacheReport.MISSES, CacheReport.HITS)) {
+                    Job cached = Job.of(IsolationIT.Lengths.class)
+                            .input("s3://bucket/in")
+                            .cache("s3://bucket/cache");
+                    assertThat(jangada.run(cached.output("s3://bucket/" + counter))
+                                    .counters())
+                            .containsEntry(counter, 1L);
+                }
                 for (Job job : List.of(Job.of(WordCount.class), Job.builtIn("wordcount"))) {
                     assertThatThrownBy(() -> jangada.run(
                                     job.input(keys).remotePaths().attempts(1).output("s3://bucket/keys")))

@@ -3,6 +3,7 @@ package dev.jangada.worker.executor.process;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.storage.CacheFiles;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
@@ -12,6 +13,7 @@ import dev.jangada.storage.support.GlobPattern;
 import dev.jangada.storage.upload.UploadedFiles;
 import dev.jangada.worker.executor.process.MountTable.Kind;
 import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobCache;
 import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.JobOutput;
 import dev.jangada.worker.job.JobRuntime;
@@ -29,6 +31,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -103,9 +106,7 @@ final class JobScope {
         String output = JobRequests.location(job.request().getOutput());
         if (isLocal(output)) {
             Path real = LocalPaths.canonical(Storages.localPath(output));
-            List<Path> guarded = hidden(sandbox, job.context());
-            Sandbox.ownCode().forEach(code -> guarded.add(Sandbox.real(code)));
-            for (Path path : guarded) {
+            for (Path path : guarded(sandbox, job.context())) {
                 // A runtime job may add files to the subdirectories of an existing output directory.
                 if (real.startsWith(path) || (JobLoader.isRuntimeJob(job.request()) && path.startsWith(real))) {
                     throw StorageException.permanent("The output " + output + " overlaps " + path
@@ -161,6 +162,10 @@ final class JobScope {
                 .area()
                 .attemptAccess()
                 .plus(sandbox.allowed());
+        Optional<String> results = JobCache.of(request)
+                .map(JobCache::directory)
+                .filter(directory -> prepareCache(directory, sandbox, context));
+        granted = granted.plus(new Storage.Access(List.of(), results.stream().toList(), List.of()));
         JobScope scope =
                 new JobScope(hidden(sandbox, context), granted.plus(new Storage.Access(inputs, List.of(), List.of())));
         for (String input : inputs) {
@@ -179,6 +184,41 @@ final class JobScope {
             scope.table.add(Files.createDirectories(scope.cache.get()), Kind.WRITE);
         }
         return scope;
+    }
+
+    /**
+     * Creates the user's part of a cache, and returns whether the job may use it. The job chooses the parent, so the
+     * directory must not be one that a job could have put there, or lie where it would show or change protected files.
+     */
+    private static boolean prepareCache(String directory, Sandbox sandbox, ExecutorContext context) {
+        try {
+            if (!isLocal(directory)) {
+                return !isInCache(directory.substring(0, directory.lastIndexOf('/')));
+            }
+            Path named = Storages.localPath(directory);
+            Path parent = LocalPaths.canonical(Objects.requireNonNull(named.getParent()));
+            Path real = parent.resolve(Objects.requireNonNull(named.getFileName()));
+            if (NO_INPUT.matcher(real.toString()).matches()
+                    || isInCache(parent.toString())
+                    || guarded(sandbox, context).stream().anyMatch(real::startsWith)) {
+                return false;
+            }
+            Storages.byPath().cache(real.toString(), true); // It refuses a link, and the directory of a stranger.
+            return true;
+        } catch (IOException e) {
+            return false; // The job runs without the cache, and warns that it cannot write there.
+        }
+    }
+
+    private static boolean isInCache(String path) {
+        return Stream.of(path.split("/")).anyMatch(CacheFiles::isReserved);
+    }
+
+    /** Returns the paths that no job may change. */
+    private static List<Path> guarded(Sandbox sandbox, ExecutorContext context) {
+        List<Path> guarded = hidden(sandbox, context);
+        Sandbox.ownCode().forEach(code -> guarded.add(Sandbox.real(code)));
+        return guarded;
     }
 
     private void add(List<String> paths, Kind kind) throws IOException {

@@ -14,10 +14,10 @@ import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.PlanIdentity;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
-import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
@@ -35,6 +35,7 @@ import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.worker.attempt.AttemptListener;
+import dev.jangada.worker.job.JobCache;
 import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobListing;
 import dev.jangada.worker.job.JobRuntime;
@@ -46,6 +47,8 @@ import dev.jangada.worker.task.report.ResultMessages;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 
 /** Runs a plan task: validates the job, prepares its output, and divides its input into splits. */
@@ -69,6 +72,9 @@ public final class PlanAttempt {
     /** The fingerprints that the planner of the job's first step recorded; empty for a job without paths. */
     private Optional<PathFingerprints> view;
 
+    /** The counters that tell users what the cache cannot hold, and what has changed. */
+    private final SortedMap<String, Long> cacheNotes = new TreeMap<>();
+
     public PlanAttempt(JobRuntime job, JobListing files, Assignment assignment, AttemptListener listener) {
         this.job = job;
         this.files = files;
@@ -86,13 +92,14 @@ public final class PlanAttempt {
         JobInputs.Listing wholeInput = null;
         PlanCursor position = PlanCursor.decode(PlannerStates.plan(step.getFrom()));
         if (position.partitions() == 0) {
+            JobCache.of(job.request()).ifPresent(cache -> cacheNotes.putAll(cache.check(identity(graph))));
             JobInputs.Listing listing = begin(graph, environment.storage());
             wholeInput = listing.distinct();
             long bytes = listing.bytes();
             PlanCursor start = listing.start(reduces(graph, job.request(), bytes, slots), graph)
                     .adaptive(isAdaptive ? slots : 0);
             if (step.getRollbacks() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
-                view = view.map(seen -> seen.withGraph(graph, job));
+                view = view.map(seen -> seen.with(seen.history().started(identity(graph)), graph));
                 return AttemptOutcome.newBuilder()
                         .setPlanned(planned(graph, 0, 1, StepPlan.whole(start))
                                 .setTentative(isAdaptive && SingleTaskJob.canStartAgain(job.request()))
@@ -117,9 +124,10 @@ public final class PlanAttempt {
         if (plan.readsInputs()) {
             checkInputs();
         }
-        StepOperators operators = graph.operators(position);
+        PlanCursor resolved = position;
         int number = Math.max(1, step.getPosition());
-        view = view.map(seen -> seen.withGraph(graph, job).withStep(number, graph, operators, plan.branches(), inputs));
+        view = view.map(seen -> seen.with(seen.history().with(identity(graph), resolved, number), graph)
+                .withStep(number, plan.branches(), inputs));
         Plan.Builder planned = divide(plan, position, inputs, environment, shared);
         planned.addAllNeeds(ResultMessages.needs(graph.needs(position)));
         if (number == 1) { // A job is refused before any work if no worker can run one of its operators.
@@ -131,8 +139,13 @@ public final class PlanAttempt {
                 planned.setInputFiles(wholeInput.count()).setInputBytes(wholeInput.bytes());
             }
         }
-        Counters counters = Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops());
+        Counters counters = Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops())
+                .plus(new Counters(cacheNotes, new TreeMap<>()));
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());
+    }
+
+    private PlanIdentity identity(JobGraph graph) {
+        return job.classes().identity(graph, job.request());
     }
 
     private PlanCursor resolve(
@@ -181,6 +194,12 @@ public final class PlanAttempt {
             job.classes().sampled(job.job());
         }
         List<Split> splits = result.splits();
+        Optional<JobCache> cache = JobCache.of(job.request()).filter(any -> plan.hasUnits());
+        if (cache.isPresent()) {
+            JobCache.Step step = new JobCache.Step(identity(plan.graph()), position, splits, environment.storage());
+            cacheNotes.putAll(cache.get()
+                    .explain(step, job.identity().cluster() + job.identity().tag()));
+        }
         sendSplits(
                 attempt,
                 SplitStore.encode(splits, job.output().area()),
@@ -188,9 +207,8 @@ public final class PlanAttempt {
                 listener);
         Optional<SizingPlan> sizing =
                 AdaptivePlan.sizing(plan, position, job.request(), result.splits(), environment.steps());
-        PlanCursor sent = plan.graph().isOneStep() && sizing.isEmpty() ? PlanCursor.START : position;
         Plan.Builder planned = planned(
-                        plan.graph(), result.splits().size(), reduces, new StepPlan(result.ranges(), sent))
+                        plan.graph(), result.splits().size(), reduces, new StepPlan(result.ranges(), position))
                 .setOutline(StepOutlines.of(plan, position, job.job(), result.splits()))
                 .setInputFiles(result.files())
                 .setInputBytes(result.inputBytes());
@@ -260,10 +278,12 @@ public final class PlanAttempt {
      */
     public static PlanCursor agreed(JobRuntime job, PlanCursor start, JobGraph graph, TaskEnvironment environment)
             throws IOException {
-        return graph.isOneStep() || !graph.writes()
-                ? start
-                : PlanCursor.decode(
-                        environment.output().createWriteOnce(START_NOTE + job.writeOnceSuffix(), start.encode()));
+        if (graph.isOneStep() || !graph.writes()) {
+            return start;
+        }
+        PlanCursor stored = PlanCursor.decode(
+                environment.output().createWriteOnce(START_NOTE + job.writeOnceSuffix(), start.encode()));
+        return stored.started(stored.partitions(), graph.fingerprint()); // A resume may have changed the graph since.
     }
 
     /** Returns the default number of reduce tasks per step. */

@@ -24,6 +24,7 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.StepNode;
 import dev.jangada.protocol.v1.StepSource;
+import dev.jangada.storage.Storage;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.ListedFiles;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -41,12 +43,14 @@ import java.util.Optional;
  * @param bytes the total input size
  * @param isSmall whether a single task will run the whole job
  * @param steps the steps, with one iteration of each loop
+ * @param cache the counters with which the job would report on its cache
  */
-public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> steps) {
+public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> steps, Map<String, Long> cache) {
 
-    /** Copies the list. */
+    /** Copies the collections. */
     public PlanPreview {
         steps = List.copyOf(steps);
+        cache = Map.copyOf(cache);
     }
 
     /**
@@ -78,23 +82,19 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
     /**
      * Lists the inputs and predicts the plan.
      *
+     * @param definition the class that has built the graph
      * @param slots the number of slots in the cluster
      * @throws IOException if an input is missing or unreadable
      */
-    public static PlanPreview of(JobGraph graph, JobRequest request, int slots) throws IOException, TaskException {
+    public static PlanPreview of(JobGraph graph, Class<?> definition, JobRequest request, int slots)
+            throws IOException, TaskException {
+        CacheForecast cache = new CacheForecast(graph, definition, request);
         JobInputs live = JobInputs.of(request, graph.inputNames(), PlanCursor.START, Storages.byPath());
         ListedFiles files = ListedFiles.list(live, graph);
         JobInputs inputs = new JobInputs(live.patterns(), ListedFiles.storage(() -> files, live.storage()));
         List<Step> steps = new ArrayList<>();
         PlaceholderResults results = new PlaceholderResults(steps);
-        TaskEnvironment environment = new TaskEnvironment(
-                        Path.of(System.getProperty("java.io.tmpdir")),
-                        TaskEnvironment.MIN_MEMORY,
-                        inputs.storage(),
-                        new NoOutput(),
-                        ProgressSink.NONE,
-                        CancellationCheck.NEVER)
-                .with(results);
+        TaskEnvironment environment = environment(inputs.storage()).with(results);
         JobInputs.Listing listing = inputs.list();
         long bytes = listing.bytes();
         int defaultReduces = PlanAttempt.reduces(graph, request, bytes, slots);
@@ -113,14 +113,9 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
             at = StagePlanner.plan(graph, at, Optional.empty(), listed, environment);
             PhysicalStep plan = graph.step(at, String.valueOf(steps.size() + 1));
             int reduces = plan.reduces(defaultReduces);
-            StepEstimate forecast = SplitPlanner.estimate(
-                    plan,
-                    new SplitRequest(
-                            inputs.patterns(),
-                            reduces,
-                            JobRequests.workerOptions(request).getSplitBytes(),
-                            slots),
-                    environment);
+            SplitRequest divided = new SplitRequest(inputs.patterns(), reduces, listed.splitBytes(), slots);
+            StepEstimate forecast = SplitPlanner.estimate(plan, divided, environment);
+            cache.add(plan, at, divided, environment);
             steps.add(new Step(
                     plan,
                     reduces,
@@ -131,7 +126,18 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
                     graph.needs(at)));
             next = plan.next().map(NextStep::cursor);
         }
-        return new PlanPreview(listing.count(), bytes, SingleTaskJob.appliesTo(graph, request, bytes), steps);
+        boolean isSmall = SingleTaskJob.appliesTo(graph, request, bytes);
+        return new PlanPreview(listing.count(), bytes, isSmall, steps, cache.counters());
+    }
+
+    private static TaskEnvironment environment(Storage storage) {
+        return new TaskEnvironment(
+                Path.of(System.getProperty("java.io.tmpdir")),
+                TaskEnvironment.MIN_MEMORY,
+                storage,
+                new NoOutput(),
+                ProgressSink.NONE,
+                CancellationCheck.NEVER);
     }
 
     private static StepNode node(PhysicalStep plan, PlanCursor at, int number, StepEstimate forecast) {

@@ -10,7 +10,6 @@ import dev.jangada.protocol.v1.CheckOutcome;
 import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.FinishedWork;
 import dev.jangada.protocol.v1.InputNoticeFact;
-import dev.jangada.protocol.v1.JobCode;
 import dev.jangada.protocol.v1.PlannerPaths;
 import dev.jangada.protocol.v1.RepairedFile;
 import dev.jangada.protocol.v1.WorkChange;
@@ -68,18 +67,18 @@ final class ChangedInputs {
         this.inputs = JobInputs.of(
                 job.request(), graph.inputNames(), PlanCursor.START, job.paths().storage());
         this.before = job.checkedInputs();
-        this.continued = before.toBuilder();
+        this.continued = before.toBuilder().clearRevised();
         this.fresh = CheckedInputs.newBuilder().setGeneration(before.getGeneration() + 1);
         if (before.hasListing()) {
             fresh.setListing(before.getListing());
         }
     }
 
-    /** Returns the part of the check's outcome that describes the inputs, and adds their changes to {@code found}. */
-    CheckOutcome.Builder compare(JobCode code, List<WorkChange> found) throws IOException, TaskException {
+    /** Returns the changes of the inputs. Call it once, and before the other methods. */
+    List<WorkChange> compare() throws IOException, TaskException {
         inputs.dataSets().forEach((name, version) -> {
             if (planned.getDataSetVersionsOrDefault(name, version.id()) != version.id()) {
-                changes.add(ChangedCode.change(1, false, "the data set " + name + " has a new version"));
+                changes.add(change(1, false, "the data set " + name + " has a new version"));
             }
         });
         if (listing.isRecorded()) {
@@ -91,11 +90,23 @@ final class ChangedInputs {
                 compareState();
             }
         }
-        found.addAll(changes);
+        return changes;
+    }
+
+    /** Returns the part of the check's outcome that describes the inputs, and replaces the states of the planners. */
+    CheckOutcome.Builder outcome(Map<String, ByteString> revised) {
         return CheckOutcome.newBuilder()
-                .setInputs(continued.setCode(code).build().toByteString())
+                .setInputs(continued.putAllRevised(revised).build().toByteString())
                 .setFreshInputs(fresh.build().toByteString())
                 .setNotice(notice);
+    }
+
+    static WorkChange change(int step, boolean isIncompatible, String reason) {
+        return WorkChange.newBuilder()
+                .setStep(step)
+                .setIncompatible(isIncompatible)
+                .setReason(reason)
+                .build();
     }
 
     private ListedFiles listAgain() throws StorageException {
@@ -107,7 +118,7 @@ final class ChangedInputs {
     private void compareState() throws StorageException {
         if (!listing.hasState(listAgain())) {
             notice.setChange("input files have been added, changed or removed");
-            changes.add(ChangedCode.change(1, true, notice.getChange()));
+            changes.add(change(1, true, notice.getChange()));
         }
     }
 
@@ -149,12 +160,12 @@ final class ChangedInputs {
     }
 
     private void addChange(InputPattern input, String change, boolean hasSameNames) {
-        changes.add(ChangedCode.change(1, false, change));
+        changes.add(change(1, false, change));
         int reader = planned.getReadInputsOrDefault(input.name(), 0);
         if (reader > 0 && reader < kept.getStepNumber()) {
-            changes.add(ChangedCode.change(reader, true, change + " after a finished step read it"));
+            changes.add(change(reader, true, change + " after a finished step read it"));
         } else if (reader > 0 && !hasSameNames) {
-            changes.add(ChangedCode.change(
+            changes.add(change(
                     reader, true, "files of the input " + input.displayName() + " were removed, emptied or filled"));
         }
     }
@@ -169,7 +180,7 @@ final class ChangedInputs {
                 .clearRepaired()
                 .putAllRepaired(repairedFiles(all.files()));
         if (continued.build().getSerializedSize() > MAX_REPAIRED_BYTES) {
-            changes.add(ChangedCode.change(kept.getStepNumber(), true, "too many input files have changed"));
+            changes.add(change(kept.getStepNumber(), true, "too many input files have changed"));
             continued.clearRepaired();
         }
     }
@@ -179,7 +190,7 @@ final class ChangedInputs {
         listed.forEach(file -> files.put(file.path(), file));
         changed(kept.getCommittedSplitsList(), files).stream()
                 .findFirst()
-                .ifPresent(file -> changes.add(ChangedCode.change(
+                .ifPresent(file -> changes.add(change(
                         kept.getStepNumber(),
                         true,
                         "the file " + file.displayName() + " has changed after a finished task read it")));

@@ -1,34 +1,32 @@
 package dev.jangada.worker.task.resume;
 
-import dev.jangada.api.Resources;
+import com.google.protobuf.ByteString;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.planner.GraphSignature;
 import dev.jangada.planner.JobGraph;
-import dev.jangada.planner.physical.StepOperators;
+import dev.jangada.planner.PlanHistory;
+import dev.jangada.planner.PlanIdentity;
+import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
+import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.CheckOutcome;
-import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.FinishedWork;
-import dev.jangada.protocol.v1.JobCode;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.PlannerPaths;
 import dev.jangada.protocol.v1.WorkChange;
 import dev.jangada.worker.attempt.AttemptControl;
-import dev.jangada.worker.job.JobPaths;
+import dev.jangada.worker.job.JobCache;
 import dev.jangada.worker.job.JobRuntime;
-import dev.jangada.worker.job.OperatorCode;
 import dev.jangada.worker.job.PathFingerprints;
+import dev.jangada.worker.job.PlannerStates;
 import dev.jangada.worker.job.StepPlan;
 import dev.jangada.worker.job.UnsharedPathException;
-import dev.jangada.worker.task.report.ResultMessages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -37,34 +35,28 @@ import java.util.stream.Stream;
  * failure refuses the request to resume the job.
  */
 public final class CheckAttempt {
-    /** The arguments from which the jobs of scripts take their graph and their stated code. */
-    private static final String STATED_ARGUMENTS =
-            "script\\.(plan|schemas)\\..*|streaming\\.(mapper|combiner|reducer|files|all-files)";
-
     private final JobRuntime job;
+    private final AttemptRef attempt;
     private final FinishedWork kept;
     private final AttemptControl control;
-    private final CheckedInputs before;
+
     /** What the planners recorded up to the current step. It is empty if the job is at its beginning. */
-    private final PlannerPaths planned;
+    private final PathFingerprints planned;
 
     private final List<WorkChange> changes = new ArrayList<>();
-    private List<Resources> needs = List.of();
 
-    public CheckAttempt(JobRuntime job, FinishedWork kept, AttemptControl control) {
+    public CheckAttempt(JobRuntime job, Assignment assignment, AttemptControl control) {
         this.control = control;
         this.job = job;
-        this.kept = kept;
-        this.before = job.checkedInputs();
-        this.planned = PathFingerprints.in(kept.getLatest())
-                .map(PathFingerprints::paths)
-                .orElse(PlannerPaths.getDefaultInstance());
+        this.attempt = assignment.getAttempt();
+        this.kept = assignment.getFinishedWork();
+        ByteString latest = kept.getShared().isEmpty() ? kept.getFrom() : kept.getShared();
+        this.planned = PathFingerprints.in(PlannerStates.revised(latest, job.checkedInputs()))
+                .orElse(new PathFingerprints(PlannerPaths.getDefaultInstance()));
     }
 
     public AttemptOutcome run(JobGraph graph) throws IOException, TaskException {
-        List<String> artifacts = job.request().getArtifactsList();
-        boolean hasNewFiles = !artifacts.equals(kept.getRequest().getArtifactsList());
-        if (hasNewFiles) {
+        if (!job.request().getArtifactsList().equals(kept.getRequest().getArtifactsList())) {
             job.classes().checkHostIndependence();
         }
         if (job.description().hasPlan() && !job.output().area().isPrepared()) {
@@ -76,11 +68,17 @@ public final class CheckAttempt {
                                     + " was deleted, run the job again"),
                     null);
         }
-        JobCode code = job.classes().code(graph, job.request());
-        compareRequest(OperatorCode.isStated(graph));
-        compareCode(graph, code, hasNewFiles || !changes.isEmpty());
-        ChangedInputs inputs = new ChangedInputs(job, graph, kept, planned, control);
-        CheckOutcome.Builder outcome = inputs.compare(code, changes).addAllNeeds(ResultMessages.needs(needs));
+        PlanIdentity identity = job.classes().identity(graph, job.request());
+        JobCache.of(job.request()).ifPresent(cache -> cache.check(identity));
+        compareCode(identity);
+        ChangedInputs inputs = new ChangedInputs(job, graph, kept, planned.paths(), control);
+        List<WorkChange> ofInputs = inputs.compare();
+        changes.addAll(ofInputs);
+        RevisedStates states = new RevisedStates(job, attempt, control, identity, changes);
+        if (!planned.history().isEmpty()) {
+            states.revise(kept, ofInputs.isEmpty());
+        }
+        CheckOutcome.Builder outcome = states.addTo(inputs.outcome(states.replacements()));
         // Later changes do not matter, because the job continues before the first one that it heeds.
         changes.sort(Comparator.comparingInt(WorkChange::getStep).thenComparing(WorkChange::getOfReduces));
         Stream.concat(
@@ -91,56 +89,34 @@ public final class CheckAttempt {
         return AttemptOutcome.newBuilder().setChecked(outcome).build();
     }
 
-    /** Compares what no hash of the code covers. Any operator may depend on it. */
-    private void compareRequest(boolean statesCode) {
-        compare("the environment", request -> JobRequests.workerOptions(request).getEnvironmentVersion());
-        compare(
-                "an option or argument",
-                request -> request.getArgumentsList().stream()
-                        .filter(argument -> !(statesCode && argument.getKey().matches(STATED_ARGUMENTS)))
-                        .toList());
-        compare(
-                "a shipped file",
-                request -> request.getArtifactsList().stream()
-                        .skip(statesCode ? Long.MAX_VALUE : JobPaths.jarCount(request))
-                        .toList());
-    }
-
-    private void compare(String name, Function<JobRequest, Object> part) {
-        if (!part.apply(kept.getRequest()).equals(part.apply(job.request()))) {
-            changes.add(ChangedCode.change(1, false, name + " has changed"));
-        }
-    }
-
-    private void compareCode(JobGraph graph, JobCode code, boolean isReplaced) {
-        if (planned.getOperatorsCount() == 0) {
+    private void compareCode(PlanIdentity identity) {
+        PlanHistory history = planned.history();
+        JobRequest old = kept.getRequest();
+        boolean isReplaced = !old.getArtifactsList().equals(job.request().getArtifactsList())
+                || !old.getArgumentsList().equals(job.request().getArgumentsList())
+                || JobRequests.workerOptions(old).getEnvironmentVersion()
+                        != JobRequests.workerOptions(job.request()).getEnvironmentVersion();
+        if (history.isEmpty()) {
             if (isReplaced) {
                 // A data set is prepared with the types of the old code, even if no work is kept.
                 refuseIf(job.request().getOutput().hasDataSet(), "the job has no record of its old types");
-                changes.add(ChangedCode.change(1, true, "the job has no record of its old code"));
+                changes.add(ChangedInputs.change(1, true, "the job has no record of its old code"));
             }
             return;
         }
         refuseIf(
-                GraphSignature.ofSubmission(graph) != planned.getSubmission(),
+                PlanIdentity.ofSubmission(identity.graph()) != planned.paths().getSubmission(),
                 "the new code loads or saves other data sets, or has another kind of output");
-        Optional<String> difference = GraphSignature.difference(graph, planned.getOperatorsList());
-        if (difference.isPresent()) {
-            changes.add(ChangedCode.change(1, true, difference.get()));
-            return;
+        if (isReplaced && kept.getHasPlan() && StepPlan.decode(kept.getShared()).isWhole()) {
+            changes.add(ChangedInputs.change(1, true, "one task has run the whole job"));
         }
-        Optional<StepOperators> current = Optional.of(kept)
-                .filter(FinishedWork::getHasPlan)
-                .map(work -> StepPlan.decode(work.getLatest()))
-                .filter(plan -> !plan.isWhole()) // A single task leaves nothing to keep.
-                .map(plan -> graph.operators(plan.position()));
-        if (current.isPresent()) {
-            needs = graph.needs(StepPlan.decode(kept.getLatest()).position());
-        } else if (kept.getHasPlan() && !graph.declaredResources().isEmpty()) {
-            changes.add(ChangedCode.change(1, true, "the job now needs resources, so one task cannot run it"));
+        PlanCursor start =
+                PlanCursor.decode(PlannerStates.plan(PlannerStates.revised(kept.getFrom(), job.checkedInputs())));
+        for (PlanHistory.Change change : history.changes(identity, start, kept.getStepNumber())) {
+            changes.add(ChangedInputs.change(change.step(), change.isIncompatible(), change.reason()).toBuilder()
+                    .setOfReduces(change.isOfReduces())
+                    .build());
         }
-        changes.addAll(new ChangedCode(graph, planned.getFirstStepsList(), kept.getStepNumber(), current)
-                .between(before.hasCode() ? before.getCode() : planned.getCode(), code));
     }
 
     private static void refuseIf(boolean isRefused, String problem) {

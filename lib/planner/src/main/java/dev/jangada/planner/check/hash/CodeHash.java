@@ -1,5 +1,6 @@
 package dev.jangada.planner.check.hash;
 
+import dev.jangada.api.annotation.Check;
 import dev.jangada.api.internal.Checksums;
 import dev.jangada.planner.check.classfile.ClassFiles;
 import dev.jangada.planner.check.classfile.ClassFiles.Field;
@@ -13,6 +14,7 @@ import java.security.MessageDigest;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +25,7 @@ import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -65,6 +68,18 @@ final class CodeHash {
                     + "|java/(lang|util|math|time|text|nio|io)/(?!Class\\.|ClassLoader|Module|Package"
                     + "|Stack(Walker|Trace)|reflect/|invoke/|ServiceLoader|\\w*ResourceBundle|logging/|ObjectInput).*");
 
+    /** The methods, as {@code owner.name}, that read what no hash of the job covers. */
+    private static final Pattern EXTERNAL = Pattern.compile(
+            "java/nio/file/Files\\.(read.*|lines|newInputStream|newBufferedReader|newByteChannel|list|walk.*)"
+                    + "|java/io/(FileInputStream|FileReader|RandomAccessFile)\\.<init>"
+                    + "|java/nio/channels/(File|Socket)Channel\\.open|java/sql/DriverManager\\.getConnection"
+                    + "|java/net/(Socket\\.<init>|URL\\.open.*|http/HttpClient\\.send.*)"
+                    + "|java/lang/(ProcessBuilder\\.start|Runtime\\.exec)");
+
+    private static final String ARGUMENTS = "dev/jangada/api/Arguments";
+
+    static final String READS_HOST = "may read its host, because it suppresses the check HOST";
+
     private final JobHashes job;
     private final ClassFiles classes;
     private final int maxMethods;
@@ -74,7 +89,7 @@ final class CodeHash {
 
     /** The parts that have been found and not yet hashed. Long chains of calls would overflow the stack. */
     private final Queue<Runnable> pending = new ArrayDeque<>();
-    /** The declarations and constructors of records, which are not part of {@link JobHashes#ownPart}. */
+    /** The declarations and constructors of records, which are not part of {@link JobHashes.Result#own}. */
     private final Queue<Runnable> pendingRecords = new ArrayDeque<>();
 
     private final Map<Method, Integer> methods = new HashMap<>();
@@ -83,6 +98,12 @@ final class CodeHash {
     private final Set<Field> fields = new HashSet<>();
     /** Whether the code may reach something that was not hashed. */
     private boolean isIncomplete;
+
+    /** Whether the code has the job's arguments in hand, and whether it may read any of them. */
+    private boolean hasArguments;
+
+    private boolean readsAnyArgument;
+    private @Nullable String doubt;
 
     /**
      * Creates an empty hash.
@@ -98,7 +119,7 @@ final class CodeHash {
     }
 
     /** Returns the hash. It includes {@code rest} if the code may reach something that was not hashed. */
-    byte[] finish(Supplier<byte[]> rest) {
+    JobHashes.Result finish(Supplier<String> rest) {
         while (!pending.isEmpty()) {
             pending.remove().run();
         }
@@ -108,9 +129,12 @@ final class CodeHash {
             (pending.isEmpty() ? pendingRecords : pending).remove().run();
         }
         hash.update(positions.digest());
-        byte[] all = hash.digest(isIncomplete ? rest.get() : new byte[0]);
-        System.arraycopy(own, 0, all, 0, JobHashes.OWN_BYTES);
-        return all;
+        if (readsAnyArgument || (hasArguments && isIncomplete)) {
+            job.arguments().forEach(this::add);
+        }
+        add(isIncomplete ? rest.get() : "");
+        return new JobHashes.Result(
+                HexFormat.of().formatHex(own), HexFormat.of().formatHex(hash.digest()), Optional.ofNullable(doubt));
     }
 
     /** Adds some instructions of a method. Variables are renumbered, so that other variables do not matter. */
@@ -120,7 +144,9 @@ final class CodeHash {
         int firstLocal = parameters - ((member.node().access & Opcodes.ACC_STATIC) == 0 ? 0 : 1);
         Map<Integer, Integer> locals = new HashMap<>();
         for (AbstractInsnNode instruction : part) {
-            positions.update((flow.position(instruction) + " ").getBytes(StandardCharsets.UTF_8));
+            positions.update((flow.position(instruction) + " " + flow.broadcastNumber(instruction) + " ")
+                    .getBytes(StandardCharsets.UTF_8));
+            addSurroundings(member, instruction);
             addInstruction(
                     instruction,
                     flow::position,
@@ -133,7 +159,7 @@ final class CodeHash {
      */
     private void addEffects(Method member) {
         SetupCode flow = job.flow(member);
-        addPart(member, flow.effects(job.operatorCalls(), classes::implementsApi));
+        addPart(member, flow.effects(classes::implementsApi));
         addHandlers(member.node(), flow::position);
         for (AbstractInsnNode instruction : member.node().instructions) {
             if (instruction instanceof FieldInsnNode field) {
@@ -146,12 +172,62 @@ final class CodeHash {
         MethodNode method = member.node();
         add("method", method.desc);
         isIncomplete |= (method.access & Opcodes.ACC_NATIVE) != 0;
+        if (classes.suppresses(Check.HOST, member.owner(), method.visibleAnnotations)) {
+            doubt = READS_HOST;
+        }
         if (job.addsOperators(member)) {
             addEffects(member);
         } else {
             InsnList body = method.instructions;
-            body.forEach(instruction -> addInstruction(instruction, body::indexOf, slot -> slot));
+            for (AbstractInsnNode instruction : body) {
+                addSurroundings(member, instruction);
+                addInstruction(instruction, body::indexOf, slot -> slot);
+            }
             addHandlers(method, body::indexOf);
+        }
+    }
+
+    /** Adds the arguments of the job that an instruction reads, and notes what else it reads from outside. */
+    private void addSurroundings(Method member, AbstractInsnNode instruction) {
+        if (instruction instanceof MethodInsnNode call) {
+            hasArguments |= call.desc.contains(ARGUMENTS);
+            if (call.owner.equals(ARGUMENTS)) {
+                addArgument(member.operands().sources(call, 1));
+            } else if (classes.type(call.owner).isEmpty()) { // Code outside the jars can get them from the builder.
+                readsAnyArgument |= call.desc.matches("\\(.*Ldev/jangada/api/(Arguments|JobBuilder);.*\\).*");
+            }
+            noteExternal(member, call.owner, call.name);
+        } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
+            hasArguments |= dynamic.desc.contains(ARGUMENTS);
+            for (Object argument : dynamic.bsmArgs) {
+                if (argument instanceof Handle handle) {
+                    readsAnyArgument |= handle.getOwner().equals(ARGUMENTS);
+                    noteExternal(member, handle.getOwner(), handle.getName());
+                }
+            }
+        } else if (instruction instanceof FieldInsnNode field) {
+            hasArguments |= field.desc.contains(ARGUMENTS);
+        }
+    }
+
+    /** Adds the value of the argument whose name comes from some instructions. */
+    private void addArgument(Set<AbstractInsnNode> name) {
+        List<AbstractInsnNode> origins =
+                name.stream().filter(source -> !(source instanceof VarInsnNode)).toList();
+        if (origins.size() == 1
+                && origins.get(0) instanceof LdcInsnNode constant
+                && constant.cst instanceof String key) {
+            add(Optional.ofNullable(job.arguments().get(key)));
+        } else {
+            readsAnyArgument = true;
+        }
+    }
+
+    /** A library has such calls whether or not the job needs them, so only the job's own jar counts. */
+    private void noteExternal(Method member, String owner, String name) {
+        if (EXTERNAL.matcher(owner + "." + name).matches() && job.isInJobJar(member.owner().name)) {
+            String type = owner.substring(owner.lastIndexOf('/') + 1);
+            doubt = name.equals("<init>") ? "opens a " + type : "calls " + type + "." + name;
         }
     }
 
@@ -311,6 +387,9 @@ final class CodeHash {
         add(owner, name);
         classes.field(owner, name).filter(fields::add).ifPresent(field -> {
             add(String.valueOf(field.node().value));
+            if (classes.suppresses(Check.HOST, field.owner(), field.node().visibleAnnotations)) {
+                doubt = READS_HOST;
+            }
             addClass(field.owner().name);
             if (job.isOwn(field.owner().name)) {
                 initializer(field.owner()).ifPresent(member -> pending.add(() -> addValue(field, member)));

@@ -1,5 +1,6 @@
 package dev.jangada.planner.check.hash;
 
+import dev.jangada.api.annotation.Check;
 import dev.jangada.planner.check.classfile.ClassFiles;
 import dev.jangada.planner.check.classfile.ClassFiles.Call;
 import dev.jangada.planner.check.classfile.Method;
@@ -11,7 +12,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,20 +21,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 
-/**
- * Hashes the arguments of each operator of a job, and its setup code. A hash has 32 bytes: half of a SHA-256 of the
- * code that the instructions name, and half of a SHA-256 of all that can affect the result. Not thread-safe.
- */
+/** Hashes the arguments of each operator of a job, and its setup code. Not thread-safe. */
 public final class JobHashes {
-    /** The length of the first half of a hash. */
-    static final int OWN_BYTES = 16;
-
     /** Bounds the time for code that uses large libraries. Code that reaches more methods depends on all jars. */
     private static final int MAX_METHODS = 500;
 
@@ -46,11 +42,28 @@ public final class JobHashes {
 
     private final Set<String> definingClasses = new HashSet<>();
     private final Map<Method, SetupCode> flows = new HashMap<>();
-    private final Map<Call, byte[]> arguments = new HashMap<>();
-    private byte @Nullable [] rest;
+    private final Map<Call, Result> calls = new HashMap<>();
+    private final SortedMap<String, String> arguments;
+    private @Nullable String rest;
+
+    /**
+     * The hashes of some code, in hexadecimal.
+     *
+     * @param own covers the code that the instructions name
+     * @param whole covers all in the job that can affect the result
+     * @param doubt why the code may depend on something outside the job, as a clause such as "calls Files.lines"
+     */
+    public record Result(String own, String whole, Optional<String> doubt) {
+        /** Returns the result for code that has only one hash. */
+        public static Result of(String hash) {
+            return new Result(hash, hash, Optional.empty());
+        }
+    }
 
     /** Prepares the hashes of a job from the jars of a loader, given the API calls that have added its operators. */
-    public JobHashes(UserClassLoader loader, Class<?> definition, List<CallSite> sites) {
+    public JobHashes(
+            UserClassLoader loader, Class<?> definition, List<CallSite> sites, SortedMap<String, String> arguments) {
+        this.arguments = arguments;
         this.loader = loader;
         this.classes = new ClassFiles(loader, this::isInJars, false);
         this.definition = definition.getName().replace('.', '/');
@@ -59,11 +72,6 @@ public final class JobHashes {
             callers.add(call.caller());
             definingClasses.add(call.caller().owner().name);
         }
-    }
-
-    /** Returns the part of a hash that depends only on the code that the instructions name. */
-    public static byte[] ownPart(byte[] hash) {
-        return Arrays.copyOf(hash, OWN_BYTES);
     }
 
     private boolean isInJars(String name) {
@@ -86,11 +94,20 @@ public final class JobHashes {
     }
 
     SetupCode flow(Method method) {
-        return flows.computeIfAbsent(method, SetupCode::new);
+        return flows.computeIfAbsent(method, absent -> new SetupCode(method, operatorCalls));
     }
 
-    Set<AbstractInsnNode> operatorCalls() {
-        return operatorCalls;
+    SortedMap<String, String> arguments() {
+        return arguments;
+    }
+
+    /** Returns whether a class is in the same jar as the job's class. */
+    boolean isInJobJar(String type) {
+        return jarOf(type).equals(jarOf(definition));
+    }
+
+    private String jarOf(String type) {
+        return String.valueOf(loader.findResource(type + ".class")).replaceFirst("!/.*", "");
     }
 
     boolean addsOperators(Method method) {
@@ -106,22 +123,46 @@ public final class JobHashes {
         return type.contains("$") ? type.substring(0, type.indexOf('$')) : type;
     }
 
-    /** Hashes the arguments of an operator. The result is empty if they are part of the setup code. */
-    public byte[] ofArguments(CallSite site) {
-        return call(site)
-                .map(call -> arguments.computeIfAbsent(call, this::ofArguments))
-                .orElse(new byte[0]);
+    /**
+     * Hashes the arguments of each operator. The hashes are empty for one whose arguments are part of the setup code.
+     *
+     * <p>A hash also says in which method the call stands, and how often it was made before. Otherwise:
+     *
+     * <ol>
+     *   <li>{@code define} calls {@code scale(a, 1)} and {@code scale(b, 2)}, and that method adds a {@code map}.
+     *   <li>The data sets are swapped. The setup code is the same, because it leaves out data sets.
+     *   <li>The {@code map} of {@code a} seems unchanged, although it now has the factor 2.
+     * </ol>
+     */
+    public List<Result> ofOperators(List<CallSite> sites) {
+        Map<Object, Integer> made = new HashMap<>();
+        List<Method> methods = List.copyOf(callers);
+        List<Result> results = new ArrayList<>();
+        for (CallSite site : sites) {
+            Optional<Call> call = call(site);
+            Result result = call.map(found -> calls.computeIfAbsent(found, this::ofArguments))
+                    .orElse(Result.of(""));
+            String place = call.map(found -> " " + methods.indexOf(found.caller()))
+                            .orElse(" " + site.instruction().map(at -> at.type().getName()) + site.method())
+                    + " " + made.merge(call.isPresent() ? call.get() : site.method(), 1, Integer::sum);
+            Optional<String> doubt = site.method().equals("pipe")
+                    ? Optional.of("runs a command")
+                    : site.hasCheck(Check.HOST) ? result.doubt() : Optional.of(CodeHash.READS_HOST);
+            results.add(new Result(result.own(), result.whole() + place, doubt));
+        }
+        return results;
     }
 
     /** The setup code covers the initialization of the classes that add operators. */
-    private byte[] ofArguments(Call call) {
+    private Result ofArguments(Call call) {
         CodeHash hash = new CodeHash(this, MAX_METHODS, definingClasses);
         hash.addPart(call.caller(), flow(call.caller()).of(call.instruction()));
+        hash.addPart(call.caller(), List.of(call.instruction()));
         return hash.finish(this::ofRest);
     }
 
     /** Hashes all that the job does when it is defined, apart from computing the arguments of operators. */
-    public byte[] ofSetup() {
+    public Result ofSetup() {
         CodeHash hash = new CodeHash(this, MAX_METHODS, Set.of());
         classes.type(definition).ifPresent(hash::addReflectiveObject);
         callers.forEach(hash::addMethod);
@@ -132,7 +173,7 @@ public final class JobHashes {
      * Hashes every file of the jars, except for the lambdas that only operators receive. No other code can call those,
      * because they have no stable names. The time of a file is ignored.
      */
-    private byte[] ofRest() {
+    private String ofRest() {
         if (rest == null) {
             CodeHash hash = new CodeHash(this, 0, Set.of());
             for (URL url : loader.getURLs()) {
@@ -147,7 +188,7 @@ public final class JobHashes {
                     throw new UncheckedIOException("cannot read " + url, e);
                 }
             }
-            rest = hash.finish(() -> new byte[0]);
+            rest = hash.finish(() -> "").whole();
         }
         return rest;
     }

@@ -17,6 +17,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Divides a method that sets up a job into the arguments of its operators and the rest. The arguments of {@code
@@ -24,7 +25,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
  *
  * <p>Data flow does not show everything that affects a value. Any statement can add to a list, or set the default time
  * zone. An instruction that may do more than compute a value is therefore an <em>effect</em>. So are branches, their
- * targets, and the creation of an array that could be modified.
+ * targets, and the creation of an array that could be modified. Adding an operator is no effect, because the graph
+ * shows it.
  */
 final class SetupCode {
     /** The types whose methods add operators. Their results are data sets, which have operators of their own. */
@@ -37,15 +39,24 @@ final class SetupCode {
 
     /** These methods of builders add no operator. The functions that they take belong to the next grouping. */
     private static final Set<String> OPTIONS =
-            Set.of("arguments", "type", "partitionBy", "combine", "partitionByRange");
+            Set.of("arguments", "counter", "type", "partitionBy", "combine", "partitionByRange");
+
+    /** These methods of builders add no operator either, and the graph shows all that they change in a result. */
+    private static final Set<String> MARKS = Set.of("named", "withResources", "cache");
+
+    /** The builder of a query, whose operator has an id for its text, its options and its tables. */
+    private static final String QUERY = "dev/jangada/sql/Sql";
+
+    private static final String BROADCAST = "dev/jangada/api/Broadcast";
 
     /** The methods that only compute an immutable value, as {@code owner.name}. */
     private static final Pattern PURE =
             Pattern.compile("java/lang/(String|Math|Boolean|Character|Byte|Short|Integer|Long|Float|Double)"
                     + "\\.(?!getChars|getBytes|toChars|transform|<init>).*"
                     + "|(java/math/\\w+|java/time/\\w+|java/time/format/DateTimeFormatter|dev/jangada/tables/\\w+"
-                    + "|dev/jangada/api/(Arguments|Command|FixedLength|Text|Tsv|WholeFiles|type/Type))\\.\\w+"
-                    + "|java/util/regex/Pattern\\.compile|java/util/(List|Set|Map)\\.of");
+                    + "|dev/jangada/api/(Arguments|Command|FixedLength|Resources|Text|Tsv|WholeFiles|type/Type))\\.\\w+"
+                    + "|java/util/regex/Pattern\\.compile|java/util/(List|Set|Map)\\.of"
+                    + "|java/util/Comparator\\.(comparing|then|reverse|natural|nulls)\\w*");
 
     private final Method member;
     private final InsnList instructions;
@@ -53,7 +64,11 @@ final class SetupCode {
     private final List<AbstractInsnNode> effects = new ArrayList<>();
     private final int[] effectsBefore;
 
-    SetupCode(Method member) {
+    private final Set<AbstractInsnNode> operatorCalls;
+
+    /** Divides a method, given the calls that have added operators to the job. */
+    SetupCode(Method member, Set<AbstractInsnNode> operatorCalls) {
+        this.operatorCalls = operatorCalls;
         this.member = member;
         this.instructions = member.node().instructions;
         this.effectsBefore = new int[instructions.size()];
@@ -72,6 +87,28 @@ final class SetupCode {
                 && !OPTIONS.contains(call.name);
     }
 
+    private static boolean returnsBroadcast(AbstractInsnNode instruction) {
+        return addsOperator(instruction)
+                && Type.getReturnType(((MethodInsnNode) instruction).desc)
+                        .getInternalName()
+                        .equals(BROADCAST);
+    }
+
+    private static boolean buildsQuery(AbstractInsnNode instruction) {
+        return instruction instanceof MethodInsnNode call && call.owner.equals(QUERY) && !call.name.equals("as");
+    }
+
+    /** Returns which broadcast variable of its method an instruction creates, from 1, or 0 if it creates none. */
+    int broadcastNumber(AbstractInsnNode instruction) {
+        int number = 0;
+        for (AbstractInsnNode each = instruction;
+                each != null && returnsBroadcast(instruction);
+                each = each.getPrevious()) {
+            number += returnsBroadcast(each) ? 1 : 0;
+        }
+        return number;
+    }
+
     /** Returns the number of effects before an instruction. Edits that add no effect leave it unchanged. */
     int position(AbstractInsnNode instruction) {
         return effectsBefore[instructions.indexOf(instruction)];
@@ -87,10 +124,9 @@ final class SetupCode {
     /**
      * Returns the effects, and the instructions that compute their operands, in their order.
      *
-     * @param operatorCalls the calls whose operands are left out
      * @param isFunction tells by its name whether the new objects of a class are left out until they are used
      */
-    List<AbstractInsnNode> effects(Set<AbstractInsnNode> operatorCalls, Predicate<String> isFunction) {
+    List<AbstractInsnNode> effects(Predicate<String> isFunction) {
         Set<AbstractInsnNode> sources = new HashSet<>();
         for (AbstractInsnNode effect : effects) {
             boolean createsFunction =
@@ -116,8 +152,12 @@ final class SetupCode {
             }
             boolean isPure = BUILDERS.contains(call.owner)
                     ? OPTIONS.contains(call.name)
-                    : PURE.matcher(call.owner + "." + call.name).matches()
-                            && Type.getReturnType(call.desc).getSort() != Type.ARRAY;
+                            || MARKS.contains(call.name)
+                            || operatorCalls.contains(call)
+                            || (returnsBroadcast(call) && call.name.startsWith("broadcast"))
+                    : buildsQuery(call)
+                            || (PURE.matcher(call.owner + "." + call.name).matches()
+                                    && Type.getReturnType(call.desc).getSort() != Type.ARRAY);
             // Any call can throw, and so decides whether a handler runs.
             return !isPure || !member.node().tryCatchBlocks.isEmpty();
         }
@@ -151,13 +191,22 @@ final class SetupCode {
         List<AbstractInsnNode> users = new ArrayList<>(List.of(instruction));
         for (int i = 0; i < users.size(); i++) {
             for (int index = i == 0 ? first : 0; index < operands.count(users.get(i)); index++) {
-                for (AbstractInsnNode source : operands.sources(users.get(i), index)) {
-                    if (!(source instanceof Operands.Parameter) && !addsOperator(source) && sources.add(source)) {
+                Set<AbstractInsnNode> found = operands.sources(users.get(i), index);
+                boolean isInGraph = found.stream().anyMatch(SetupCode::isInGraph);
+                for (AbstractInsnNode source : found) {
+                    boolean isLeftOut = source instanceof Operands.Parameter
+                            || isInGraph(source)
+                            || (isInGraph && source instanceof VarInsnNode);
+                    if (!isLeftOut && sources.add(source) && !returnsBroadcast(source)) {
                         users.add(source);
                     }
                 }
             }
         }
+    }
+
+    private static boolean isInGraph(AbstractInsnNode source) {
+        return (addsOperator(source) && !returnsBroadcast(source)) || buildsQuery(source);
     }
 
     private static boolean isArrayStore(AbstractInsnNode instruction) {

@@ -130,6 +130,19 @@ public final class S3Objects {
         }
     }
 
+    /** Writes an object, whether or not it exists. */
+    public void replace(S3Location location, byte[] bytes) throws StorageException {
+        try {
+            client.putObject(
+                    request -> request.bucket(location.bucket())
+                            .key(location.key())
+                            .contentMD5(Md5.of(bytes, bytes.length)),
+                    RequestBody.fromBytes(bytes));
+        } catch (SdkException e) {
+            throw S3Errors.failure("Cannot write " + location, location, e);
+        }
+    }
+
     private void put(S3Location location, byte[] bytes) {
         client.putObject(
                 request -> request.bucket(location.bucket())

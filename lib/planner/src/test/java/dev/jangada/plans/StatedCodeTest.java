@@ -1,4 +1,4 @@
-package dev.jangada.worker.job;
+package dev.jangada.plans;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,17 +7,26 @@ import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.OperatorCode;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.OutputOptions;
-import dev.jangada.protocol.v1.JobCode;
+import dev.jangada.planner.graph.StatedCode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StatedCodeTest {
     /** Takes the code of a function and of a condition from its arguments. */
-    public static final class Stating implements JobDefinition {
+    public static final class Stating implements JobDefinition, StatedCode {
+        @Override
+        public boolean covers(String argument) {
+            return true;
+        }
+
         @Override
         public void define(JobBuilder job) {
             String function = job.arguments().string("function");
@@ -41,24 +50,28 @@ class StatedCodeTest {
                 new OutputOptions(Optional.empty(), OptionalLong.empty()));
     }
 
-    private static JobCode code(String function, String condition) {
-        return OperatorCode.of(graph(function, condition), Stating.class);
+    private static OperatorCode code(String function, String condition) {
+        return OperatorCode.of(graph(function, condition), Stating.class, new TreeMap<>());
     }
 
     @Test
     void changedFunctionAffectsOnlyItsOperator() {
-        JobGraph graph = graph("b", "c");
+        OperatorCode before = code("a", "c");
+        OperatorCode after = code("b", "c");
+        List<CallSite> sites = graph("b", "c").callSites();
 
-        assertThat(OperatorCode.changed(graph, code("a", "c"), code("b", "c")).stream()
-                        .mapToObj(operator ->
-                                OperatorCode.callSites(graph).get(operator).method()))
+        assertThat(IntStream.range(0, sites.size())
+                        .filter(i -> !before.operators()
+                                .get(i)
+                                .equals(after.operators().get(i)))
+                        .mapToObj(i -> sites.get(i).method()))
                 .containsExactly("filter");
-        assertThat(code("a", "c").getSetup()).isEqualTo(code("b", "c").getSetup());
+        assertThat(before.settings()).isEqualTo(after.settings());
     }
 
     @Test
     void conditionIsSetupCode() {
-        assertThat(code("a", "c").getSetup()).isNotEqualTo(code("a", "d").getSetup());
-        assertThat(code("a", "c").getOperatorsList()).isEqualTo(code("a", "d").getOperatorsList());
+        assertThat(code("a", "c").settings()).isNotEqualTo(code("a", "d").settings());
+        assertThat(code("a", "c").operators()).isEqualTo(code("a", "d").operators());
     }
 }
