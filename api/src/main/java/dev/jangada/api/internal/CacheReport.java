@@ -33,6 +33,7 @@ public final class CacheReport {
         INPUT("with a changed input"),
         COLUMNS("with other columns or types in the table"),
         DEPENDENCY("with a change in what the code reads"),
+        BROADCAST("with a changed broadcast variable"),
         DAMAGED("damaged or unreadable");
 
         private final String phrase;

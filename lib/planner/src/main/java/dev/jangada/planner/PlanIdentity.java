@@ -283,6 +283,7 @@ public final class PlanIdentity {
         Node node = entry.node();
         reduces.addBroadcasts(entry.order());
         reduces.addOperator(nodes.number(node));
+        reduces.add(plan.shuffle((Node.Grouping) node).method().name()); // It decides the order of the results.
         for (ReduceSideJoin join : plan.reduceSideJoin(node).stream().toList()) {
             maps.add(join.side() + source(join.storedSide())); // The stored side decides the partitions.
             join.between().forEach(step -> reduces.addOperator(nodes.number(step)));
@@ -410,7 +411,7 @@ public final class PlanIdentity {
                 grouping.id(),
                 describe(new ElementTypes(Optional.of(spec.keyType()), spec.valueType())),
                 spec.secondarySort().isPresent() + " " + spec.combiner().isPresent(),
-                plan.shuffle(grouping).method() + " " + plan.isSortedByReader(grouping),
+                plan.shuffle(grouping).hasSortedRuns() + " " + plan.isSortedByReader(grouping),
                 Join.valueJoin(grouping).map(join -> join.kind().id()).orElse(""),
                 (Object) spec.valueType() instanceof Aggregation aggregation ? "" + aggregation.signature() : "");
     }

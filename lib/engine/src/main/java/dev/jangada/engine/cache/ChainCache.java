@@ -87,7 +87,6 @@ public final class ChainCache {
         }
         return dependencies
                 .firstChanged(entry.dependencies())
-                .map(change -> Lookup.missed(Miss.DEPENDENCY, change))
                 .orElse(new Lookup(found, Optional.empty(), ""));
     }
 

@@ -1,4 +1,6 @@
 package dev.jangada.engine.cache;
+import dev.jangada.api.internal.CacheReport.Miss;
+import dev.jangada.engine.cache.ChainCache.Lookup;
 
 import dev.jangada.engine.source.UnitSource;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -87,23 +89,27 @@ final class Dependencies {
                         + result.types().keyType().map(TypeSignature::of) + records);
     }
 
-    /** Names the first of some dependencies that has changed. */
-    Optional<String> firstChanged(List<Dependency> dependencies) throws IOException, TaskException {
+    /** Returns the miss for the first of some dependencies that has changed. */
+    Optional<Lookup> firstChanged(List<Dependency> dependencies) throws IOException, TaskException {
         for (Dependency each : dependencies) {
             if (!checked.containsKey(each)) {
                 checked.put(each, holds(each));
             }
             if (!checked.getOrDefault(each, false)) {
-                return Optional.of(
-                        switch (each.kind()) {
-                            case FILE -> "the file " + each.name() + ", which the code reads";
-                            case LIBRARY -> "the library " + each.name().replaceAll(".*/|\\.\\w+-info$", "");
-                            case BROADCAST -> "a broadcast variable";
-                            case LINES -> "the line of a reader, which its rejects name";
-                        });
+                return Optional.of(missFor(each));
             }
         }
         return Optional.empty();
+    }
+
+    private static Lookup missFor(Dependency changed) {
+        String name = changed.name();
+        return switch (changed.kind()) {
+            case FILE -> Lookup.missed(Miss.DEPENDENCY, "the file " + name + ", which the code reads");
+            case LIBRARY -> Lookup.missed(Miss.DEPENDENCY, "the library " + name.replaceAll(".*/|\\.\\w+-info$", ""));
+            case BROADCAST -> Lookup.missed(Miss.BROADCAST, "");
+            case LINES -> Lookup.missed(Miss.DEPENDENCY, "the line of a reader, which its rejects name");
+        };
     }
 
     private boolean holds(Dependency dependency) throws IOException, TaskException {

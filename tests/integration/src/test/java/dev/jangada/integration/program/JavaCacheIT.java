@@ -37,7 +37,7 @@ class JavaCacheIT extends CacheContract {
     @Override
     protected String program(int factor, int threshold) throws IOException {
         return source("""
-                numbers.map(n -> { seen.increment(); return logged(n * %d); }).cache("1")
+                numbers.map(n -> { seen.add(1); return logged(n * %d); }).cache("1")
                     .filter(n -> n > %d).keyBy(n -> n %% 10).reduce(Long::sum)""".formatted(factor, threshold));
     }
 
@@ -80,7 +80,7 @@ class JavaCacheIT extends CacheContract {
 
         shell().write("few/c", "100\n");
 
-        assertThat(shell().succeed(job)).contains("a broadcast variable");
+        assertThat(shell().succeed(job)).contains("2 with a changed broadcast variable");
         assertThat(shell().lines("out")).containsExactlyInAnyOrder("107", "108", "109", "206");
     }
 
