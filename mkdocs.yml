@@ -57,6 +57,7 @@ nav:
       - tutorials/python.md
       - tutorials/python-corpus.md
       - tutorials/python-inference.md
+      - tutorials/growing-directory.md
       - tutorials/csv-to-parquet.md
       - tutorials/sql.md
       - tutorials/joins-and-iteration.md
@@ -80,6 +81,7 @@ nav:
           - guides/sql-or-duckdb.md
           - guides/joins.md
           - guides/iteration.md
+          - guides/cache.md
       - Hadoop programs and other languages:
           - guides/hadoop.md
           - guides/streaming.md
@@ -180,6 +182,7 @@ nav:
           - internals/formats/output.md
           - internals/formats/output-s3.md
           - internals/formats/data-set.md
+          - internals/formats/cache.md
           - internals/formats/scripts.md
           - internals/formats/session.md
       - decisions/README.md

@@ -46,6 +46,12 @@ class TutorialsIT {
     }
 
     @Test
+    void cacheTutorialPrintsTheOutputThatItShows() throws Exception {
+        Tool.PYTHON_NEWEST.require();
+        new PageScript().follow("docs/tutorials/growing-directory.md").run(directory, python());
+    }
+
+    @Test
     @LongForm
     void corpusAndInferenceTutorialsPrintTheOutputThatTheyShow() throws Exception {
         Tool.PYTHON_NEWEST.require();
