@@ -112,6 +112,7 @@ nav:
           - guides/course.md
   - Operations:
       - operations/deployment.md
+      - guides/slurm.md
       - operations/releasing.md
       - operations/processes.md
       - security.md

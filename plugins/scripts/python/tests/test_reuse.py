@@ -8,11 +8,11 @@ import subprocess
 import tempfile
 import unittest
 
+import jangada
 import pyarrow as pa
 import pyarrow.parquet as pq
-
-import jangada
 from jangada import DefinitionError, JobFailed
+from jangada._code import _reach
 
 session: jangada.Session
 
@@ -159,6 +159,42 @@ class SharedCacheTest(ReuseTest):
         path = str(self.root / "item.parquet")
         records = session.read_text(self.file("list", path)).map(lambda name: pq.read_table(name)["a"][0].as_py())
         self.assert_follows(records, lambda text: pq.write_table(pa.table({"a": [text]}), path))
+
+    def test_path_inside_a_value(self):
+        settings = {"models": [str(self.root / "lookup.parquet")]}
+        records = session.of([1]).map(lambda _: pq.read_table(settings["models"][0])["a"][0].as_py())
+        self.assert_follows(records, lambda text: pq.write_table(pa.table({"a": [text]}), settings["models"][0]))
+
+    def test_file_whose_existence_is_tested(self):
+        parts = [self.root.parent.name, self.root.name, "new"]
+        above = self.root.parent.parent.parts
+        records = session.of([1]).map(lambda _: "new" if pathlib.Path(*above, *parts).exists() else "old")
+        self.assert_follows(records, lambda text: self.file(text, ""))
+
+    def test_descriptions_subclasses_and_variables_that_the_code_reads(self):
+        class Rule:
+            pass
+
+        def setting(name):
+            return os.environ.get(name)
+
+        def code_of(function):
+            return _reach.Reach().digest(function)
+
+        def set_variable():
+            self.addCleanup(os.environ.pop, "TEST_MODE")
+            os.environ["TEST_MODE"] = "new"
+
+        kept = []
+        for function, change in (
+            (lambda _: Rule.__subclasses__(), lambda: kept.append(type("Short", (Rule,), {}))),
+            (lambda _: Rule.__doc__, lambda: setattr(Rule, "__doc__", "new")),
+            (lambda _: setting.__name__, lambda: setattr(setting, "__name__", "new")),
+            (lambda _: setting("TEST_MODE"), set_variable),
+        ):
+            before = code_of(function)
+            change()
+            self.assertNotEqual(code_of(function), before)
 
     def test_broadcast_variable(self):
         words = session.read_text(self.root / "words").broadcast_list()

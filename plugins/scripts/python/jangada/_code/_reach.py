@@ -14,6 +14,7 @@ import functools
 import hashlib
 import importlib.machinery
 import importlib.util
+import itertools
 import logging
 import os
 import pathlib
@@ -22,7 +23,7 @@ import re
 import sys
 import sysconfig
 import types
-from typing import Any, Iterator, MutableMapping, NamedTuple
+from typing import Any, Iterable, Iterator, MutableMapping, NamedTuple
 
 from .. import _package
 from .._errors import DefinitionError
@@ -37,9 +38,22 @@ _SHIPPED_APART = ("jangada", "cloudpickle")
 _NEED_PYARROW = ("jangada._operators._arrow", "jangada._records._ipc")
 _STANDARD = tuple({os.path.join(os.path.realpath(sysconfig.get_path(name)), "") for name in ("stdlib", "platstdlib")})
 _PICKLERS = {"pickle", "pkl", "cloudpickle", "dill", "joblib", "torch", "allow_pickle"}
-_MAX_PATHS = 200
 _CLOCKS = frozenset(("now", "today", "utcnow"))
 _RANDOM_IDS = frozenset(("urandom", "uuid1", "uuid4"))
+_RANDOM_DRAWS = frozenset("random rand randn randint choice choices sample shuffle permutation uniform normal".split())
+_SEEDS = frozenset(("seed", "Random", "RandomState", "default_rng"))
+_READER = re.compile(r"(read|scan)_\w+|load|dataset|from_pretrained")
+_ENVIRONMENT = frozenset(("environ", "getenv", "expandvars"))
+#: Of the strings in the values of one chain, only so many may name a file or an environment variable.
+_MAX_STRINGS = 20_000
+#: The names with which code reads what otherwise only describes a class or a function, and the attribute of each.
+_INTROSPECTION = {
+    **{name: name for name in ("__doc__", "__name__", "__qualname__", "__annotations__", "__subclasses__")},
+    **dict.fromkeys(("get_type_hints", "get_annotations", "signature"), "__annotations__"),
+    "getdoc": "__doc__",
+}
+#: The members of a module that depend on where it is, or that the interpreter owns.
+_OF_THE_IMPORT = frozenset("__file__ __path__ __spec__ __loader__ __cached__ __builtins__".split())
 
 #: Environment variables that describe a machine, so that a task should see its own.
 OF_THE_MACHINE = re.compile(
@@ -226,6 +240,36 @@ def is_importable(value: Any) -> bool:
     return found is value or getattr(found, "__func__", None) is value
 
 
+class Usage:
+    """What some functions may use beyond their own code and values.
+
+    Attributes:
+        unpickles: Whether they may load a pickle.
+        described: The attributes such as ``__doc__`` that they read of classes and functions.
+        environment: Describes one that reads the environment, or is empty.
+        volatile: Describes one that reads the date or draws random numbers, or is empty.
+        strings: The short strings in their code and their values.
+        literals: Those of them that the code may use as paths, whether or not these exist.
+    """
+
+    def __init__(self) -> None:
+        self.unpickles = False
+        self.described: set[str] = set()
+        self.environment = ""
+        self.volatile = ""
+        self.strings: set[str] = set()
+        self.literals: set[str] = set()
+
+    def add_string(self, text: str) -> None:
+        if len(self.strings) < _MAX_STRINGS and len(text) < 1024:
+            self.strings.add(text)
+
+    def paths(self) -> list[str]:
+        """Returns the strings that may name a file or a directory."""
+        candidates = filter(_reads.PATH.fullmatch, self.strings)
+        return sorted(self.literals.union(each for each in candidates if os.path.isabs(each) or os.path.exists(each)))
+
+
 class Reach:
     """What the functions of one job reach.
 
@@ -233,11 +277,10 @@ class Reach:
         modules: The path of each of the user's own modules, by its name.
         libraries: The names of the other top-level modules.
         definitions: The classes and functions that are pickled by value and have a name, by that name.
-        variables: The names that the code may look up in the environment, each with a function that does so.
+        variables: The environment variables that the code may read, each with a function that does so.
+        reads_environment: Whether the code reads the environment at all.
         problems: Describes each variable that cannot be pickled.
-        unpickles: Whether a function of the user may load a pickle.
-        paths: The strings in the functions and their variables that may name files.
-        volatile: Describes a function that reads the clock or draws random numbers, or is empty.
+        usage: What the functions of the last chain use beyond their own code and values.
     """
 
     def __init__(self) -> None:
@@ -245,17 +288,32 @@ class Reach:
         self.libraries: set[str] = set()
         self.definitions: dict[str, Any] = {}
         self.variables: dict[str, str] = {}
+        self.reads_environment = False
         self.problems: list[str] = []
-        self.unpickles = False
-        self.paths: set[str] = set()
-        self.volatile = ""
+        self.usage = Usage()
         self._imports: dict[str, list[str]] = {}
         self._data: dict[str, bytes] = {}
 
     def digest(self, value: Any) -> str:
-        walk = _Walk(self, {}, "a function")
-        walk.visit(value)
+        """Hashes a value with all that its functions use, and replaces `usage`."""
+        self.usage = usage = Usage()
+        described = None
+        while described != usage.described:  # A function may read the description of one that was visited before.
+            described = set(usage.described)
+            walk = _Walk(self, {}, "a function")
+            walk.visit(value)
+        if usage.environment:
+            walk.visit(self._environment(usage))
         return walk.hash.hexdigest()[:32]
+
+    def _environment(self, usage: Usage) -> tuple:
+        """Returns the environment variables that some functions may read. Any of their strings may name one."""
+        names = usage.strings.union(*(re.findall(r"\$\{?(\w+)", each) for each in usage.strings))
+        names.intersection_update(os.environ)
+        self.variables.update(dict.fromkeys(names, usage.environment))
+        self.reads_environment = True
+        kept = (name for name in names if not OF_THE_MACHINE.fullmatch(name) and not _CREDENTIAL.fullmatch(name))
+        return tuple((name, os.environ[name]) for name in sorted(kept))
 
     def add_module(self, name: str) -> bool:
         """Notes a module and those that it imports, and returns whether it is the user's own."""
@@ -280,7 +338,14 @@ class Reach:
             if each in self.modules and each not in names:
                 names.add(each)
                 pending += self._imports[each]
-        return [file_digest(self.modules[each]) for each in sorted(names) if os.path.isfile(self.modules[each])]
+        files = [self.modules[each] for each in sorted(names) if os.path.isfile(self.modules[each])]
+        for file in (each for each in files if each.endswith(".py")):
+            text = pathlib.Path(file).read_text(errors="replace")
+            for _, quoted in re.findall(r"(['\"])([^'\"\n]+)\1", text):
+                self.usage.add_string(quoted)
+            if any(word in text for word in _ENVIRONMENT):
+                self.usage.environment = os.path.basename(file)
+        return [file_digest(file) for file in files]
 
     def package(self, name: str) -> tuple[str, str] | None:
         """Returns the name and directory of the outermost regular package that contains an own module."""
@@ -298,10 +363,6 @@ class Reach:
                 file_digest(file) for file in package_files(directory) if not file.endswith(".py")
             )
         return self._data.get(directory, b"")
-
-    def add_path(self, text: str) -> None:
-        if len(self.paths) < _MAX_PATHS and len(text) < 1024 and _reads.PATH.fullmatch(text):
-            self.paths.add(text)
 
     def define(self, value: Any) -> None:
         name = f"{value.__module__}:{value.__qualname__}"
@@ -345,6 +406,8 @@ class _Walk:
             self._note("bytes", len(value))
             self.hash.update(value)
         elif kind in _ATOMS:
+            if kind is str:
+                self._reach.usage.add_string(value)
             self._note(hex(value) if kind is int else value, kind is int)
         elif kind is tuple:
             self._items("tuple", value)
@@ -358,6 +421,8 @@ class _Walk:
         self._note(kind, len(items))
         if len(items) > 16 and {str, float}.issuperset(map(type, items)):
             self._note(list(items))
+            for text in (item for item in itertools.islice(items, _MAX_STRINGS // 10) if type(item) is str):
+                self._reach.usage.add_string(text)
         else:
             for item in items:
                 self.visit(item)
@@ -395,6 +460,8 @@ class _Walk:
         elif value is os.environ or value is _SHARED_RANDOM or isinstance(value, logging.Logger):
             self._note(kind.__name__)
         else:
+            if isinstance(value, pathlib.PurePath):
+                self._reach.usage.literals.add(str(value))
             self._reduced(value, kind)
 
     def _apart(self, value: Any) -> str:
@@ -435,16 +502,26 @@ class _Walk:
         if not self._is_library(kind):
             self._note(kind.__qualname__)
             self.visit(kind.__bases__)
+            self._descriptions(kind)
             for name in sorted(vars(kind).keys() - _DESCRIPTIONS):
                 self._variable(name, f"the class {kind.__name__}", vars(kind)[name])
+
+    def _descriptions(self, value: Any) -> None:
+        """Visits those descriptions of a class or a function that some code reads."""
+        for name in sorted(self._reach.usage.described):
+            found = getattr(value, name, None)
+            if name != "__subclasses__":
+                self.visit(str(found))
+            elif found is not None:
+                self.visit(tuple(type.__subclasses__(value)))
 
     def _variable(self, name: str, owner: str, value: Any, user: Code | None = None) -> None:
         before = self._where
         if owner:
             self._where = f"the variable '{name}' of {owner}"
         self._note(name)
-        if owner and (type(value) is str or isinstance(value, pathlib.PurePath)):
-            self._reach.add_path(str(value))
+        if owner and type(value) is str and len(value) < 1024 and _reads.PATH.fullmatch(value):
+            self._reach.usage.literals.add(value)
         if isinstance(value, types.ModuleType) and user is not None:
             self._module(value.__name__, None if name in user.passed else user)
         else:
@@ -465,7 +542,7 @@ class _Walk:
         )
         names = set(code.names)
         if owner and ("read_pickle" in names or (names & {"load", "loads", "Unpickler"} and names & _PICKLERS)):
-            self._reach.unpickles = True
+            self._reach.usage.unpickles = True
         values = {
             name: function.__globals__[name]
             for name in code.globals
@@ -477,9 +554,8 @@ class _Walk:
             except ValueError:  # The variable has not been assigned.
                 pass
         if owner:
-            self._outside(owner, function, code, values)
-        if owner and {"environ", "getenv", "expandvars"} & {*code.names, *values}:
-            self._environment(owner, code.strings.union(each for each in values.values() if type(each) is str))
+            self._add_usage(owner, code, values)
+            self._descriptions(function)
         for name, value in values.items():
             if owner and _is_random(value):
                 raise DefinitionError(
@@ -506,26 +582,25 @@ class _Walk:
             imports += [(name, ()) for name in sorted(sys.modules) if own_path(name)]
         for name, members in imports:
             for each in (name, *(f"{name}.{member}" for member in members if own_path(f"{name}.{member}"))):
-                self._module(each, code)
+                self._module(each, None if names & {"getattr", "vars"} else code)  # The module may have an alias.
 
-    def _outside(self, owner: str, function: Any, code: Code, values: dict) -> None:
-        """Notes what a cache must know of a function of the user."""
-        for text in (*sorted(code.strings), *(function.__defaults__ or ())):
-            if type(text) is str:
-                self._reach.add_path(text)
-        calls = (_CLOCKS - values.keys() | _RANDOM_IDS) & set(code.names)
+    def _add_usage(self, owner: str, code: Code, values: dict) -> None:
+        """Notes what a function of the user may use beyond its own code and values."""
+        usage, names = self._reach.usage, set(code.names)
+        reads_files = any(map(_READER.fullmatch, names))
+        for text in (each for each in sorted(code.strings) if 0 < len(each) < 1024):
+            usage.add_string(text)
+            if _reads.PATH.fullmatch(text) or (reads_files and text.isprintable() and os.path.isdir(text)):
+                usage.literals.add(text)
+        usage.described.update(_INTROSPECTION[name] for name in names & _INTROSPECTION.keys())
+        if _ENVIRONMENT & {*names, *values}:
+            usage.environment = owner
+        calls = (_CLOCKS - values.keys() | _RANDOM_IDS) & names
+        draws = "random" in names and names & _RANDOM_DRAWS - {"random"} or _uses_shared_random(values.values())
         if calls:
-            self._reach.volatile = f"{owner} calls {min(calls)}"
-        elif any(each is random for each in values.values()) and not {"seed", "Random"} & set(code.names):
-            self._reach.volatile = f"{owner} draws random numbers"
-
-    def _environment(self, owner: str, names: frozenset) -> None:
-        """Visits the environment variables that a function may read. Any of its strings may name one."""
-        names = names.union(*(re.findall(r"\$\{?(\w+)", each) for each in names))
-        self._reach.variables.update(dict.fromkeys(names, owner))
-        for name in sorted(names.intersection(os.environ)):
-            if not OF_THE_MACHINE.fullmatch(name) and not _CREDENTIAL.fullmatch(name):
-                self._note(name, os.environ[name])
+            usage.volatile = f"{owner} calls {min(calls)}"
+        elif draws and not names & _SEEDS:
+            usage.volatile = f"{owner} draws random numbers"
 
     def _module(self, name: str, user: Code | None, depth: int = 0) -> None:
         """Visits those members of an own module that some code names, or all of them if it may pass the module on."""
@@ -538,11 +613,21 @@ class _Walk:
             return
         values = vars(sys.modules[name])
         members = list(values) if user is None or name.rpartition(".")[2] in user.passed else user.names
-        for member in (each for each in members if each in values and not each.startswith("__")):
+        for member in (each for each in members if each in values and _is_member(each, user)):
             if not isinstance(values[member], types.ModuleType):
                 self._variable(member, f"the module {name}", values[member])
             elif depth < (4 if user else 1):
                 self._module(values[member].__name__, user, depth + 1)
+
+
+def _is_member(name: str, user: Code | None) -> bool:
+    """Returns whether a variable of a module counts for some code. One like ``__version__`` does if it is named."""
+    return not name.startswith("__") or (user is not None and name in user.names and name not in _OF_THE_IMPORT)
+
+
+def _uses_shared_random(values: Iterable[Any]) -> bool:
+    methods = (each for each in values if isinstance(each, (types.MethodType, types.BuiltinMethodType)))
+    return any(each is random for each in values) or any(each.__self__ is _SHARED_RANDOM for each in methods)
 
 
 def _is_random(value: Any) -> bool:

@@ -287,7 +287,9 @@ def known_columns(name: str, schema: Any, types: Callable[[], dict[str, str]] | 
     if schema is None and types is not None:
         with contextlib.suppress(DefinitionError, JobFailed):  # Only a session can ask, and the job reports the rest.
             columns = {column: _arrow.named_type(kind) for column, kind in types().items()}
-            schema = _arrow.pa.schema(columns) if columns and all(each is not None for each in columns.values()) else None
+            schema = (
+                _arrow.pa.schema(columns) if columns and all(each is not None for each in columns.values()) else None
+            )
     return {} if schema is None else {name: base64.b64encode(_arrow.empty_file(schema)).decode()}
 
 

@@ -69,12 +69,11 @@ class Shipment:
                     caller.identity = (
                         f"{identities[-1]}-{identities.count(identities[-1])}"  # Two operators may have equal keys.
                     )
-                reach.unpickles, reach.paths, reach.volatile = False, set(), ""
                 node["code"] = reach.digest((chain.reads, chain.functions, shipped, settings))
                 if index in cached:
-                    self._paths[node["functions"]] = sorted(reach.paths)
-                    self._volatile = self._volatile or ("" if cached[index] else reach.volatile)
-                if reach.unpickles:
+                    self._paths[node["functions"]] = reach.usage.paths()
+                    self._volatile = self._volatile or ("" if cached[index] else reach.usage.volatile)
+                if reach.usage.unpickles:
                     node["code"] = reach.digest((node["code"], _script_classes()))
         for name, path in reach.modules.items():
             _reach.check_unedited(name, path)
@@ -123,7 +122,7 @@ class Shipment:
             "argv": sys.argv,
             "time_zone": os.environ.get("TZ"),
             "path": _reach.library_paths() if is_same else [],
-            "reads_environment": bool(self._reach.variables),
+            "reads_environment": self._reach.reads_environment,
             "ships_package": not is_same,
             "cache": self._prepare_cache(python, words, session_cache is not None),
             # On this machine, a relative path means what it means in the script.

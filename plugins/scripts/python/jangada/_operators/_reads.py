@@ -6,6 +6,8 @@ The member ``reads`` of the end frame reports it; see docs/internals/formats/scr
 from __future__ import annotations
 
 import contextlib
+import functools
+import itertools
 import os
 import re
 import sys
@@ -21,21 +23,29 @@ MAX_FILES = 1000
 #: A string that may name a file, even one that does not exist yet.
 PATH = re.compile(r"(?!.*://)(?:[^\0\n]{0,1000}/[^\0\n/]{1,255}/?|[^\0\n/]{1,250}\.[A-Za-z]\w{0,11})")
 
-_SYSTEM = ("/dev/", "/proc/", "/sys/", "/run/", "/etc/", "/usr/lib", "/usr/share/zoneinfo/", "/lib")
+#: These have no lasting state.
+_DEVICES = re.compile(r"/(proc|sys|dev(?!/shm/)|run(?!/media/))(/|$)")
+#: Libraries read these, and each host has its own. They count only if the job's own code reads them.
+_SYSTEM = ("/etc/", "/lib/", "/lib64/", "/usr/lib/", "/usr/lib64/", "/usr/share/zoneinfo/")
 _STANDARD = os.path.join(os.path.dirname(os.__file__), "")
 _LIBRARY = re.compile(r"(.*/(?:site|dist)-packages)/([^/.]+)")
+#: The modules through which code reaches files and programs.
+_WRAPPERS = frozenset("subprocess os genericpath posixpath pathlib glob configparser".split())
 #: The audit events of PEP 578 whose first argument is a path that is read.
 _READS = frozenset(("open", "os.listdir", "os.scandir", "sqlite3.connect"))
 _STARTS = frozenset(("subprocess.Popen", "os.system", "os.posix_spawn", "os.spawn"))
 _EVENTS = _READS | _STARTS | {"socket.connect", "socket.sendto"}
+#: If none of the first records of a task names a file, the others are not examined.
+_SAMPLED_RECORDS = 50
 #: A change within one tick of the kernel's clock leaves the times of a file as they are.
 _TICK_SECONDS = 0.02
+_stat = os.stat
 
 
 def stamp(path: str) -> str:
     """Returns the state of a file as the engine's FileStamp does."""
     try:
-        found = os.stat(path)
+        found = _stat(path)
         if abs(time.time() - found.st_ctime) < _TICK_SECONDS:
             time.sleep(_TICK_SECONDS)
     except OSError:
@@ -55,14 +65,30 @@ class Reads:
 
     def __init__(self, shipped: str, is_packed: bool) -> None:
         self.service = ""
-        self._ignored = (*_SYSTEM, _STANDARD, *(os.path.join(each, "") for each in (shipped, _package.DIRECTORY)))
+        self._ignored = (_STANDARD, *(os.path.join(each, "") for each in (shipped, _package.DIRECTORY)))
         self._is_packed = is_packed
         self._files: dict[str, str] = {}
         self._named: dict[str, str] = {}
+        self._directories: dict[str, dict[str, str]] = {}
+        self._probed: dict[str, str] = {}
         self._written: set[str] = set()
         self._is_paused = False
         self._distributions: dict[str, dict[str, list[str]]] = {}
         sys.addaudithook(self._audit)
+        self._watch_stat()
+
+    def _watch_stat(self) -> None:
+        """Notes the paths whose existence or size the job's own code tests. That has no audit event."""
+
+        @functools.wraps(_stat)
+        def stat(path: Any, **options: Any) -> os.stat_result:
+            if isinstance(path, (str, os.PathLike)) and not options.get("dir_fd") and _is_called_by_user():
+                self._add(self._probed, os.path.abspath(os.fsdecode(path)))
+            return _stat(path, **options)
+
+        for supported in (os.supports_dir_fd, os.supports_fd, os.supports_follow_symlinks):
+            supported.update([stat] if _stat in supported else [])
+        os.stat = stat  # type: ignore[assignment]
 
     def _audit(self, event: str, arguments: tuple) -> None:
         if event not in _EVENTS or self._is_paused:
@@ -72,11 +98,12 @@ class Reads:
         elif event not in _READS:
             self.service = self.service or "uses the network"
         elif not isinstance(arguments[0], int) and not _is_importing():
-            path = os.path.abspath(os.fsdecode(arguments[0] or "."))
+            name = os.fsdecode(arguments[0] or ".")
+            path = os.path.abspath(re.sub(r"^file:(//)?|\?.*", "", name) if event == "sqlite3.connect" else name)
             flags = arguments[2] if event == "open" else 0
             if flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL):
                 self._add_written(path)
-            elif path not in self._written:
+            elif path not in self._written and (not path.startswith(_SYSTEM) or _is_called_by_user()):
                 self._add(self._files, path)
 
     def _add_written(self, path: str) -> None:
@@ -88,7 +115,7 @@ class Reads:
 
     def _add(self, files: dict[str, str], path: str) -> None:
         if path not in files and len(files) <= MAX_FILES:
-            if not os.path.join(path, "").startswith(self._ignored) and not _LIBRARY.match(path):
+            if not (os.path.join(path, "").startswith(self._ignored) or _LIBRARY.match(path) or _DEVICES.match(path)):
                 files[path] = stamp(path)
 
     @contextlib.contextmanager
@@ -101,26 +128,32 @@ class Reads:
 
     def start(self, names: Iterable[str]) -> None:
         """Starts a task whose code contains some strings that may name files or directories."""
-        self._named = {}
+        self._named, self._directories = {}, {}
         with self.paused():
             for path in map(os.path.abspath, names):
-                self._add(self._named, path)
-                is_wide = path.count(os.sep) < 2 or os.path.join(os.getcwd(), "").startswith(os.path.join(path, ""))
-                for directory, _, files in os.walk(path) if path in self._named and not is_wide else ():
-                    for file in (directory, *(os.path.join(directory, each) for each in files)):
-                        self._add(self._named, file)
-                    if len(self._named) > MAX_FILES:
-                        break
+                if not os.path.isdir(path):
+                    self._add(self._named, path)
+                elif path.count(os.sep) > 1 and not _is_below(os.getcwd(), path):  # These hold everything.
+                    self._directories[path] = self._list(path)
+
+    def _list(self, root: str) -> dict[str, str]:
+        found: dict[str, str] = {}
+        for directory, _, files in os.walk(root):
+            for file in (directory, *(os.path.join(directory, each) for each in files)):
+                self._add(found, file)
+            if not 0 < len(found) <= MAX_FILES:
+                break
+        return found
 
     def watch(self, records: Iterator[Any]) -> Iterator[Any]:
-        """Passes on the records for a function. If the first names a file, it notes the files that each one names."""
-        for first in records:
-            has_files = self._add_named_by(first)
-            yield first
-            for record in records if has_files else ():
-                self._add_named_by(record)
-                yield record
-            break
+        """Passes on the records for a function, and notes the files that they name."""
+        has_files = False
+        for record in itertools.islice(records, _SAMPLED_RECORDS):
+            has_files |= self._add_named_by(record)
+            yield record
+        for record in records if has_files else ():
+            self._add_named_by(record)
+            yield record
         yield from records
 
     def _add_named_by(self, record: Any) -> bool:
@@ -141,13 +174,16 @@ class Reads:
 
     def files(self) -> list[list[str]] | None:
         """Returns the files as dependencies, or None if there are too many."""
-        files = {**{path: state for path, state in self._named.items() if not self._is_own(path)}, **self._files}
-        return None if len(files) > MAX_FILES else [["file", *each] for each in files.items()]
-
-    def _is_own(self, path: str) -> bool:
-        """Returns whether the process has written to a named path, or to the named directory that holds it."""
-        parent = os.path.dirname(path)
-        return path in self._written or (parent in self._named and self._is_own(parent))
+        guessed = {**self._named, **self._probed}
+        for directory, found in self._directories.items():
+            used = {os.path.dirname(each) for each in self._files if _is_below(each, directory)}
+            if used:  # The rest may be the job's inputs and outputs. Native code may read the weights beside a setting.
+                found = {path: found[path] for path in found if os.path.dirname(path) in used and os.path.isfile(path)}
+            if used or directory not in self._written:  # One in which the job only writes would differ in every run.
+                guessed.update(found)
+        files = {**{path: state for path, state in guessed.items() if path not in self._written}, **self._files}
+        is_cut = any(len(each) > MAX_FILES for each in (files, self._named, self._probed))
+        return None if is_cut else [["file", *each] for each in files.items()]
 
     def libraries(self) -> list[list[str]]:
         """Returns the installed distributions of the imported modules as dependencies."""
@@ -161,6 +197,10 @@ class Reads:
                     self._distributions[site] = _distributions(site)
             found.update(self._distributions[site].get(top, ()))
         return [["library", each, ""] for each in sorted(found)]
+
+
+def _is_below(path: str, directory: str) -> bool:
+    return os.path.join(path, "").startswith(os.path.join(directory, ""))
 
 
 def _distributions(site: str) -> dict[str, list[str]]:
@@ -184,9 +224,9 @@ def _is_importing() -> bool:
 
 
 def _is_called_by_user() -> bool:
-    """Returns whether the job's own code has raised the present event. Libraries start programs to probe a machine."""
+    """Returns whether the job's own code has raised the present event. Libraries probe their machine in many ways."""
     frame: Any = sys._getframe(2)
-    while frame.f_back is not None and frame.f_globals.get("__name__") in ("subprocess", "os"):
+    while frame.f_back is not None and frame.f_globals.get("__name__", "").partition(".")[0] in _WRAPPERS:
         frame = frame.f_back
     file = frame.f_code.co_filename
-    return not file.startswith((_STANDARD, "<frozen")) and not _LIBRARY.match(file)
+    return not (file.startswith((_STANDARD, "<frozen")) or _LIBRARY.match(file) or _package.contains(file))

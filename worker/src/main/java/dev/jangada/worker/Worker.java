@@ -59,7 +59,7 @@ public final class Worker implements AutoCloseable {
     private final Session session;
     private final Telemetry telemetry;
     private volatile DataPortAddress address;
-    private final ScheduledExecutorService addressChecks = DaemonThreads.scheduler("address-check");
+    private final ScheduledExecutorService checks = DaemonThreads.scheduler("worker-checks");
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -166,8 +166,8 @@ public final class Worker implements AutoCloseable {
         };
         AddressWatcher watcher = new AddressWatcher(
                 configuration.dataPort(), configuration.masters(), address, HostNetwork.SYSTEM, moves);
-        var unused = addressChecks.scheduleWithFixedDelay(
-                () -> telemetry.staleAddress(watcher.check()), 0, 1, TimeUnit.SECONDS);
+        var unused =
+                checks.scheduleWithFixedDelay(() -> telemetry.staleAddress(watcher.check()), 0, 1, TimeUnit.SECONDS);
     }
 
     /**
@@ -244,6 +244,18 @@ public final class Worker implements AutoCloseable {
         awaitClosed();
     }
 
+    /** Makes the worker {@linkplain #drain drain} once it has had no attempt for some time. Returns at once. */
+    public void drainWhenIdle(Duration limit) {
+        AtomicBoolean isDue = new AtomicBoolean();
+        Runnable check = () -> {
+            if (session.idleTime().compareTo(limit) >= 0 && isDue.compareAndSet(false, true)) {
+                LOG.info("worker {} has had no task for {} s, and exits", configuration.id(), limit.toSeconds());
+                DaemonThreads.named("idle-exit").newThread(this::drain).start(); // Closing interrupts this thread.
+            }
+        };
+        var unused = checks.scheduleWithFixedDelay(check, 1, 1, TimeUnit.SECONDS);
+    }
+
     /** Waits for {@link #close} to finish, because another thread may have called it first. */
     private void awaitClosed() {
         try {
@@ -293,7 +305,7 @@ public final class Worker implements AutoCloseable {
         if (!isClosed.compareAndSet(false, true)) {
             return;
         }
-        addressChecks.shutdownNow();
+        checks.shutdownNow();
         session.close();
         telemetry.close();
         closeDataPort();

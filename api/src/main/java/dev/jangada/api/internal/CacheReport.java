@@ -31,7 +31,7 @@ public final class CacheReport {
     public enum Miss {
         NEW("not stored before"),
         INPUT("with a changed input"),
-        COLUMNS("with other columns or types in the table"),
+        COLUMNS("because the table has other columns or types, which declaring them prevents"),
         DEPENDENCY("with a change in what the code reads"),
         BROADCAST("with a changed broadcast variable"),
         DAMAGED("damaged or unreadable");

@@ -14,6 +14,8 @@ import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,9 +123,23 @@ public final class ClusterCommand {
                             description = "generate certificates (the default), or allow every local"
                                     + " user to connect (none)")
                     @Nullable
-                    SecurityOptions security) {
+                    SecurityOptions security,
+            @Option(
+                            names = "--host",
+                            paramLabel = "NAME",
+                            description = "the name under which workers on other machines reach this one; also"
+                                    + " writes their settings")
+                    @Nullable
+                    String host) {
+        if (host != null && !host.matches("[A-Za-z0-9][A-Za-z0-9.-]*")) {
+            throw CommandException.usage("--host takes a host name or an IPv4 address without a port, not " + host);
+        }
         LocalCluster cluster = LocalCluster.openOrCreate(
                 location.directory, sizeOptions.size(), sizeOptions.isGiven(), terminal::printMessage);
+        if (host != null) {
+            cluster.useHost(host);
+            warnOfLoopback(host);
+        }
         if (warehouse.isGiven() || cluster.layout().warehouse().isEmpty()) {
             cluster.useWarehouse(warehouse.findWithoutCluster(terminal).location());
         }
@@ -133,11 +149,24 @@ public final class ClusterCommand {
             throw new CommandException(
                     ExitCode.FAILED, "the cluster is running with a different --security setting: stop it first");
         }
+        if (host != null || cluster.layout().hasHost()) {
+            terminal.printMessage("to add a worker: jangada worker --config " + cluster.writeWorkerSettings()
+                    + " --id pool-NAME --directory DIR");
+        }
         List<String> started = cluster.start();
         if (started.isEmpty()) {
             terminal.printMessage("the cluster in " + cluster.directory() + " is already running");
         }
         printAddresses(cluster);
+    }
+
+    /** Debian maps the name of a machine to a loopback address. */
+    private void warnOfLoopback(String host) {
+        InetAddress address = new InetSocketAddress(host, 0).getAddress();
+        if (address != null && address.isLoopbackAddress()) {
+            terminal.printMessage("WARNING: " + host + " is a loopback address here, so other machines cannot reach the"
+                    + " masters: pass this machine's address as --host");
+        }
     }
 
     enum SecurityOptions {

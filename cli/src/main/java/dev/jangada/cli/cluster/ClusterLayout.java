@@ -55,6 +55,23 @@ public record ClusterLayout(
         return new ClusterLayout(clusterId, masters, workers, slots, executor, true, warehouse);
     }
 
+    /** Returns whether other machines can reach the masters. */
+    public boolean hasHost() {
+        return !masters.get(0).api().startsWith("127.0.0.1:");
+    }
+
+    /** Returns a copy whose masters serve workers and clients on a host. Their other ports stay on loopback. */
+    ClusterLayout withApiHost(String host) {
+        List<MasterNode> moved = masters.stream()
+                .map(each -> new MasterNode(
+                        each.id(),
+                        each.raft(),
+                        host + each.api().substring(each.api().lastIndexOf(':')),
+                        each.http()))
+                .toList();
+        return new ClusterLayout(clusterId, moved, workers, slots, executor, bootstrapped, warehouse);
+    }
+
     ClusterLayout withWarehouse(String location) {
         return new ClusterLayout(clusterId, masters, workers, slots, executor, bootstrapped, location);
     }

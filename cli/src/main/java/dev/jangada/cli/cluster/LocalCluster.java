@@ -13,14 +13,18 @@ import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
 import dev.jangada.security.FileErrors;
+import dev.jangada.security.PemFiles;
 import dev.jangada.worker.ExecutorSettings;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -158,6 +162,37 @@ public final class LocalCluster {
         }
         layout = layout.withWarehouse(location);
         ClusterFile.write(directory, layout);
+    }
+
+    /**
+     * Lets workers and clients on other machines reach the masters under a name of this machine. Fails if a master is
+     * running with another one.
+     */
+    public void useHost(String host) {
+        ClusterLayout moved = layout.withApiHost(host);
+        if (!moved.equals(layout)
+                && layout.names().stream().anyMatch(name -> pid(name).isPresent())) {
+            throw CommandException.failed("the cluster in " + directory + " is running at " + layout.apiAddresses()
+                    + ": stop it before you start it with another --host");
+        }
+        layout = moved;
+        ClusterFile.write(directory, layout);
+    }
+
+    /** Writes the settings with which workers on other machines join, and returns the file. */
+    public Path writeWorkerSettings() {
+        Properties settings = new Properties();
+        settings.putAll(security().poolSettings());
+        settings.putAll(Map.of("masters", layout.apiAddresses(), "preemptible", "true", "listen-port", "0"));
+        Path file = directory.resolve("worker.properties");
+        try {
+            StringWriter text = new StringWriter();
+            settings.store(text, "The id of each worker must start with " + LocalSecurity.POOL + "-");
+            PemFiles.write(file, text.toString()); // A worker may read it at any time.
+            return file;
+        } catch (IOException e) {
+            throw CommandException.failed("cannot write " + file + ": " + FileErrors.reason(e), e);
+        }
     }
 
     /** Returns the processes and addresses of the cluster. */

@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
  * directory names an owner.
  */
 public final class LocalSecurity {
+    /** The pool of the workers on other machines. */
+    static final String POOL = "pool";
+
     private final Path cluster;
 
     public LocalSecurity(Path cluster) {
@@ -108,14 +112,25 @@ public final class LocalSecurity {
         List<String> arguments = new ArrayList<>(List.of(
                 "--security", authority().place(kind(name, layout), name).toString()));
         if (layout.workers().contains(name)) {
-            List<Path> hidden = Stream.of("security", "logs", "pids", "nodes")
-                    .map(cluster::resolve)
-                    .toList();
-            hidden.forEach(LocalSecurity::ensureDirectory);
-            arguments.addAll(
-                    List.of("--hide", hidden.stream().map(Path::toString).collect(Collectors.joining(","))));
+            arguments.addAll(List.of("--hide", hidden()));
         }
         return arguments;
+    }
+
+    /** Returns the security settings of workers on other machines. It issues their certificate if necessary. */
+    Map<String, String> poolSettings() {
+        if (profile().isEmpty()) {
+            return Map.of("security", "none");
+        }
+        issue("pool", POOL, "");
+        return Map.of("security", authority().place("pool", POOL).toString(), "hide", hidden());
+    }
+
+    /** Returns the directories that no job may see, separated by commas. */
+    private String hidden() {
+        return Stream.of("security", "logs", "pids", "nodes")
+                .map(name -> ensureDirectory(cluster.resolve(name)).toString())
+                .collect(Collectors.joining(","));
     }
 
     /**

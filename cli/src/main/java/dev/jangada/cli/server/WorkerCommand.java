@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -81,6 +82,7 @@ public final class WorkerCommand extends ServerCommand {
                     "port for /livez and /readyz, on --listen-host or else 127.0.0.1; 0 selects a free port"),
             Setting.of("advertised-host", "HOST", "host name that other workers use to reach this worker"),
             Setting.of("drain-grace", "TIME", "30s", "maximum time that a stopping worker spends draining"),
+            Setting.of("exit-when-idle", "TIME", "drain and exit after this time without a task (default: never)"),
             Setting.of(
                     "host-id",
                     "NAME",
@@ -118,8 +120,11 @@ public final class WorkerCommand extends ServerCommand {
     Server start(Settings settings) throws Exception {
         WorkerConfiguration configuration = configuration(settings);
         int probePort = settings.number("probe-port", 0);
+        Optional<Duration> idleLimit =
+                settings.find("exit-when-idle").flatMap(given -> settings.parsed("exit-when-idle", Durations::parse));
         settings.check();
         Worker worker = Worker.start(configuration);
+        idleLimit.ifPresent(worker::drainWhenIdle);
         SecuritySetting.warn(configuration.dataPort().security());
         if (!configuration.executors().sandbox().warning().isEmpty()) {
             LoggerFactory.getLogger(Sandbox.class)

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public record OperatorCode(Map<Setting, String> settings, List<JobHashes.Result> operators, Optional<String> doubt) {
     /** What can affect every operator. */
     public enum Setting {
-        SETUP("the setup code, such as define or a static initializer,"),
+        SETUP("the setup code, such as define or a static initializer, or an argument that it uses,"),
         ARGUMENTS("an option or argument"),
         SHIPPED_FILES("a shipped file"),
         COMMAND_FILES("a file that a command names"),

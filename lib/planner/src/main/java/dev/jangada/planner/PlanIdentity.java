@@ -359,7 +359,7 @@ public final class PlanIdentity {
             Node node = nodes.all().get(operator);
             JobHashes.Result own = code.operators().get(operator);
             String shape = node instanceof Node.Read read ? read.source().id() : shape(operator);
-            parts.add(new Part("the code of " + sites.get(operator), shape + " " + own.whole()));
+            parts.add(new Part("the code of " + sites.get(operator) + ", or what it uses", shape + " " + own.whole()));
             doubt = doubt.or(() -> own.doubt().map(clause -> sites.get(operator) + " " + clause));
         }
         String types = readsResult ? describe(nodes.types(chain.get(0))) : "";

@@ -303,7 +303,9 @@ public final class CauseText {
         String what = switch (task.limit()) {
             case PERMANENT_FAILURE -> who + " failed, and trying again can't help";
             case FAILURE_BUDGET_SPENT -> "task failed " + task.count() + " times, last as " + who;
-            case LOSS_BUDGET_SPENT -> "task was lost or given back " + task.count() + " times, last as " + who;
+            case LOSS_BUDGET_SPENT ->
+                "task was lost or given back " + task.count() + " times (if it takes longer than a worker lives, lower"
+                        + " --split-size or raise --reduce-tasks), last as " + who;
             case RESULTS_LOST -> "results of its steps were lost " + task.count() + " times, last that of " + who;
             case KILLED_WORKERS ->
                 "task " + task.attempt().task() + " kills its workers, probably by exhausting their memory. It was"

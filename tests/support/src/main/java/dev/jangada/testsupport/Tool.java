@@ -45,6 +45,7 @@ public enum Tool {
     PYTHON_NEWEST("bin/python3"),
     /** The oldest versions of Python and its libraries that the package declares. */
     PYTHON_OLDEST("bin/python3"),
+    SLURM("slurmctld", "slurmd", "sbatch", "munged"),
     STRACE("strace"),
     /** A Python with pandas, pyarrow, Polars and DuckDB. */
     TABLE_READERS("bin/python3"),

@@ -15,6 +15,7 @@ import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.JvmDefaults;
 import dev.jangada.storage.CacheFiles;
@@ -151,7 +152,7 @@ public final class JobCache {
         try {
             for (int branch = 0; branch < branches.size(); branch++) {
                 ChainCache cache = open(step.identity(), step.cursor(), branch, job.isPresent());
-                List<String> changes = cache.changesSinceLastJob(place(step, branches, branch), job);
+                List<String> changes = cache.changesSinceLastJob(place(step, branches, branch), job, spelling());
                 changes.stream().limit(MAX_CHANGES).forEach(each -> counters.put(Note.CHANGED.counter(each), 1L));
                 cache.predict(units(step, branches, branch, maxUnits), graph, step.cursor(), MAX_CHANGES)
                         .forEach((name, count) -> counters.merge(name, count, Long::sum));
@@ -167,11 +168,21 @@ public final class JobCache {
         return counters;
     }
 
+    /** Functions can see the name of a file as the user has written it. */
+    private Part spelling() {
+        return part(
+                "the spelling of the input paths",
+                request.getInputsList().stream()
+                        .map(InputPath::getDisplayName)
+                        .toList()
+                        .toString());
+    }
+
     /** Identifies a call of {@code cache} by what an edit leaves as it is: its file, its inputs and its position. */
     private String place(Step step, List<MapBranch> branches, int branch) {
         List<String> inputs = request.getInputsList().stream()
                 .filter(input -> branches.get(branch).reads(input.getName()))
-                .map(JobRequests::location)
+                .map(input -> JobRequests.location(input).replace("/./", "/"))
                 .toList();
         String line =
                 step.identity().graph().step(step.cursor(), "").label().name().line();

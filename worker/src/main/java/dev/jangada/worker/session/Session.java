@@ -10,6 +10,7 @@ import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.worker.executor.Executor;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,10 @@ public final class Session implements AutoCloseable {
     private final WorkerEnvironment place;
     private final LeaderConnection connection;
     private final long startNanos = System.nanoTime();
+
+    /** When the worker last had an attempt, by {@link System#nanoTime}. */
+    private volatile long busyNanos = startNanos;
+
     private final LinkedBlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
@@ -188,12 +193,20 @@ public final class Session implements AutoCloseable {
                 leaveDue = now + millis(LEAVE_MILLIS);
             }
             logMissingLeader();
+            if (!core.running().isEmpty()) {
+                busyNanos = startNanos + now;
+            }
             telemetry.updateStatus(new Telemetry.SessionStatus(
                     core.isAttached(), isDraining, connection.lastError(), startNanos + now));
             if (isDraining && mayLeave()) {
                 drained.complete(null);
             }
         }
+    }
+
+    /** Returns how long the worker has had no attempt, whether or not it has a leader. */
+    public Duration idleTime() {
+        return Duration.ofNanos(System.nanoTime() - busyNanos);
     }
 
     private boolean mayLeave() {

@@ -5,6 +5,7 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Directive;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
+import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.HeldOutputs;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.JobDescription;
@@ -515,7 +516,7 @@ public final class WorkerCore {
                 reports.slotFreed();
             }
         } else if (known.outcome == null) {
-            known.outcome = outcome;
+            known.outcome = isDraining ? excused(outcome) : outcome;
             unfinished--;
             reports.add(known);
         }
@@ -524,6 +525,19 @@ public final class WorkerCore {
                 waiting.values().stream().flatMap(next -> admit(next).stream()).toList();
         ready.forEach(next -> waiting.remove(next.getAttempt()));
         return ready;
+    }
+
+    /**
+     * Turns a failure that a signal can cause into a release. A batch scheduler signals all processes of an allocation
+     * at its end, also those of the job's code. That must not use up the task's failure budget.
+     */
+    private static Outcome excused(Outcome outcome) {
+        FailureKind kind = outcome.getFailed().getKind();
+        return kind == FailureKind.USER_CODE || kind == FailureKind.EXECUTOR_DIED || kind == FailureKind.EXECUTOR_LOST
+                ? outcome.toBuilder()
+                        .setReleased("it failed while its worker was stopping")
+                        .build()
+                : outcome;
     }
 
     /** Makes all later reports ask for no more tasks. */

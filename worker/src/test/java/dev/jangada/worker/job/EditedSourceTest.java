@@ -92,6 +92,9 @@ class EditedSourceTest {
             | long x = Math.abs(5) > 11 ? 1 : 2; | n -> n + x
             | long sum = 0; for (int i = 0; i < 11; i++) sum += i; long x = sum; | n -> n + x
             | long[] a = {11}; | n -> n + a[0]
+            | Broadcast<Long> b = all.broadcastReduce(11L, Long::sum); | n -> n + b.get()
+            | long x = 1; if (Math.abs(5) < 11) { x = 2; if (x < 0) throw new IllegalStateException(); } long y = x; | n -> n + y
+            | long x = 1; if (Math.abs(5) < 11 && x++ < 0) throw new IllegalStateException(); long y = x; | n -> n + y
             record F(long x) implements MapFunction<Long, Long> { public Long map(Long n) { return n + x; } } | | new F(11)
             static DataSet<Long> add(DataSet<Long> d, long x) { return d.map(n -> n + x); } | all = add(all, 11); | n -> n
             static DataSet<Long> use(DataSet<Long> d, MapFunction<Long, Long> f) { return d.map(f); } | all = use(all, n -> n + 11); | n -> n
@@ -164,6 +167,8 @@ class EditedSourceTest {
             | all = all.filter(new FilterFunction<Long>() { public boolean test(Long n) { return n > 11; } }); | n -> n
             | all = all.iterate(2, (d, round) -> d.filter(n -> n > 11)); | n -> n
             static DataSet<Long> large(DataSet<Long> d) { return d.filter(n -> n > 11); } | all = large(all); | n -> n
+            | long x = Math.abs(11); if (x < 0 && x > -5) throw new IllegalStateException("" + x); all = all.filter(n -> n > x); | n -> n
+            | long x = Math.abs(11); System.out.println("x=" + x); all = all.filter(n -> n > x); | n -> n
             | all = all.filter(n -> n > 11); | n -> Edited.class.getResourceAsStream("/rates").read()
             /* library */ | all = all.filter(n -> n > Library.rate()); | n -> n
             /* resource */ | all = all.filter(n -> Library.rates().length > 0); | n -> n

@@ -18,6 +18,7 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.MapOutputs;
+import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.Welcome;
@@ -482,6 +483,21 @@ class WorkerCoreTest {
         story.reports().heartbeat();
 
         assertThat(story.toString()).endsWith("report free=2 draining\n> heartbeat\nreport free=2 draining\n");
+    }
+
+    @Test
+    void failureOnAStoppingWorkerIsARelease() {
+        WorkerCoreHarness story =
+                working().directive(3, "assign", assign(map(0))).started(map(0));
+        Outcome.Builder failure = Outcome.newBuilder().setAttempt(map(0));
+        failure.getFailedBuilder().setKind(FailureKind.USER_CODE);
+
+        story.core().drain();
+        story.core().finished(failure.build());
+
+        assertThat(story.core().nextReport().orElseThrow().getReport().getOutcomesList())
+                .singleElement()
+                .matches(Outcome::hasReleased);
     }
 
     @Test

@@ -111,8 +111,12 @@ public final class JobResumption {
         return outcome.getMessage();
     }
 
-    /** Says how to resume a job with new code, if its program runs scripts. */
+    /** Says how to resume a job with new code, if its program runs scripts or a query. */
     public static Optional<String> scriptAdvice(String job, String program) {
+        if (program.startsWith("dev.jangada.sql.")) {
+            return Optional.of("To change the query or its options, repeat the command that submitted the job with"
+                    + " --resume " + job + ".");
+        }
         String advice = "To change a script, repeat the command that submitted the job with --resume " + job
                 + ". To skip bad records, catch the error in the script, or in Python add on_error=\"skip\","
                 + " which also lists them.";

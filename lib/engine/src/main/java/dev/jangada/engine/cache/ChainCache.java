@@ -14,6 +14,7 @@ import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StoredFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The entries of one chain of operators. They are in a directory whose name is a hash of its identity. Immutable. */
 public final class ChainCache {
@@ -28,6 +30,9 @@ public final class ChainCache {
     private static final int NAME_DIGITS = 32;
 
     private static final int MAX_NOTE_BYTES = 1 << 20;
+
+    /** A note that was cut would name the wrong changes. */
+    private static final String NOTE_END = "\nend";
 
     private final CacheFiles files;
     private final OfChain chain;
@@ -85,9 +90,7 @@ public final class ChainCache {
         } else if (!entry.columns().equals(unit.columns())) {
             return Lookup.missed(Miss.COLUMNS, "");
         }
-        return dependencies
-                .firstChanged(entry.dependencies())
-                .orElse(new Lookup(found, Optional.empty(), ""));
+        return dependencies.firstChanged(entry.dependencies()).orElse(new Lookup(found, Optional.empty(), ""));
     }
 
     /**
@@ -96,16 +99,20 @@ public final class ChainCache {
      *
      * @param place identifies the call of {@code cache} across edits
      * @param job identifies the job, which then becomes the last; empty to leave the note as it is
+     * @param ofUnits what the names of all units depend on
      */
-    public List<String> changesSinceLastJob(String place, Optional<String> job) throws IOException {
+    public List<String> changesSinceLastJob(String place, Optional<String> job, Part ofUnits) throws IOException {
+        List<Part> parts = new ArrayList<>(chain.parts());
+        parts.add(ofUnits);
         String name = name(place);
         // The lines of the note are the last job, its hashes, and those of the job before it.
-        List<String> lines = readNote(name).lines().toList();
+        String stored = readNote(name);
+        List<String> lines = stored.endsWith(NOTE_END) ? stored.lines().toList() : List.of();
         boolean isRepeated = job.isPresent() && lines.size() > 1 && lines.get(0).equals(job.get());
         String before = lines.stream().skip(isRepeated ? 2 : 1).findFirst().orElse("");
-        String now = String.join(" ", hashes());
+        String now = parts.stream().map(Part::hash).collect(Collectors.joining(" "));
         if (job.isPresent()) {
-            byte[] note = String.join("\n", job.get(), now, before).getBytes(StandardCharsets.UTF_8);
+            byte[] note = (String.join("\n", job.get(), now, before) + NOTE_END).getBytes(StandardCharsets.UTF_8);
             try (StoredFiles.Writer writer = files.create(name)) {
                 writer.write(note, 0, note.length);
                 writer.commit();
@@ -114,7 +121,7 @@ public final class ChainCache {
         if (before.isEmpty() || before.equals(now)) {
             return List.of();
         }
-        List<String> changed = chain.parts().stream()
+        List<String> changed = parts.stream()
                 .filter(part -> !before.contains(part.hash()))
                 .map(Part::subject)
                 .distinct()

@@ -1,7 +1,7 @@
 package dev.jangada.engine.cache;
+
 import dev.jangada.api.internal.CacheReport.Miss;
 import dev.jangada.engine.cache.ChainCache.Lookup;
-
 import dev.jangada.engine.source.UnitSource;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;

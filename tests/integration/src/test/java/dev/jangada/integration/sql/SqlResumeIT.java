@@ -1,12 +1,13 @@
 package dev.jangada.integration.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.BeforeAll;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+
 import dev.jangada.integration.support.UserShell;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Resumes queries that have failed after a join, and compares their output with that of a fresh run. */
 @Tag("processes")
@@ -37,7 +38,8 @@ class SqlResumeIT {
         String printed = shell.succeed(fixed + " --output=out --state-dir=state --resume=job-1");
 
         assertThat(printed).contains("keeps the results of steps 1 to ").doesNotContain("1 runs again");
-        shell.succeed("jangada sql 'FROM t' t=out > resumed; " + fixed + " > fresh; diff <(sort resumed) <(sort fresh)");
+        shell.succeed(
+                "jangada sql 'FROM t' t=out > resumed; " + fixed + " > fresh; diff <(sort resumed) <(sort fresh)");
     }
 
     @Test

@@ -25,8 +25,14 @@ record ChildDeath(
         int slots) {
 
     private static final int SIGNALLED = 128;
+    private static final int SIGTERM = 15;
     private static final Map<Integer, String> SIGNALS =
             Map.of(4, "SIGILL", 6, "SIGABRT", 7, "SIGBUS", 8, "SIGFPE", 9, "SIGKILL", 11, "SIGSEGV", 15, "SIGTERM");
+
+    /** Returns whether another process has asked the child to end, as a batch scheduler does at a time limit. */
+    boolean wasTerminated() {
+        return exitCode == SIGNALLED + SIGTERM && strayOutput == null && namedAttempt() == null;
+    }
 
     /** Returns the attempt that the child named as the cause of its exit, or null. */
     @Nullable

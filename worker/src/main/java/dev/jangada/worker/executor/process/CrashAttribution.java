@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which attempt caused the death of a child JVM. The culprit is the attempt that called exit or exhausted the
  * heap, or the only attempt that was running. If there is no culprit, all running attempts are suspects. Queued
- * attempts are never suspects.
+ * attempts are never suspects. No attempt is blamed for SIGTERM.
  *
  * @param death how the child exited
  * @param culprit the attempt that caused the exit, if known
@@ -37,7 +37,9 @@ record CrashAttribution(
 
     /** Returns the kind of an attempt's failure, or empty if the attempt is released without counting as a failure. */
     Optional<FailureKind> kind(AttemptRef victim) {
-        if (culprit != null) {
+        if (death.wasTerminated()) {
+            return Optional.empty();
+        } else if (culprit != null) {
             return culprit.equals(victim) ? Optional.of(FailureKind.EXECUTOR_DIED) : Optional.empty();
         }
         if (isBeforeAnyBegan) {
@@ -49,7 +51,9 @@ record CrashAttribution(
     /** Returns the message for an attempt's failure or release. */
     String message(AttemptRef victim) {
         String ended = death.message(victim, !isBeforeAnyBegan);
-        if (culprit != null) {
+        if (death.wasTerminated()) {
+            return ended;
+        } else if (culprit != null) {
             return culprit.equals(victim) || death.namedAttempt() != null
                     ? ended
                     : "the executor exited while only " + AttemptNames.text(culprit) + " was running: " + ended;

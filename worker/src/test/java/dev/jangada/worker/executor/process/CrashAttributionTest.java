@@ -34,6 +34,15 @@ class CrashAttributionTest {
     }
 
     @Test
+    void signalAtTheEndOfAnAllocationIsNobodysFault() {
+        CrashAttribution died =
+                CrashAttribution.of(new ChildDeath(143, null, null, 1 << 20, 1), Set.of(WAITS), Set.of(WAITS));
+
+        assertThat(died.kind(WAITS)).isEmpty();
+        assertThat(died.message(WAITS)).contains("SIGTERM");
+    }
+
+    @Test
     void haltOfUserCodeIsTheJobsFault() {
         CrashAttribution died =
                 CrashAttribution.of(new ChildDeath(1, null, null, 1 << 20, 1), Set.of(WAITS), Set.of(WAITS));

@@ -70,11 +70,12 @@ final class CodeHash {
 
     /** The methods, as {@code owner.name}, that read what no hash of the job covers. */
     private static final Pattern EXTERNAL = Pattern.compile(
-            "java/nio/file/Files\\.(read.*|lines|newInputStream|newBufferedReader|newByteChannel|list|walk.*)"
+            "java/nio/file/Files\\.(read.*|lines|newInputStream|newBufferedReader|newByteChannel|list|walk.*|exists|size)"
                     + "|java/io/(FileInputStream|FileReader|RandomAccessFile)\\.<init>"
                     + "|java/nio/channels/(File|Socket)Channel\\.open|java/sql/DriverManager\\.getConnection"
                     + "|java/net/(Socket\\.<init>|URL\\.open.*|http/HttpClient\\.send.*)"
-                    + "|java/lang/(ProcessBuilder\\.start|Runtime\\.exec)");
+                    + "|java/time/\\w+\\.now|java/util/(UUID\\.randomUUID|concurrent/ThreadLocalRandom\\.current)"
+                    + "|java/lang/(Math\\.random|ProcessBuilder\\.start|Runtime\\.exec)");
 
     private static final String ARGUMENTS = "dev/jangada/api/Arguments";
 

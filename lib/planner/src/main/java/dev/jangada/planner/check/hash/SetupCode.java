@@ -72,9 +72,12 @@ final class SetupCode {
         this.member = member;
         this.instructions = member.node().instructions;
         this.effectsBefore = new int[instructions.size()];
+        // The caller of another method may catch what it throws.
+        Set<AbstractInsnNode> guards =
+                member.node().name.equals("define") ? Guards.of(member.node(), this::isEffect) : Set.of();
         for (AbstractInsnNode instruction : instructions) {
             effectsBefore[instructions.indexOf(instruction)] = effects.size();
-            if (isEffect(instruction)) {
+            if (isEffect(instruction) && !guards.contains(instruction)) {
                 effects.add(instruction);
             }
         }
@@ -156,6 +159,7 @@ final class SetupCode {
                             || operatorCalls.contains(call)
                             || (returnsBroadcast(call) && call.name.startsWith("broadcast"))
                     : buildsQuery(call)
+                            || printsLine(call)
                             || (PURE.matcher(call.owner + "." + call.name).matches()
                                     && Type.getReturnType(call.desc).getSort() != Type.ARRAY);
             // Any call can throw, and so decides whether a handler runs.
@@ -178,6 +182,14 @@ final class SetupCode {
         };
     }
 
+    /** Returns whether a call prints a string on the standard output or the standard error. */
+    private boolean printsLine(MethodInsnNode call) {
+        return (call.owner + "." + call.name + call.desc).equals("java/io/PrintStream.println(Ljava/lang/String;)V")
+                && member.operands().sources(call, 0).stream()
+                        .allMatch(source ->
+                                source instanceof FieldInsnNode field && field.owner.equals("java/lang/System"));
+    }
+
     /** The value of a final field matters only to the code that reads the field. */
     private boolean definesConstant(FieldInsnNode store) {
         return store.owner.equals(member.owner().name)
@@ -197,12 +209,17 @@ final class SetupCode {
                     boolean isLeftOut = source instanceof Operands.Parameter
                             || isInGraph(source)
                             || (isInGraph && source instanceof VarInsnNode);
-                    if (!isLeftOut && sources.add(source) && !returnsBroadcast(source)) {
+                    if (!isLeftOut && sources.add(source) && !isOnlyRecords(source)) {
                         users.add(source);
                     }
                 }
             }
         }
+    }
+
+    /** The value of {@code broadcastReduce} can also be its first argument, which no stored result shows. */
+    private static boolean isOnlyRecords(AbstractInsnNode source) {
+        return returnsBroadcast(source) && !((MethodInsnNode) source).name.equals("broadcastReduce");
     }
 
     private static boolean isInGraph(AbstractInsnNode source) {
