@@ -164,9 +164,10 @@ public final class PlanHistory {
     public List<Change> changes(PlanIdentity identity, PlanCursor start, int step) {
         List<Change> changes = new ArrayList<>();
         List<Long> now = settingsOf(identity);
-        for (OperatorCode.Setting setting : OperatorCode.Setting.values()) {
-            if (!now.get(setting.ordinal()).equals(settings.get(setting.ordinal()))) {
-                changes.add(new Change(1, false, false, setting.subject() + " has changed"));
+        OperatorCode.Setting[] kinds = OperatorCode.Setting.values();
+        for (int i = 0; i < kinds.length; i++) {
+            if (!now.get(i).equals(settings.get(i))) {
+                changes.add(new Change(1, false, false, kinds[i].subject() + " has changed"));
             }
         }
         if (!now.get(now.size() - 1).equals(settings.get(now.size() - 1))) {

@@ -56,7 +56,7 @@ public final class PlanIdentity {
     private final List<CallSite> sites;
 
     /** The index of the entry that produces each stored node. */
-    private final Map<Node, Integer> producers = new IdentityHashMap<>();
+    private final IdentityHashMap<Node, Integer> producers = new IdentityHashMap<>();
 
     /**
      * The identity of what the map tasks, or the reduce tasks, of an entry do.

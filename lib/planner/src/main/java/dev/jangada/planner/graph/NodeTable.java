@@ -42,7 +42,7 @@ public final class NodeTable {
 
     private final Map<Integer, Resources> resources = new TreeMap<>();
     private final Set<Node> materialized = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Map<Node, CacheCall> cached = new IdentityHashMap<>();
+    private final IdentityHashMap<Node, CacheCall> cached = new IdentityHashMap<>();
     private Optional<CallSite.Instruction> definition = Optional.empty();
 
     /**

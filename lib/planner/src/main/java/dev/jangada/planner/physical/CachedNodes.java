@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -21,7 +20,7 @@ public final class CachedNodes {
     private final NodeTable nodes;
 
     /** The versions that the user has given for each node, or an empty string. */
-    private final Map<Node, String> versions = new IdentityHashMap<>();
+    private final IdentityHashMap<Node, String> versions = new IdentityHashMap<>();
 
     private final List<CallSite> ignored = new ArrayList<>();
 
@@ -51,7 +50,7 @@ public final class CachedNodes {
 
     /** Adds the materialized nodes that lead to a cached one. Their work would otherwise be repeated by every job. */
     void addEarlier(Predicate<Node> isMaterialized) {
-        Map<Node, String> inherited = new IdentityHashMap<>();
+        IdentityHashMap<Node, String> inherited = new IdentityHashMap<>();
         for (int i = nodes.all().size() - 1; i >= 0 && !versions.isEmpty(); i--) {
             Node node = nodes.all().get(i);
             String version = versions.getOrDefault(node, inherited.get(node));

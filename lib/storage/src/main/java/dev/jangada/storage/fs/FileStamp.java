@@ -9,6 +9,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -55,7 +56,7 @@ public final class FileStamp {
     public static void settle(Path file) throws IOException {
         Instant changed = changed(file, Files.readAttributes(file, BasicFileAttributes.class))
                 .toInstant();
-        Duration tick = changed.getNano() == 0 ? COARSE_TICK : TICK;
+        Duration tick = changed.equals(changed.truncatedTo(ChronoUnit.SECONDS)) ? COARSE_TICK : TICK;
         Duration age = Duration.between(changed, Instant.now());
         try {
             if (age.abs().compareTo(tick) < 0) {
