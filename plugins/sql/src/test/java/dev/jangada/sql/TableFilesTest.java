@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -167,7 +168,7 @@ class TableFilesTest {
         Path lines = file("json/1.json");
         Files.writeString(lines, Files.readString(lines) + Files.readString(file("json/2.json")));
         Files.delete(file("json/2.json"));
-        oracle.table("t", lines.getParent(), "json", "");
+        oracle.table("t", Objects.requireNonNull(lines.getParent()), "json", "");
         if (field == null) {
             oracle.check(SAMPLING_ONE_ROW, query, false);
         } else {

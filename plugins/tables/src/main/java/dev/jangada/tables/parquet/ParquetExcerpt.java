@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +25,7 @@ import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.Util;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies some row groups and columns of a Parquet file into a sparse local file, for a library that reads only those.
@@ -96,11 +96,7 @@ public final class ParquetExcerpt {
         byte[] buffer = new byte[0];
         long footerStart = file.fileLength() - footer.length();
         try (FileChannel channel = FileChannel.open(
-                target,
-                StandardOpenOption.CREATE_NEW,
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.SPARSE)) {
+                target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE)) {
             OutputStream out = Channels.newOutputStream(channel);
             out.write(ParquetFormat.MAGIC.getBytes(UTF_8));
             for (ColumnChunk chunk : groups.stream()
@@ -116,10 +112,9 @@ public final class ParquetExcerpt {
                     buffer = buffer.length > 0 ? buffer : new byte[BUFFER_BYTES];
                     file.willRead(start, end);
                     channel.position(start);
-                    for (long at = start; at < end; at += buffer.length) {
-                        out.write(buffer, 0, file.read(at, buffer, 0, (int) Math.min(buffer.length, end - at)));
-                    }
-                    verify(channel.position(start), column, buffer);
+                    Copier pages = new Copier(start, end, buffer, out);
+                    verify(pages, column);
+                    pages.finish();
                     copied += column.getTotal_compressed_size();
                 }
             }
@@ -130,24 +125,94 @@ public final class ParquetExcerpt {
         return copied;
     }
 
-    /** Verifies the checksums of a copied chunk, which DuckDB ignores. It finds other damage itself. */
-    private void verify(FileChannel copy, ColumnMetaData column, byte[] buffer) throws IOException {
-        InputStream in = new BufferedInputStream(Channels.newInputStream(copy));
+    /** Reads a range of the file, and writes each piece to the copy as it arrives. */
+    private final class Copier extends InputStream {
+        private final long end;
+        private final byte[] buffer;
+        private final OutputStream out;
+        private long next;
+        private int position;
+        private int limit;
+
+        /** Thrift would report an error of the storage as a damaged header. */
+        private @Nullable IOException failure;
+
+        Copier(long start, long end, byte[] buffer, OutputStream out) {
+            this.next = start;
+            this.end = end;
+            this.buffer = buffer;
+            this.out = out;
+        }
+
+        /** Returns whether the buffer has bytes, after filling it if it had none. */
+        private boolean fill() throws IOException {
+            if (position == limit && next < end) {
+                try {
+                    int wanted = (int) Math.min(buffer.length, end - next);
+                    limit = file.read(next, buffer, 0, wanted);
+                    position = 0;
+                    next += wanted;
+                    out.write(buffer, 0, limit);
+                } catch (IOException e) {
+                    failure = e;
+                    throw e;
+                }
+            }
+            return position < limit;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return fill() ? buffer[position++] & 0xff : -1;
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            if (!fill()) {
+                return -1;
+            }
+            int count = Math.min(length, limit - position);
+            System.arraycopy(buffer, position, into, offset, count);
+            position += count;
+            return count;
+        }
+
+        /** Returns the CRC-32 of the next bytes. */
+        int checksum(int length) throws IOException {
+            CRC32 crc = new CRC32();
+            for (int left = length; left > 0 && fill(); ) {
+                int count = Math.min(left, limit - position);
+                crc.update(buffer, position, count);
+                position += count;
+                left -= count;
+            }
+            return (int) crc.getValue();
+        }
+
+        /** Copies the rest of the range. */
+        void finish() throws IOException {
+            while (fill()) {
+                position = limit;
+            }
+        }
+    }
+
+    /** Verifies the checksums of a chunk, which DuckDB ignores. It finds other damage itself. */
+    private void verify(Copier in, ColumnMetaData column) throws IOException {
         for (long values = 0; values < column.getNum_values(); ) {
             PageHeader header;
             try {
                 header = Util.readPageHeader(in);
             } catch (IOException e) {
+                if (in.failure != null) {
+                    throw in.failure;
+                }
                 throw new FormatException("file " + file.fileName() + " is not valid Parquet: a page has no header", e);
             }
             if (!header.isSetCrc()) {
                 return;
             }
-            CRC32 crc = new CRC32();
-            for (int left = header.getCompressed_page_size(); left > 0; left -= buffer.length) {
-                crc.update(buffer, 0, in.readNBytes(buffer, 0, Math.min(left, buffer.length)));
-            }
-            if ((int) crc.getValue() != header.getCrc()) {
+            if (in.checksum(header.getCompressed_page_size()) != header.getCrc()) {
                 throw new FormatException(
                         "file " + file.fileName() + " is not valid Parquet: a page has a wrong checksum");
             }
