@@ -10,17 +10,20 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A confined instance of DuckDB, for one user at a time. Starting one takes 25 ms, which is more than most tasks of
- * {@code LocalRun} need, so the last one of each mode is kept. Users must create only temporary objects.
+ * {@code LocalRun} need, so the last few are kept. Users must create only temporary objects.
  */
 final class Database {
     /** These optimizers add operators that change the order of rows, or that pass on aggregate states. */
@@ -33,7 +36,11 @@ final class Database {
                     + "scalar_fn_pushdown,window_rewriter,sampling_pushdown,row_group_pruner";
 
     private static final String SPILLS = "spills";
-    private static final Map<Duck.Mode, Database> IDLE = new ConcurrentHashMap<>();
+    /** Enough for the planner and for some tasks that end at the same time. */
+    private static final int MAX_IDLE = 6;
+
+    /** The newest comes first. Guarded by itself. */
+    private static final Deque<Database> IDLE = new ArrayDeque<>();
 
     private final Key key;
 
@@ -60,8 +67,8 @@ final class Database {
     record Key(Path scratch, Duck.Settings settings, Duck.Mode mode) {}
 
     static Database open(Key key) throws IOException {
-        Database idle = IDLE.get(key.mode());
-        if (idle != null && idle.key.equals(key) && IDLE.remove(key.mode(), idle)) {
+        Database idle = takeIdle(key);
+        if (idle != null) {
             Files.move(Files.createTempDirectory(key.scratch(), "sql"), idle.directory); // Only its owner can read it.
             return idle;
         }
@@ -81,6 +88,23 @@ final class Database {
                                     .orElse(e)
                                     .getMessage() + ")",
                     e);
+        }
+    }
+
+    private static @Nullable Database takeIdle(Key key) {
+        synchronized (IDLE) {
+            Optional<Database> found =
+                    IDLE.stream().filter(each -> each.key.equals(key)).findFirst();
+            found.ifPresent(IDLE::remove);
+            return found.orElse(null);
+        }
+    }
+
+    /** Keeps this instance, and returns the one that the caller must close for it. */
+    private @Nullable Database keep() {
+        synchronized (IDLE) {
+            IDLE.addFirst(this);
+            return IDLE.size() > MAX_IDLE ? IDLE.removeLast() : null;
         }
     }
 
@@ -149,7 +173,7 @@ final class Database {
                     Files.delete(file);
                 }
             }
-            Database replaced = isKept ? IDLE.put(key.mode(), this) : null;
+            Database replaced = isKept ? keep() : null;
             if (replaced != null) {
                 replaced.root.close();
             }
