@@ -1,4 +1,5 @@
 package dev.jangada.integration.python;
+import java.util.Objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -78,7 +79,7 @@ class TableAgreementIT {
             try (Stream<Path> files = Files.walk(table)) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                     // LocalRun does not decompress.
-                    String name = table.getParent().relativize(file).toString();
+                    String name = Objects.requireNonNull(table.getParent()).relativize(file).toString();
                     try (InputStream stored = Files.newInputStream(file);
                             InputStream content = name.endsWith(".gz") ? new GZIPInputStream(stored) : stored) {
                         run.file(name.replace(".gz", ""), content.readAllBytes());
