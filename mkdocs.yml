@@ -113,6 +113,7 @@ nav:
   - Operations:
       - operations/deployment.md
       - guides/slurm.md
+      - operations/field-trial.md
       - operations/releasing.md
       - operations/processes.md
       - security.md
