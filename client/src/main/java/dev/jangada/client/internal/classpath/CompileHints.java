@@ -58,8 +58,9 @@ final class CompileHints {
                     List.of(missingMethod("avg|mean")),
                     "The mean is average() on pairs, and all.average(value) in aggregate."),
             new Hint(
-                    List.of(missingMethod("cache|persist|unpersist|checkpoint|parallel|boxed")),
-                    "Remove the call. Data sets are parallel, and one that is used twice is computed once."),
+                    List.of(missingMethod("persist|unpersist|checkpoint|parallel|boxed")),
+                    "Remove the call. Data sets are parallel, and one that is used twice is computed once. To keep"
+                            + " records for later jobs, call cache()."),
             new Hint(
                     List.of(missingMethod("reduce|fold|sum|min|max|average|stats|summaryStatistics", RECORDS)),
                     "For a total, use aggregate(Total.class, all -> all.sum(value)), or broadcastReduce(zero, "

@@ -24,7 +24,7 @@ class CompileHintsTest {
             lines.aggregate(R.class, all -> all.avg(line -> 1))   | average
             pairs.mean()                                          | average
             Dataset<String> same = lines                          | DataSet<T> for records
-            lines.cache()                                         | computed once
+            lines.persist()                                       | computed once
             lines.reduce(String::concat)                          | broadcastReduce
             lines.sum()                                           | all.sum(
             pairs.limit(3)                                        | new KeyValue<>

@@ -1,5 +1,4 @@
 package dev.jangada.integration.python;
-import java.util.Objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +79,9 @@ class TableAgreementIT {
             try (Stream<Path> files = Files.walk(table)) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                     // LocalRun does not decompress.
-                    String name = Objects.requireNonNull(table.getParent()).relativize(file).toString();
+                    String name = Objects.requireNonNull(table.getParent())
+                            .relativize(file)
+                            .toString();
                     try (InputStream stored = Files.newInputStream(file);
                             InputStream content = name.endsWith(".gz") ? new GZIPInputStream(stored) : stored) {
                         run.file(name.replace(".gz", ""), content.readAllBytes());
