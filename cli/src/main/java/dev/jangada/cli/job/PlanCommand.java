@@ -130,9 +130,7 @@ public final class PlanCommand implements Callable<Integer> {
         return cluster.masters(terminal)
                 .flatMap(masters -> masters.security().credentials())
                 .map(Credentials::identity)
-                .map(user -> request.toBuilder()
-                        .setPrincipal(user.name() + "@" + user.domain())
-                        .build())
+                .map(user -> request.toBuilder().setSubmitter(user.name()).build())
                 .orElse(request);
     }
 }

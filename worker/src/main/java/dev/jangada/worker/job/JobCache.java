@@ -56,13 +56,11 @@ public final class JobCache {
 
     /**
      * Returns the cache of a job, if it has one. Each user has a directory in it. The masters authenticate the name,
-     * unless they have no certificates.
+     * unless they have no certificates. It has no domain, so that a cache outlives its cluster.
      */
     public static Optional<JobCache> of(JobRequest request) {
         String cache = JobRequests.workerOptions(request).getCache();
-        String owner = request.getPrincipal().isEmpty()
-                ? "." + escaped(request.getSubmitter())
-                : "-" + escaped(request.getPrincipal());
+        String owner = "-" + escaped(request.getSubmitter());
         return cache.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

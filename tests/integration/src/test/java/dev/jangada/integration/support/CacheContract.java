@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.api.internal.CacheReport;
 import dev.jangada.api.type.JsonValue;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Tier;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
@@ -110,6 +111,21 @@ public abstract class CacheContract {
         assertThat(onMoreSlots.hits()).isEqualTo(101);
         assertThat(onMoreSlots.seen()).isEqualTo(101 * LINES);
         assertThat(onMoreSlots.parts()).isEqualTo(run("plain", "", "").parts());
+    }
+
+    @Test
+    @LongForm
+    void clusterReusesWhatAnEmbeddedRunHasStored() throws IOException {
+        write("a", new Random(1));
+        Run embedded = cached();
+
+        Run onCluster = run("out", "--cache=cache", """
+                trap 'jangada cluster stop --dir cluster' EXIT
+                export JANGADA_MASTERS=$(jangada cluster start --dir cluster --master-count 1 --worker-count 3 --slots 1)
+                """);
+
+        assertThat(onCluster.hits()).isOne();
+        assertThat(onCluster.parts()).isEqualTo(embedded.parts());
     }
 
     static LongStream seeds() {
