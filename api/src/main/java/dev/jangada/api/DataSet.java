@@ -193,7 +193,7 @@ public interface DataSet<T> {
      * }</pre>
      *
      * <p>Only records that come from files without a shuffle are stored. After a shuffle or in a loop, the call has no
-     * effect, and the job's summary says so. The operators before it start anew for each piece of a file. The call
+     * effect, and the job's summary says so. The operators before it start again for each piece of a file. The call
      * implies {@link JobBuilder#expensiveFunctions}.
      *
      * <p>A job with {@code --cache} is refused if these operators may depend on something that it cannot identify,

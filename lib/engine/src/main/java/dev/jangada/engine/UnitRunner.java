@@ -19,8 +19,8 @@ import java.nio.file.Files;
 import java.util.Optional;
 
 /**
- * Runs a map task whose result a cache can hold. Each unit of the split gets new operators, so its records do not depend
- * on the other units of its task. The run file is the same whether a unit was computed or found.
+ * Runs a map task whose result a cache can hold. Each unit of the split gets new operators, so its records do not
+ * depend on the other units of its task. The run file is the same whether a unit was computed or found.
  */
 public final class UnitRunner {
     /** The position of a record in a task is the index of its unit, followed by this many bits. */

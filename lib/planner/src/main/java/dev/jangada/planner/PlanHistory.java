@@ -290,7 +290,9 @@ public final class PlanHistory {
         return renamed;
     }
 
-    /** A result that was written for one grouping needs no check, because a job keeps it until that grouping has run. */
+    /**
+     * A result that was written for one grouping needs no check, because a job keeps it until that grouping has run.
+     */
     private static boolean hasNeededResults(JobGraph graph, PlanCursor cursor) {
         Set<Integer> needed = graph.lifetimes().needed(cursor.entry(), cursor.results());
         for (PhysicalPlan.Entry entry : graph.physicalPlan().entries().subList(0, cursor.entry())) {

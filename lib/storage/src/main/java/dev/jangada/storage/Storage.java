@@ -110,9 +110,9 @@ public interface Storage {
     }
 
     /**
-     * Returns a text that differs whenever the content of a listed file does, and that is the same on all hosts. A cache
-     * relies on it for a long time. The default is the version itself, which suits a storage that derives it from the
-     * content.
+     * Returns a text that differs whenever the content of a listed file does, and that is the same on all hosts. A
+     * cache relies on it for a long time. The default is the version itself, which suits a storage that derives it from
+     * the content.
      *
      * @param version an {@link InputFile#version}
      * @return empty if the file is known to have changed since it was listed

@@ -32,8 +32,8 @@ class PortabilityTest {
         POSIX_ATTRIBUTES(
                 "PosixFile|\"(unix|posix):",
                 "Files.getPosixFilePermissions(file)",
-                "DirectoryFingerprint FileVersion HostId InputFingerprint LocalOutputArea LocalPublication PemFiles"
-                        + " Platform ShippedFiles"),
+                "DirectoryFingerprint FileStamp FileVersion HostId InputFingerprint LocalCacheFiles LocalOutputArea"
+                        + " LocalPublication PemFiles Platform ShippedFiles"),
         // A channel that cannot write is synced only for a directory.
         SYNC_OF_A_DIRECTORY(
                 "(?s)\\.open\\(\\s*\\w+(,\\s*(StandardOpenOption\\.)?READ)?\\)\\) \\{\\s*\\w+\\.force\\(",

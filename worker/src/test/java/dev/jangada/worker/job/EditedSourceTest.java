@@ -92,9 +92,6 @@ class EditedSourceTest {
             | long x = Math.abs(5) > 11 ? 1 : 2; | n -> n + x
             | long sum = 0; for (int i = 0; i < 11; i++) sum += i; long x = sum; | n -> n + x
             | long[] a = {11}; | n -> n + a[0]
-            | Broadcast<Long> b = all.broadcastReduce(11L, Long::sum); | n -> n + b.get()
-            | long x = 1; if (Math.abs(5) < 11) { x = 2; if (x < 0) throw new IllegalStateException(); } long y = x; | n -> n + y
-            | long x = 1; if (Math.abs(5) < 11 && x++ < 0) throw new IllegalStateException(); long y = x; | n -> n + y
             record F(long x) implements MapFunction<Long, Long> { public Long map(Long n) { return n + x; } } | | new F(11)
             static DataSet<Long> add(DataSet<Long> d, long x) { return d.map(n -> n + x); } | all = add(all, 11); | n -> n
             static DataSet<Long> use(DataSet<Long> d, MapFunction<Long, Long> f) { return d.map(f); } | all = use(all, n -> n + 11); | n -> n
@@ -128,6 +125,20 @@ class EditedSourceTest {
             static DataSet<Long> keys(KeyedDataSet<Long, Long> d) { return d.count().keys(); } | all = keys(all.keyBy(n -> n).partitionBy((k, parts) -> 11 % parts)); | n -> n
             """)
     void editThatAffectsAFunctionChangesIt(String members, String statements, String function) throws Exception {
+        assertResumeAndCacheNotice(members, statements, function);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            long x = 1; if (Math.abs(5) < 11) { x = 2; if (x < 0) throw new IllegalStateException(); } long y = x; | n -> n + y
+            long x = 1; if (Math.abs(5) < 11 && x++ < 0) throw new IllegalStateException(); long y = x; | n -> n + y
+            Broadcast<Long> b = all.broadcastReduce(11L, Long::sum); | n -> n + b.get()
+            """)
+    void editBesideAGuardOrOfAnEmptyValueChangesAFunction(String statements, String function) throws Exception {
+        assertResumeAndCacheNotice("", statements, function);
+    }
+
+    private void assertResumeAndCacheNotice(String members, String statements, String function) throws Exception {
         assertThat(changed(members, statements, function)).containsAnyOf("map", "setup");
 
         String source = JOB.formatted(Objects.toString(members, ""), Objects.toString(statements, ""), function);

@@ -59,7 +59,9 @@ final class LocalCacheFiles implements CacheFiles {
         }
     }
 
-    /** In a directory that all users share, another user may have created this one, and filled it with wrong results. */
+    /**
+     * In a directory that all users share, another user may have created this one, and filled it with wrong results.
+     */
     private static boolean isPrivate(Path directory) throws IOException {
         PosixFileAttributes found =
                 Files.readAttributes(directory, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);

@@ -147,7 +147,7 @@ final class CodeHash {
         for (AbstractInsnNode instruction : part) {
             positions.update((flow.position(instruction) + " " + flow.broadcastNumber(instruction) + " ")
                     .getBytes(StandardCharsets.UTF_8));
-            addSurroundings(member, instruction);
+            addEnvironment(member, instruction);
             addInstruction(
                     instruction,
                     flow::position,
@@ -181,7 +181,7 @@ final class CodeHash {
         } else {
             InsnList body = method.instructions;
             for (AbstractInsnNode instruction : body) {
-                addSurroundings(member, instruction);
+                addEnvironment(member, instruction);
                 addInstruction(instruction, body::indexOf, slot -> slot);
             }
             addHandlers(method, body::indexOf);
@@ -189,7 +189,7 @@ final class CodeHash {
     }
 
     /** Adds the arguments of the job that an instruction reads, and notes what else it reads from outside. */
-    private void addSurroundings(Method member, AbstractInsnNode instruction) {
+    private void addEnvironment(Method member, AbstractInsnNode instruction) {
         if (instruction instanceof MethodInsnNode call) {
             hasArguments |= call.desc.contains(ARGUMENTS);
             if (call.owner.equals(ARGUMENTS)) {
