@@ -194,7 +194,7 @@ public interface DataSet<T> {
      *
      * <p>Only records that come from files without a shuffle are stored. After a shuffle or in a loop, the call has no
      * effect, and the job's summary says so. The operators before it start again for each piece of a file. The call
-     * implies {@link JobBuilder#expensiveFunctions}.
+     * implies {@link JobBuilder#expensiveFunctions}, except that later operators keep their checks.
      *
      * <p>A job with {@code --cache} is refused if these operators may depend on something that it cannot identify,
      * such as a service, a command or the host. Call {@link #cache(String)} instead.
@@ -220,7 +220,8 @@ public interface DataSet<T> {
 
     /**
      * Declares what each task needs that runs the operator which produced this data set. A task waits until a worker
-     * has the resources free. {@code LocalRun} ignores them. This implies {@link JobBuilder#expensiveFunctions}.
+     * has the resources free. {@code LocalRun} ignores them. This implies {@link JobBuilder#expensiveFunctions},
+     * except that later operators keep their checks.
      *
      * <pre>{@code
      * job.readText().pipe("python3", "embed.py").withResources(Resources.NONE.with("gpu", 1).memory(8L << 30));

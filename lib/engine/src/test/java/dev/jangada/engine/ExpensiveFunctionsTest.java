@@ -2,6 +2,7 @@ package dev.jangada.engine;
 
 import static dev.jangada.api.type.Type.STRING;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
@@ -11,9 +12,11 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -148,6 +151,33 @@ class ExpensiveFunctionsTest {
 
             assertThat(count(runner, program)).as(shape.name()).isEqualTo(shape.calls());
         }
+    }
+
+    @Test
+    void cacheSparesOnlyTheFunctionsBeforeIt() throws Exception {
+        ProgramRunner runner = ProgramRunner.MANY_TASKS;
+        assertThat(count(runner, job -> {
+                    List<String> log = new ArrayList<>();
+                    job.readText("in")
+                            .filter(line -> paid(log.add(line)))
+                            .cache()
+                            .writeText();
+                }))
+                .isEqualTo(RECORDS);
+        assertThatThrownBy(() -> count(
+                        runner,
+                        job -> job.readText("in")
+                                .map(Double::parseDouble)
+                                .cache()
+                                .keyBy(n -> 0L)
+                                .reduce((a, b) -> (a + b) / 2)
+                                .writeText()))
+                .hasMessageContaining("MERGE");
+        assertThatThrownBy(() -> count(runner, job -> {
+                    Set<String> seen = new HashSet<>();
+                    job.readText("in").cache().filter(seen::add).writeText();
+                }))
+                .hasMessageContaining("STATE");
     }
 
     @Test

@@ -57,6 +57,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -90,6 +91,10 @@ final class GraphBuilder implements JobBuilder {
     private boolean deterministic = true;
     private boolean inMemory;
     private boolean expensiveFunctions;
+
+    /** The number of nodes, from the first, whose functions no check may call again. */
+    private int expensiveNodes;
+
     private Optional<SaveTarget> saveTarget = Optional.empty();
     private final List<SinkNode> sinks = new ArrayList<>();
     private final Set<String> outputNames = new LinkedHashSet<>();
@@ -115,7 +120,8 @@ final class GraphBuilder implements JobBuilder {
         if (expensiveFunctions) {
             nodes.all().forEach(this::materializeSampledInput);
         }
-        JobTraits traits = new JobTraits(deterministic, inMemory, expensiveFunctions, saveTarget, statedCode);
+        JobTraits traits =
+                new JobTraits(deterministic, inMemory, expensiveFunctions, expensiveNodes, saveTarget, statedCode);
         JobGraph graph = new JobGraph(nodes, options.applyTo(sinks, nodes), values, traits);
         return saveTarget.isPresent() ? graph.intoDataSet() : graph;
     }
@@ -258,6 +264,7 @@ final class GraphBuilder implements JobBuilder {
     @Override
     public JobBuilder expensiveFunctions() {
         expensiveFunctions = true;
+        expensiveNodes = Integer.MAX_VALUE;
         return this;
     }
 
@@ -313,14 +320,29 @@ final class GraphBuilder implements JobBuilder {
         return loop != BroadcastValue.NO_LOOP;
     }
 
-    /** Returns whether checks may call the job's functions again. */
+    /** Returns whether checks may call the functions that merge or combine values again. */
     boolean allowsExtraCalls() {
-        return !expensiveFunctions;
+        return expensiveNodes < Integer.MAX_VALUE;
     }
 
-    /** Records a call of {@code cache}. A job that caches its records has expensive functions. */
-    void cache(Node node, String version) {
+    /** Returns what tells, once the job is defined, whether a check may call the function of the next node again. */
+    BooleanSupplier allowsExtraCallsOfNextNode() {
+        int number = nodes.all().size();
+        return () -> number >= expensiveNodes;
+    }
+
+    /**
+     * Notes that the cost of the job is in a node, or in those before it. Later nodes keep their checks. Otherwise a
+     * job with a wrong function, which is refused, would succeed with a wrong output once it calls {@code cache}.
+     */
+    void markExpensive(Node node) {
         expensiveFunctions = true;
+        expensiveNodes = Math.max(expensiveNodes, nodes.number(node) + 1);
+    }
+
+    /** Records a call of {@code cache}. */
+    void cache(Node node, String version) {
+        markExpensive(node);
         nodes.cached().put(node, new NodeTable.CacheCall(CallSite.current(), version));
     }
 

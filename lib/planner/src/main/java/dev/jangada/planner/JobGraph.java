@@ -228,9 +228,13 @@ public final class JobGraph {
         return traits.deterministic();
     }
 
-    /** Adds a {@link StateCheck} to the new operator of a transform, if the job allows extra calls. */
+    /** Adds a {@link StateCheck} to the new operator of a transform, unless its function is expensive. */
     public Operator<Object, Object> checked(Operator<Object, Object> operator, Transform transform) {
-        return traits.expensiveFunctions() ? operator : StateCheck.around(operator, transform, nodes);
+        boolean isCheap = traits.expensiveNodes() == 0
+                || nodes.all().stream()
+                        .skip(traits.expensiveNodes())
+                        .anyMatch(node -> node instanceof Node.Transformed each && each.transform() == transform);
+        return isCheap ? StateCheck.around(operator, transform, nodes) : operator;
     }
 
     /** Returns the options that the definition sets for the whole job. */

@@ -202,7 +202,8 @@ final class RecordDataSet<T> implements DataSet<T> {
         if (sort != null || !(node.get() instanceof Node.Transformed)) {
             throw new JobDefinitionException("withResources must directly follow an operator such as map or transform");
         }
-        job.expensiveFunctions(); // Otherwise a planner would run the operator on a sample, without its resources.
+        // Otherwise a planner would run the operator on a sample, without its resources.
+        job.markExpensive(node.get());
         job.nodes().resources().put(job.nodes().number(node.get()), resources);
         return this;
     }
@@ -245,7 +246,8 @@ final class RecordDataSet<T> implements DataSet<T> {
             Type<K> keyType, Type<V> valueType, PairFlatMapFunction<? super T, K, V> function) {
         LazyType keys = LazyType.of(keyType);
         LazyType values = LazyType.of(valueType);
-        return pairs(StateCheck.aroundPairs(erase(function), keys, values, job::allowsExtraCalls), keys, values);
+        return pairs(
+                StateCheck.aroundPairs(erase(function), keys, values, job.allowsExtraCallsOfNextNode()), keys, values);
     }
 
     @Override
