@@ -6,6 +6,7 @@ import pathlib
 import socket
 import subprocess
 import tempfile
+import time
 import unittest
 
 import jangada
@@ -205,7 +206,9 @@ class SharedCacheTest(ReuseTest):
         def connects(_):
             return socket.socket(type=socket.SOCK_DGRAM).connect(("127.0.0.1", 9)) or "a"
 
-        for function in (connects, lambda _: str(subprocess.call(["true"])), lambda _: str(datetime.date.today())):
+        clocks = (lambda _: str(datetime.date.today()), lambda _: str(time.time()))
+        self.run_job(session.of([1]).map(lambda _: time.sleep(0 * time.monotonic()) or "a").cache())
+        for function in (connects, lambda _: str(subprocess.call(["true"])), *clocks):
             with self.assertRaisesRegex((JobFailed, DefinitionError), "version="):
                 self.run_job(session.of([1]).map(function).cache())
             self.run_job(session.of([1]).map(function).cache(version="1"))

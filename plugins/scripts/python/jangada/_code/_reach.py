@@ -22,6 +22,7 @@ import random
 import re
 import sys
 import sysconfig
+import time
 import types
 from typing import Any, Iterable, Iterator, MutableMapping, NamedTuple
 
@@ -39,6 +40,8 @@ _NEED_PYARROW = ("jangada._operators._arrow", "jangada._records._ipc")
 _STANDARD = tuple({os.path.join(os.path.realpath(sysconfig.get_path(name)), "") for name in ("stdlib", "platstdlib")})
 _PICKLERS = {"pickle", "pkl", "cloudpickle", "dill", "joblib", "torch", "allow_pickle"}
 _CLOCKS = frozenset(("now", "today", "utcnow"))
+#: The functions of the module time that give the date. The other clocks can only measure a duration.
+_SYSTEM_CLOCKS = frozenset(("time", "time_ns"))
 _RANDOM_IDS = frozenset(("urandom", "uuid1", "uuid4"))
 _RANDOM_DRAWS = frozenset("random rand randn randint choice choices sample shuffle permutation uniform normal".split())
 _SEEDS = frozenset(("seed", "Random", "RandomState", "default_rng"))
@@ -77,6 +80,7 @@ class Code(NamedTuple):
         names: All names of global variables, attributes and modules.
         passed: The variables that are used for more than to get an attribute.
         imports: The name, level and imported names of each import statement.
+        members: Each variable from which an attribute is read, with that attribute.
     """
 
     digest: bytes
@@ -85,6 +89,7 @@ class Code(NamedTuple):
     strings: frozenset
     imports: tuple
     passed: frozenset
+    members: frozenset
 
 
 @functools.lru_cache(maxsize=4096)
@@ -125,6 +130,11 @@ def read(code: types.CodeType) -> Code:
             and following.opname not in ("LOAD_ATTR", "LOAD_METHOD")
             for name in (step.argval if type(step.argval) is tuple else (step.argval,))
         ).union(*(each.passed for each in inner)),
+        frozenset(
+            (step.argval, following.argval)
+            for step, following in zip(steps, steps[1:])
+            if type(step.argval) is str and following.opname in ("LOAD_ATTR", "LOAD_METHOD")
+        ).union(*(each.members for each in inner)),
     )
 
 
@@ -595,7 +605,7 @@ class _Walk:
         usage.described.update(_INTROSPECTION[name] for name in names & _INTROSPECTION.keys())
         if _ENVIRONMENT & {*names, *values}:
             usage.environment = owner
-        calls = (_CLOCKS - values.keys() | _RANDOM_IDS) & names
+        calls = (_CLOCKS - values.keys() | _RANDOM_IDS) & names | _system_clocks(code, values)
         draws = "random" in names and names & _RANDOM_DRAWS - {"random"} or _uses_shared_random(values.values())
         if calls:
             usage.volatile = f"{owner} calls {min(calls)}"
@@ -623,6 +633,15 @@ class _Walk:
 def _is_member(name: str, user: Code | None) -> bool:
     """Returns whether a variable of a module counts for some code. One like ``__version__`` does if it is named."""
     return not name.startswith("__") or (user is not None and name in user.names and name not in _OF_THE_IMPORT)
+
+
+def _system_clocks(code: Code, values: dict) -> set[str]:
+    """Returns the functions of the module time with which some code reads the date."""
+    modules = {name for name, _, _ in code.imports if name == "time"}
+    modules.update(name for name, value in values.items() if value is time)
+    found = {member for owner, member in code.members if owner in modules}
+    found.update(name for name in _SYSTEM_CLOCKS for value in values.values() if value is getattr(time, name))
+    return {f"time.{name}" for name in found & _SYSTEM_CLOCKS}
 
 
 def _uses_shared_random(values: Iterable[Any]) -> bool:

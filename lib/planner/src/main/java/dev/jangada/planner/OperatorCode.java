@@ -71,7 +71,8 @@ public record OperatorCode(Map<Setting, String> settings, List<JobHashes.Result>
             settings.put(Setting.SETUP, digest(loopConditions(graph)));
             general.keySet().removeIf(graph.traits().statedCode().get()::covers);
         } else if (definition.getClassLoader() instanceof UserClassLoader loader) {
-            JobHashes job = new JobHashes(loader, definition, sites, arguments);
+            boolean hasCache = !graph.nodeTable().cached().isEmpty();
+            JobHashes job = new JobHashes(loader, definition, sites, arguments, hasCache);
             JobHashes.Result setup = job.ofSetup();
             settings.put(Setting.SETUP, setup.whole());
             doubt = setup.doubt();

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,10 @@ class EditedSourceTest {
     private static final String LIBRARY = """
             public class Library {
                 public static long rate() { return %d; }
+                public static long timed() { return System.currentTimeMillis() * 0; }
+                public static long load(String path) throws Exception { return first(path); }
+                static long first(String path) throws Exception { return new java.io.FileReader(path).read(); }
+                public static long parse(java.io.File file) { return 1; }
                 public static byte[] rates() {
                     try {
                         return Library.class.getResourceAsStream("/rates").readAllBytes();
@@ -146,6 +151,27 @@ class EditedSourceTest {
         if (!source.matches("(?s).*(iterate|count\\(\\)\\.keys).*")) { // A cache has no effect after these.
             assertThat(keys.get(0)).isNotEmpty().isNotEqualTo(keys.get(1));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Library.load("rates") | calls Library.load, which may call new FileReader
+            Library.parse(new java.io.File("rates")) | calls Library.parse
+            new Scanner(new java.io.File("rates")).nextLong() | calls new Scanner
+            new java.io.File("rates").length() | calls File.length
+            System.currentTimeMillis() | calls System.currentTimeMillis
+            new Random().nextLong() | calls new Random
+            new Random(n).nextLong() |
+            Library.rate() + Library.timed() + Library.rates().length |
+            java.nio.file.Path.of("a").resolve(java.nio.file.Path.of("b")).getNameCount() |
+            """)
+    void cacheDoubtsCodeThatReadsFromOutside(String value, @Nullable String doubt) throws Exception {
+        String source = JOB.formatted("", "", "n -> n + " + value).replace("/* end */", ".cache()");
+
+        List<OperatorCode> code = compare(source, new ArrayList<>());
+
+        assertThat(code.get(0).operators().stream().flatMap(each -> each.doubt().stream()))
+                .isEqualTo(Stream.ofNullable(doubt).toList());
     }
 
     @ParameterizedTest

@@ -68,15 +68,6 @@ final class CodeHash {
                     + "|java/(lang|util|math|time|text|nio|io)/(?!Class\\.|ClassLoader|Module|Package"
                     + "|Stack(Walker|Trace)|reflect/|invoke/|ServiceLoader|\\w*ResourceBundle|logging/|ObjectInput).*");
 
-    /** The methods, as {@code owner.name}, that read what no hash of the job covers. */
-    private static final Pattern EXTERNAL = Pattern.compile(
-            "java/nio/file/Files\\.(read.*|lines|newInputStream|newBufferedReader|newByteChannel|list|walk.*|exists|size)"
-                    + "|java/io/(FileInputStream|FileReader|RandomAccessFile)\\.<init>"
-                    + "|java/nio/channels/(File|Socket)Channel\\.open|java/sql/DriverManager\\.getConnection"
-                    + "|java/net/(Socket\\.<init>|URL\\.open.*|http/HttpClient\\.send.*)"
-                    + "|java/time/\\w+\\.now|java/util/(UUID\\.randomUUID|concurrent/ThreadLocalRandom\\.current)"
-                    + "|java/lang/(Math\\.random|ProcessBuilder\\.start|Runtime\\.exec)");
-
     private static final String ARGUMENTS = "dev/jangada/api/Arguments";
 
     static final String READS_HOST = "may read its host, because it suppresses the check HOST";
@@ -106,6 +97,9 @@ final class CodeHash {
     private boolean readsAnyArgument;
     private @Nullable String doubt;
 
+    /** Empty if the job has no cache, which alone needs it. */
+    private final Optional<OutsideReads> outside;
+
     /**
      * Creates an empty hash.
      *
@@ -116,6 +110,7 @@ final class CodeHash {
         this.job = job;
         this.classes = job.classes();
         this.maxMethods = maxMethods;
+        this.outside = job.hasCache() && maxMethods > 0 ? Optional.of(new OutsideReads(job)) : Optional.empty();
         this.usedClasses = new HashSet<>(coveredClasses);
     }
 
@@ -135,7 +130,9 @@ final class CodeHash {
         }
         add(isIncomplete ? rest.get() : "");
         return new JobHashes.Result(
-                HexFormat.of().formatHex(own), HexFormat.of().formatHex(hash.digest()), Optional.ofNullable(doubt));
+                HexFormat.of().formatHex(own),
+                HexFormat.of().formatHex(hash.digest()),
+                Optional.ofNullable(doubt).or(() -> outside.flatMap(OutsideReads::finish)));
     }
 
     /** Adds some instructions of a method. Variables are renumbered, so that other variables do not matter. */
@@ -190,6 +187,7 @@ final class CodeHash {
 
     /** Adds the arguments of the job that an instruction reads, and notes what else it reads from outside. */
     private void addEnvironment(Method member, AbstractInsnNode instruction) {
+        outside.ifPresent(reads -> reads.add(member, instruction));
         if (instruction instanceof MethodInsnNode call) {
             hasArguments |= call.desc.contains(ARGUMENTS);
             if (call.owner.equals(ARGUMENTS)) {
@@ -197,13 +195,11 @@ final class CodeHash {
             } else if (classes.type(call.owner).isEmpty()) { // Code outside the jars can get them from the builder.
                 readsAnyArgument |= call.desc.matches("\\(.*Ldev/jangada/api/(Arguments|JobBuilder);.*\\).*");
             }
-            noteExternal(member, call.owner, call.name);
         } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
             hasArguments |= dynamic.desc.contains(ARGUMENTS);
             for (Object argument : dynamic.bsmArgs) {
                 if (argument instanceof Handle handle) {
                     readsAnyArgument |= handle.getOwner().equals(ARGUMENTS);
-                    noteExternal(member, handle.getOwner(), handle.getName());
                 }
             }
         } else if (instruction instanceof FieldInsnNode field) {
@@ -221,14 +217,6 @@ final class CodeHash {
             add(Optional.ofNullable(job.arguments().get(key)));
         } else {
             readsAnyArgument = true;
-        }
-    }
-
-    /** A library has such calls whether or not the job needs them, so only the job's own jar counts. */
-    private void noteExternal(Method member, String owner, String name) {
-        if (EXTERNAL.matcher(owner + "." + name).matches() && job.isInJobJar(member.owner().name)) {
-            String type = owner.substring(owner.lastIndexOf('/') + 1);
-            doubt = name.equals("<init>") ? "opens a " + type : "calls " + type + "." + name;
         }
     }
 
@@ -310,6 +298,7 @@ final class CodeHash {
         if (!methods.containsKey(member)) {
             if (methods.size() >= maxMethods && !job.isOwn(member.owner().name)) {
                 isIncomplete = true;
+                outside.ifPresent(reads -> reads.addUnhashed(member));
                 return;
             }
             methods.put(member, methods.size());

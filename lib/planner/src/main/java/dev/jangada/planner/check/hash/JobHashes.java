@@ -44,6 +44,8 @@ public final class JobHashes {
     private final Map<Method, SetupCode> flows = new HashMap<>();
     private final Map<Call, Result> calls = new HashMap<>();
     private final SortedMap<String, String> arguments;
+    private final boolean hasCache;
+    private final Map<String, String> jars = new HashMap<>();
     private @Nullable String rest;
 
     /**
@@ -60,9 +62,18 @@ public final class JobHashes {
         }
     }
 
-    /** Prepares the hashes of a job from the jars of a loader, given the API calls that have added its operators. */
+    /**
+     * Prepares the hashes of a job from the jars of a loader, given the API calls that have added its operators.
+     *
+     * @param hasCache whether the job calls {@code cache}; if not, a {@link Result#doubt} may be missed
+     */
     public JobHashes(
-            UserClassLoader loader, Class<?> definition, List<CallSite> sites, SortedMap<String, String> arguments) {
+            UserClassLoader loader,
+            Class<?> definition,
+            List<CallSite> sites,
+            SortedMap<String, String> arguments,
+            boolean hasCache) {
+        this.hasCache = hasCache;
         this.arguments = arguments;
         this.loader = loader;
         this.classes = new ClassFiles(loader, this::isInJars, false);
@@ -107,7 +118,13 @@ public final class JobHashes {
     }
 
     private String jarOf(String type) {
-        return String.valueOf(loader.findResource(type + ".class")).replaceFirst("!/.*", "");
+        return jars.computeIfAbsent(
+                type,
+                absent -> String.valueOf(loader.findResource(type + ".class")).replaceFirst("!/.*", ""));
+    }
+
+    boolean hasCache() {
+        return hasCache;
     }
 
     boolean addsOperators(Method method) {
