@@ -7,12 +7,23 @@ import io
 import math
 import os
 import pathlib
+import shutil
+import subprocess
 import tempfile
 import unittest
 
 import jangada
 import pyarrow as pa
 import pyarrow.parquet as pq
+
+#: Values whose types CSV and JSON do not show.
+UNSEEN_IN_TEXT = {
+    "iso": "2026-01-02",
+    "date": datetime.date(2026, 1, 2),
+    "nan": "NaN",
+    "price": decimal.Decimal("0.10"),
+    "a/b \u00e4\U0001f30a": b"\xff",
+}
 
 
 class TablesTest(unittest.TestCase):
@@ -46,13 +57,39 @@ class TablesTest(unittest.TestCase):
         self.assertEqual(self.session.read_table("none").collect(), [])
 
     def test_written_rows_come_back_with_their_types(self):
-        row = {"n": 1, "x": 2.0, "code": "12", "empty": "", "none": None}
+        row = {"n": 1, "x": 2.0, "code": "12", "empty": "", "none": None, **UNSEEN_IN_TEXT}
         keys = {"zip": "10115", "day": datetime.date(2026, 1, 2), "ok": False, "rate": 1.5}
         for kind in ("parquet", "csv", "json"):
             with self.subTest(kind):
                 getattr(self.session.of([{**row, **keys}]), f"write_{kind}")(kind, partition_by=list(keys))
                 for rows in (self.session.read_table(kind), self.session.sql("FROM t", t=kind)):
                     self.assertEqual(repr(rows.collect()), repr([{**row, **keys}]))
+
+    def test_each_way_to_name_an_output_gives_its_types(self):
+        row = {**UNSEEN_IN_TEXT, "s": {"iso": ["10:00:00"], "at": [datetime.time(10)], "raw": b"x"}, "big": 2**70}
+        self.session.of([row]).write_json("out", compression="gzip")
+        shutil.copytree("out", "copy")
+        for path in ("out", "copy", "out/*.gz", *pathlib.Path("out").glob("part-*")):
+            self.assertEqual(repr(self.session.read_json(path).collect()), repr([row]))
+        self.assertEqual(self.session.read_json("out", detect_types=False).first()["date"], "2026-01-02")
+
+    def test_columns_with_several_types_are_detected(self):
+        rows = [{"a": b"x", "b": 1}, {"a": "not Base64", "b": 2.5}]
+        self.session.of(rows).repartition(2).write_json("out")
+        self.assertCountEqual(
+            self.session.read_json("out").collect(), [{"a": "eA==", "b": 1.0}, {"a": "not Base64", "b": 2.5}]
+        )
+
+    def test_query_reads_back_the_types_that_it_has_written(self):
+        query = """SELECT 1::TINYINT AS b, 2::INT AS i, 0.1::FLOAT AS f, 'inf'::FLOAT AS large, 'nan'::DOUBLE AS nan,
+            1.10::DECIMAL(9, 2) AS price, 0.0000001::DECIMAL(30, 9) AS small, '\\xFF'::BLOB AS raw, '2026-01-02' AS iso,
+            NULL::DATE AS none, TIMESTAMPTZ '2026-01-02 10:00:00Z' AS instant"""
+        for kind, more in (("csv", ""), ("json", ", {'price': [1.50], 'iso': '10:00:00'} AS nested")):
+            with self.subTest(kind):
+                subprocess.run(["jangada", "sql", f"COPY ({query}{more}) TO '{kind}' (FORMAT {kind})"], check=True)
+                written, read = self.session.sql(query + more), self.session.sql("FROM t", t=kind)
+                self.assertEqual(read.schema(), written.schema())
+                self.assertEqual(repr(read.collect()), repr(written.collect()))
 
     def test_declared_columns_come_back_with_their_types(self):
         row = {"code": "12", "zip": "10115", "price": decimal.Decimal("1.50")}

@@ -27,7 +27,7 @@ from typing import (
 )
 
 from .._errors import DefinitionError, describe
-from .._operators import _calls, _checks, _functions, _task
+from .._operators import _calls, _checks, _functions, _lines, _task
 from .._operators._calls import Needs, Options, finished
 from .._operators._functions import Function, Stage, as_dict, check, check_condition
 from .._operators._task import Counter
@@ -344,9 +344,11 @@ class _Elements:
         end.sides = [start, *loop._conditions]
         return type(self)(job, end, self._origin.changed())
 
-    def _sink(self, kind: str, pack: Callable[[Any], bytes], **members: Any) -> Callable[[str | None], Node]:
+    def _sink(
+        self, kind: str, pack: Callable[[Any], bytes], stage: Callable[..., Any] = iter, **members: Any
+    ) -> Callable[[str | None], Node]:
         return lambda output: self._job._add(
-            "write", self._call(iter, pack, "bytes"), format=kind, output=output, **members
+            "write", self._call(stage, pack, "bytes"), format=kind, output=output, **members
         )
 
     def repartition(self: E, tasks: int) -> E:
@@ -408,9 +410,10 @@ class _Elements:
         Args:
             partition_by: Members of dicts whose values become directories such as ``country=BR``.
         """
-        sink = (
-            _tables.write_lines(self, None, names_of(partition_by)) if partition_by else self._sink("json", _text.dumps)
-        )
+        if partition_by:
+            sink = _tables.write_lines(self, None, names_of(partition_by))
+        else:
+            sink = self._sink("json", bytes, stage=_lines.write_json)
         return self._job._finish(sink, output, options)
 
     def discard(self, **options: Unpack[WriteOptions]) -> Any:

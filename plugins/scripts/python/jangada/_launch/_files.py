@@ -178,7 +178,7 @@ def _read_back(node: dict, pieces: list[bytes]) -> list[dict]:
     with tempfile.TemporaryDirectory(prefix="jangada-") as root:
         count = 0
         for heading, piece in map(_values.split, pieces):
-            position, _, name = heading.decode().split(" ", 2)
+            position, _, name = heading.decode().partition("\n")[0].split(" ", 2)
             directory, _, suffix = name.partition("/.")
             count += position == "0"
             path = pathlib.Path(root, directory, f"part-r-{count:05}{'.' * bool(suffix)}{suffix}{node['extension']}")
@@ -204,7 +204,7 @@ def written(node: dict, records: list[bytes]) -> list:
     if node["format"] == "pieces":
         return _read_back(node, records)
     if node["format"] != "text":
-        return [json.loads(record) for record in records]
+        return [json.loads(record.rpartition(b"\n")[2]) for record in records]
     for line in records:
         if b"\n" in line:
             raise ValueError(f"the job writes lines, but {describe(line.decode('utf-8', 'replace'))} has a line break")

@@ -86,6 +86,9 @@ def type_name(kind: Any) -> str:
     """Returns the name that the engine has for an Arrow type."""
     kind = kind.value_type if pa.types.is_dictionary(kind) else kind
     word = _kind(kind)
+    if word == "extension":
+        name = kind.extension_name.removeprefix("arrow.")
+        return name if name in ("uuid", "json") else type_name(kind.storage_type)
     if word == "list":
         return f"list({type_name(kind.value_type)})"
     if word == "map":

@@ -5,10 +5,11 @@ from __future__ import annotations
 import base64
 import decimal
 import itertools
-from typing import Any, Iterable, Iterator, Sequence
+from typing import Any, Callable, Iterable, Iterator, Sequence
 
 from .._errors import DefinitionError, describe
 from .._records import _columns, _paths, _text, _values
+from .._records._recorded import RecordedTypes
 
 _MAX_COLUMNS = 10_000
 _ROWS_OF_PIECE = 1000
@@ -80,17 +81,24 @@ def _csv_line(values: Iterable[Any], separator: str) -> bytes:
     return separator.join([_field(value, separator) for value in values]).encode() + b"\n"
 
 
-def _pieces(header: bytes, lines: Iterator[bytes], directory: str) -> Iterator[bytes]:
-    position = 0
-    for chunk in itertools.chain([[]], iter(lambda: list(itertools.islice(lines, _ROWS_OF_PIECE)), [])):
+def _pieces(header: bytes, rows: Iterator[dict], line_of: Callable[[dict], bytes], directory: str) -> Iterator[bytes]:
+    types = RecordedTypes()
+
+    def lines() -> Iterator[bytes]:
+        for row in rows:
+            types.add(row)
+            yield line_of(row)
+
+    position, remaining = 0, lines()
+    for chunk in itertools.chain([[]], iter(lambda: list(itertools.islice(remaining, _ROWS_OF_PIECE)), [])):
         content = b"".join(chunk) if chunk else header
-        yield _values.joined(f"{position} {len(chunk)} {directory}".encode(), content)
+        yield _values.joined(f"{position} {len(chunk)} {directory}".encode() + types.take(), content)
         position += len(content)
 
 
 def write_csv(separator: str, records: Iterator[Any], columns: Sequence[str], directory: str = "") -> Iterator[bytes]:
-    lines = (_csv_line(map(as_row(record).get, columns), separator) for record in records)
-    return _pieces(_csv_line(columns, separator) if columns else b"", lines, directory)
+    header = _csv_line(columns, separator) if columns else b""
+    return _pieces(header, map(as_row, records), lambda row: _csv_line(map(row.get, columns), separator), directory)
 
 
 def write_csv_groups(separator: str, keys: list, groups: Iterator[tuple], columns: Sequence[str]) -> Iterator[bytes]:
@@ -100,4 +108,13 @@ def write_csv_groups(separator: str, keys: list, groups: Iterator[tuple], column
 
 def write_json_groups(groups: Iterator[tuple]) -> Iterator[bytes]:
     for directory, rows in groups:
-        yield from _pieces(b"", (_text.dumps(row) + b"\n" for row in rows), directory)
+        yield from _pieces(b"", iter(rows), lambda row: _text.dumps(row) + b"\n", directory)
+
+
+def write_json(records: Iterator[Any]) -> Iterator[bytes]:
+    """Yields the JSON of each record. The types that it is the first to have are on the lines before it."""
+    types = RecordedTypes()
+    for record in records:
+        line = _text.dumps(record)
+        types.add(record)
+        yield types.take() + b"\n" + line if types.new else line

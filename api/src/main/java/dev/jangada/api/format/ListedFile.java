@@ -7,6 +7,18 @@ import dev.jangada.api.annotation.Experimental;
  *
  * @param name the path, based on the input as the user gave it
  * @param length the size in bytes, before decompression
+ * @param types the types that the job which wrote a CSV or JSON file has recorded in its manifest, or an empty string
  */
 @Experimental
-public record ListedFile(String name, long length) {}
+public record ListedFile(String name, long length, String types) {
+
+    /**
+     * Describes a file without recorded types.
+     *
+     * @param name the path
+     * @param length the size in bytes
+     */
+    public ListedFile(String name, long length) {
+        this(name, length, "");
+    }
+}

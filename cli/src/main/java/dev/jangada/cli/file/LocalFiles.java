@@ -32,7 +32,7 @@ final class LocalFiles {
     }
 
     LocalFiles(List<InputFile> files) {
-        files.forEach(file -> this.files.putIfAbsent(new ListedFile(file.displayName(), file.length()), file));
+        files.forEach(file -> this.files.putIfAbsent(file.listed(), file));
     }
 
     List<ListedFile> listed() {

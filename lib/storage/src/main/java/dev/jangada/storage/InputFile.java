@@ -1,5 +1,6 @@
 package dev.jangada.storage;
 
+import dev.jangada.api.format.ListedFile;
 import java.util.List;
 
 /**
@@ -10,14 +11,30 @@ import java.util.List;
  * @param length the length in bytes when the file was listed
  * @param version the version when the file was listed, for {@link ReadableFile#isVersion}
  * @param identity a string that is equal for all paths to this file, including symbolic links
+ * @param types the text of the types that the file's manifest records for its table, or an empty string
  */
-public record InputFile(String path, String displayName, long length, long version, String identity) {
+public record InputFile(String path, String displayName, long length, long version, String identity, String types) {
 
     /** Rejects a negative length. */
     public InputFile {
         if (length < 0) {
             throw new IllegalArgumentException("the length of " + path + " is negative: " + length);
         }
+    }
+
+    /** Describes a file without recorded types. */
+    public InputFile(String path, String displayName, long length, long version, String identity) {
+        this(path, displayName, length, version, identity, "");
+    }
+
+    /** Returns this file with other {@link #types}. */
+    public InputFile withTypes(String recorded) {
+        return new InputFile(path, displayName, length, version, identity, recorded);
+    }
+
+    /** Returns what a format sees of this file. */
+    public ListedFile listed() {
+        return new ListedFile(displayName, length, types);
     }
 
     /** Returns a nonzero hash of the names and versions of files. Compare two hashes with {@link #isSameState}. */

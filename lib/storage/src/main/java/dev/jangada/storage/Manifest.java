@@ -10,11 +10,26 @@ import java.util.Set;
  * @param owner the job that wrote the parts
  * @param definition the name of the job's definition
  * @param parts the committed parts, in order
+ * @param tables the CSV and JSON tables among them, sorted by name
  */
-public record Manifest(JobIdentity owner, String definition, List<PartSummary> parts) {
+public record Manifest(JobIdentity owner, String definition, List<PartSummary> parts, List<Table> tables) {
 
-    /** Copies the list and rejects duplicate names. */
+    /**
+     * The types of a table whose files do not show them.
+     *
+     * @param name the named output, or an empty string
+     * @param types the entries of a {@link dev.jangada.api.internal.RecordedTypes}
+     */
+    public record Table(String name, List<String> types) {}
+
+    /** Describes an output without recorded types. */
+    public Manifest(JobIdentity owner, String definition, List<PartSummary> parts) {
+        this(owner, definition, parts, List.of());
+    }
+
+    /** Copies the lists and rejects duplicate names. */
     public Manifest {
+        tables = List.copyOf(tables);
         parts = List.copyOf(parts);
         Set<String> names = new HashSet<>();
         for (PartSummary part : parts) {

@@ -100,6 +100,16 @@ public interface Storage {
     }
 
     /**
+     * Returns the manifest in a directory. It is empty if there is none, or if it is damaged or may not be read. The
+     * default is always empty.
+     *
+     * @throws StorageException if the storage fails
+     */
+    default Optional<Manifest> manifest(String directory) throws StorageException {
+        return Optional.empty();
+    }
+
+    /**
      * Returns a store for small files at and below a location. Named data sets require it.
      *
      * @throws StorageException if the storage cannot create files exclusively there

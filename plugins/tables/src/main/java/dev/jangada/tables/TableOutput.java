@@ -231,9 +231,17 @@ public final class TableOutput implements WriteFormat<Object> {
 
     @Override
     public Writer<Object> open(OutputStream part, Type<Object> type) throws IOException {
-        if (!(type instanceof DynamicType)) {
-            return open(part, fileShape(shapes.ofRows(type)), Map.of());
-        } else if (kind == Kind.JSON_LINES) {
+        boolean isText = kind == Kind.CSV || kind == Kind.JSON_LINES;
+        if (type instanceof DynamicType) {
+            return isText ? new TypeRecorder(openForRows(part)) : openForRows(part);
+        }
+        Shape.Struct shape = fileShape(shapes.ofRows(type));
+        Writer<Object> writer = open(part, shape, Map.of());
+        return isText ? new TypeRecorder(writer, stored(shape, Map.of())) : writer;
+    }
+
+    private Writer<Object> openForRows(OutputStream part) throws IOException {
+        if (kind == Kind.JSON_LINES) {
             JsonRowWriter out = new JsonRowWriter(part, Shape.Struct.ofArrays(List.of()));
             return new Writer<>() {
                 private @Nullable RowColumns previous;

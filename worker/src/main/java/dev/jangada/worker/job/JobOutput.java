@@ -23,6 +23,7 @@ import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.support.TableTypes;
 import dev.jangada.storage.upload.UploadedFiles;
 import java.util.List;
 import java.util.Optional;
@@ -192,11 +193,12 @@ public final class JobOutput {
     }
 
     public void publish(List<PartSummary> winners) throws StorageException {
-        Manifest manifest = new Manifest(job, JobRequests.describe(request.getProgram()), winners);
+        String definition = JobRequests.describe(request.getProgram());
         if (dataSet().isPresent()) {
-            transaction().publish(manifest);
+            transaction().publish(new Manifest(job, definition, winners));
         } else {
-            area().publish(manifest);
+            OutputArea area = area();
+            area.publish(new Manifest(job, definition, winners, TableTypes.collect(area, winners)));
         }
     }
 

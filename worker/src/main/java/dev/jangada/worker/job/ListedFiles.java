@@ -11,6 +11,7 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.support.ForwardingStorage;
 import dev.jangada.storage.support.ParallelRequests;
+import dev.jangada.storage.support.TableTypes;
 import dev.jangada.worker.attempt.Outcomes;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -254,12 +255,15 @@ public final class ListedFiles {
                 out.writeUTF(input.getKey().pattern());
                 out.writeUTF(input.getKey().displayName());
                 out.writeInt(input.getValue().size());
+                String types = "";
                 for (InputFile file : input.getValue()) {
                     out.writeUTF(file.path());
                     out.writeUTF(file.displayName());
                     out.writeLong(file.length());
                     out.writeLong(file.version());
                     out.writeUTF(file.identity());
+                    TableTypes.write(file.types(), types, out);
+                    types = file.types();
                 }
             }
         } catch (IOException e) {
@@ -283,8 +287,12 @@ public final class ListedFiles {
             for (int inputs = in.readInt(); inputs > 0; inputs--) {
                 Key key = new Key(in.readUTF(), in.readUTF());
                 List<InputFile> files = new ArrayList<>();
+                String types = "";
                 for (int left = in.readInt(); left > 0; left--) {
-                    files.add(new InputFile(in.readUTF(), in.readUTF(), in.readLong(), in.readLong(), in.readUTF()));
+                    InputFile file =
+                            new InputFile(in.readUTF(), in.readUTF(), in.readLong(), in.readLong(), in.readUTF());
+                    types = TableTypes.read(types, in);
+                    files.add(file.withTypes(types));
                 }
                 byInput.put(key, List.copyOf(files));
             }

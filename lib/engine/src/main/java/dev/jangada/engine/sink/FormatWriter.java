@@ -2,6 +2,7 @@ package dev.jangada.engine.sink;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
+import dev.jangada.api.internal.RecordedTypes;
 import dev.jangada.api.internal.WritesRows;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.OutputException;
@@ -9,10 +10,12 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.support.TableTypes;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.commons.io.output.CloseShieldOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +34,7 @@ final class FormatWriter implements Closeable {
     private final PartStream part;
     private final OutputStream stream;
 
-    /** Opened by the first record, or by {@link #finish()} if there is none. Null again once it is closed. */
+    /** Opened by the first record, or by {@link #finish} if there is none. Null again once it is closed. */
     private WriteFormat.@Nullable Writer<Object> writer;
 
     FormatWriter(OutputSpec spec, Type<Object> type, PartStream.Target target) throws IOException {
@@ -58,12 +61,22 @@ final class FormatWriter implements Closeable {
         }
     }
 
-    /** Closes the format's writer and passes all remaining bytes to the part. */
-    void finish() throws StorageException, TaskException {
+    /**
+     * Closes the format's writer and passes all remaining bytes to the part.
+     *
+     * @param directory the directory of the part in the output
+     * @param tables receives the types that the writer has recorded
+     */
+    void finish(String directory, Map<String, RecordedTypes> tables) throws StorageException, TaskException {
         try {
             WriteFormat.Writer<Object> open = writer();
             writer = null;
             open.close();
+            if (open instanceof RecordedTypes.Source source
+                    && !source.recordedTypes().isEmpty()) {
+                tables.computeIfAbsent(TableTypes.tableOf(directory), absent -> new RecordedTypes())
+                        .addAll(source.recordedTypes().entries());
+            }
             stream.flush();
             part.finish();
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
@@ -86,7 +99,7 @@ final class FormatWriter implements Closeable {
                 : UserCodeException.of("the format '" + format.id() + "' failed to write the output", thrown);
     }
 
-    /** Releases the format's writer if the task failed before {@link #finish()}. */
+    /** Releases the format's writer if the task failed before {@link #finish}. */
     @Override
     public void close() throws IOException {
         try (part) {

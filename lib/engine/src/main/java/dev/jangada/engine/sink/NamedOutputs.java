@@ -1,6 +1,7 @@
 package dev.jangada.engine.sink;
 
 import dev.jangada.api.internal.OutputNames;
+import dev.jangada.api.internal.RecordedTypes;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.engine.task.OutputException;
@@ -44,6 +45,7 @@ final class NamedOutputs implements Closeable {
 
     private final PartFiles files;
     private final StepSink.Parts sink;
+    private final Map<String, RecordedTypes> tables;
     private final Map<String, OutputBuffer> outputs = new HashMap<>();
     private final Set<String> directories = new HashSet<>();
     /** The output of the current record. */
@@ -72,7 +74,9 @@ final class NamedOutputs implements Closeable {
         }
     }
 
-    NamedOutputs(PartFiles files, StepSink.Parts sink) {
+    /** Creates the outputs of a task. Their writers add their types to {@code tables}. */
+    NamedOutputs(PartFiles files, StepSink.Parts sink, Map<String, RecordedTypes> tables) {
+        this.tables = tables;
         this.files = files;
         this.sink = sink;
     }
@@ -120,7 +124,7 @@ final class NamedOutputs implements Closeable {
 
     private void finishFormat() throws IOException, TaskException {
         if (formatWriter != null) {
-            formatWriter.finish();
+            formatWriter.finish(OutputNames.directory(current.name), tables);
             formatWriter = null;
             count(current.name, sink.output(), current.records);
             current.records = 0;
@@ -210,7 +214,7 @@ final class NamedOutputs implements Closeable {
                 OutputSpec whole = each.output().with(each.output().format().withoutDirectories());
                 try (FormatWriter empty =
                         new FormatWriter(whole, each.types().orElseThrow().valueType(), target(name, each.output()))) {
-                    empty.finish();
+                    empty.finish(name, tables);
                 }
                 count(name, each.output(), 0);
             }

@@ -1,6 +1,7 @@
 package dev.jangada.engine.sink;
 
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.internal.RecordedTypes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -21,8 +22,11 @@ import dev.jangada.planner.physical.StepSink;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.support.TableTypes;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +44,10 @@ public final class PartOutput implements Closeable {
     private static final int INITIAL_BUFFER_BYTES = 1 << 10;
 
     private final OutputSpec spec;
+    private final OutputArea area;
+
+    /** The types of the CSV and JSON tables in this part, by their names. */
+    private final Map<String, RecordedTypes> tables = new HashMap<>();
 
     /** At most one of these three is set, according to the destination. */
     private @Nullable PartWriter part;
@@ -56,7 +64,8 @@ public final class PartOutput implements Closeable {
     private ByteSink buffer = new ByteSink(INITIAL_BUFFER_BYTES);
     private long records;
 
-    private PartOutput(OutputSpec spec) {
+    private PartOutput(OutputSpec spec, OutputArea area) {
+        this.area = area;
         this.spec = spec;
     }
 
@@ -70,7 +79,7 @@ public final class PartOutput implements Closeable {
         if (sink.output().destination() != Destination.DATA_SET) {
             return start(sink, area, PartName.ofReduce(task.partition()), task.attempt());
         }
-        PartOutput output = new PartOutput(sink.output());
+        PartOutput output = new PartOutput(sink.output(), area);
         output.table = new TableWriter(
                 area,
                 task.attempt(),
@@ -81,7 +90,7 @@ public final class PartOutput implements Closeable {
 
     private static PartOutput start(StepSink.Parts sink, OutputArea area, String name, int attempt) throws IOException {
         OutputSpec spec = sink.output();
-        PartOutput output = new PartOutput(spec);
+        PartOutput output = new PartOutput(spec, area);
         switch (spec.destination()) {
             case DIRECTORY -> {
                 output.part = area.createPart(name + spec.extension(), attempt);
@@ -92,7 +101,8 @@ public final class PartOutput implements Closeable {
                     output.text = new PartStream(spec.codec(), output.part::write);
                 }
             }
-            case NAMED_OUTPUTS -> output.namedOutputs = new NamedOutputs(area.createFiles(name, attempt), sink);
+            case NAMED_OUTPUTS ->
+                output.namedOutputs = new NamedOutputs(area.createFiles(name, attempt), sink, output.tables);
             case DATA_SET -> throw new IllegalStateException("only reduce tasks write data sets");
             case NONE -> {}
         }
@@ -187,7 +197,7 @@ public final class PartOutput implements Closeable {
             summary = table.commit();
         } else if (part != null) {
             if (formatWriter != null) {
-                formatWriter.finish();
+                formatWriter.finish("", tables);
             }
             flush();
             if (text != null) {
@@ -197,6 +207,7 @@ public final class PartOutput implements Closeable {
         } else {
             return Optional.empty();
         }
+        TableTypes.store(area, summary, tables);
         tally.add(Counter.OUTPUT_RECORDS, summary.records());
         tally.add(Counter.OUTPUT_BYTES, summary.bytes());
         return Optional.of(summary);

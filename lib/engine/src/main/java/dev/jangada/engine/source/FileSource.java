@@ -88,7 +88,7 @@ final class FileSource implements RecordSource {
         IdentityHashMap<ListedFile, InputFile> byListing = new IdentityHashMap<>();
         List<ListedFile> listed = new ArrayList<>();
         for (InputFile file : files) {
-            listed.add(new ListedFile(file.displayName(), file.length()));
+            listed.add(file.listed());
             byListing.put(listed.get(listed.size() - 1), file);
         }
         try {

@@ -55,7 +55,7 @@ abstract class InputFiles implements SourceInput {
 
     private String survey() throws IOException, TaskException {
         Map<ListedFile, InputFile> listed = new LinkedHashMap<>();
-        files.forEach(file -> listed.put(new ListedFile(file.displayName(), file.length()), file));
+        files.forEach(file -> listed.put(file.listed(), file));
         try {
             ReadFormat.Survey each = format.survey(List.copyOf(listed.keySet())).orElse(null);
             if (each == null) {

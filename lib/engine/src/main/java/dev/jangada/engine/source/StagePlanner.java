@@ -195,9 +195,7 @@ public final class StagePlanner extends StageSources implements StagePlanning {
 
     @Override
     public List<ListedFile> files(String input) throws IOException {
-        return list(input).stream()
-                .map(file -> new ListedFile(file.displayName(), file.length()))
-                .toList();
+        return list(input).stream().map(InputFile::listed).toList();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.jangada.storage.CacheFiles;
 import dev.jangada.storage.FileVersion;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.Manifest;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.OutputVerification;
@@ -16,6 +17,7 @@ import dev.jangada.storage.fs.FileStamp;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.support.GlobPattern;
+import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.NoSuchFileException;
@@ -123,6 +125,23 @@ public final class LocalStorage implements Storage {
     @Override
     public CacheFiles cache(String directory, boolean creates) throws StorageException {
         return LocalCacheFiles.open(paths.absolute(directory, directory), creates);
+    }
+
+    @Override
+    public Optional<Manifest> manifest(String directory) throws StorageException {
+        try {
+            Path path = paths.absolute(directory, directory);
+            return OverwriteCheck.publisher(path).isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ManifestJson.read(path.resolve(OutputArea.MANIFEST)));
+        } catch (StorageException e) {
+            if (e.retryable()) {
+                throw e;
+            }
+            return Optional.empty(); // The listing refuses a damaged manifest that belongs to the input.
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot read the manifest of " + directory, e, "check the path");
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.ForwardingStorage;
+import dev.jangada.storage.support.TableTypes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +18,12 @@ final class RoutingStorage extends ForwardingStorage {
     @Override
     protected Storage storageFor(String path) throws StorageException {
         return Storages.forPath(path);
+    }
+
+    @Override
+    public List<InputFile> list(String pattern, String displayAs) throws StorageException {
+        Storage storage = storageFor(pattern);
+        return TableTypes.attach(storage, storage.list(pattern, displayAs));
     }
 
     /** Compares the output with the inputs that are in the same storage. */

@@ -92,7 +92,8 @@ public final class DistinctFiles {
                                 || filled.add(PartNames.output(entry.file().name())))
                         .map(Entry::file)
                         .sorted(PartSummary.BY_OUTPUT)
-                        .toList());
+                        .toList(),
+                committed.tables());
     }
 
     private StorageException conflict(String name, String problem) {

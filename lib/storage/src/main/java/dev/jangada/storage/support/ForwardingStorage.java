@@ -4,6 +4,7 @@ import dev.jangada.storage.Ancestor;
 import dev.jangada.storage.CacheFiles;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.Manifest;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.OutputVerification;
@@ -62,6 +63,11 @@ public abstract class ForwardingStorage implements Storage {
     @Override
     public CacheFiles cache(String directory, boolean creates) throws StorageException {
         return storageFor(directory).cache(directory, creates);
+    }
+
+    @Override
+    public Optional<Manifest> manifest(String directory) throws StorageException {
+        return storageFor(directory).manifest(directory);
     }
 
     @Override

@@ -32,6 +32,7 @@ public final class ManifestJson {
             String definition,
             long records,
             long bytes,
+            List<Manifest.Table> tables,
             List<PartSummary> parts) {}
 
     private ManifestJson() {}
@@ -47,6 +48,7 @@ public final class ManifestJson {
                 manifest.definition(),
                 manifest.records(),
                 manifest.bytes(),
+                manifest.tables(),
                 manifest.parts()));
     }
 
@@ -66,7 +68,7 @@ public final class ManifestJson {
         JobIdentity job = new JobIdentity(
                 fields.cluster(), fields.incarnation(), fields.job(), new Principal(fields.owner(), false));
         try {
-            Manifest manifest = new Manifest(job, fields.definition(), fields.parts());
+            Manifest manifest = new Manifest(job, fields.definition(), fields.parts(), fields.tables());
             if (manifest.records() != fields.records() || manifest.bytes() != fields.bytes()) {
                 throw FILE.damaged(file, "its totals do not match its parts", null);
             }

@@ -4,6 +4,7 @@ import dev.jangada.storage.InputFile;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.local.LocalStorage;
+import dev.jangada.storage.support.TableTypes;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -37,7 +38,7 @@ public final class InputUpload {
     record Input(String pattern, String displayAs) {}
 
     /** One file of an input, with its position in the content artifact. */
-    record Entry(String path, String displayName, int number, long offset, long length) {}
+    record Entry(String path, String displayName, int number, long offset, long length, String types) {}
 
     private final Map<Input, List<Entry>> inputs = new LinkedHashMap<>();
 
@@ -57,7 +58,8 @@ public final class InputUpload {
      */
     public String add(String pattern, String displayAs) throws StorageException {
         List<Entry> listed = new ArrayList<>();
-        for (InputFile file : LocalStorage.INSTANCE.list(pattern, displayAs)) {
+        LocalStorage local = LocalStorage.INSTANCE;
+        for (InputFile file : TableTypes.attach(local, local.list(pattern, displayAs))) {
             Stored place = stored.get(file.identity());
             if (place == null) {
                 place = new Stored(file, stored.size(), bytes);
@@ -65,7 +67,12 @@ public final class InputUpload {
                 bytes += file.length();
             }
             listed.add(new Entry(
-                    PREFIX + file.path(), file.displayName(), place.number, place.offset, place.file.length()));
+                    PREFIX + file.path(),
+                    file.displayName(),
+                    place.number,
+                    place.offset,
+                    place.file.length(),
+                    file.types()));
         }
         entries += listed.size();
         if (bytes > MAX_BYTES || entries > MAX_FILES) {
@@ -114,12 +121,15 @@ public final class InputUpload {
                 out.writeUTF(input.getKey().pattern);
                 out.writeUTF(input.getKey().displayAs);
                 out.writeInt(input.getValue().size());
+                String types = "";
                 for (Entry entry : input.getValue()) {
                     out.writeUTF(entry.path);
                     out.writeUTF(entry.displayName);
                     out.writeInt(entry.number);
                     out.writeLong(entry.offset);
                     out.writeLong(entry.length);
+                    TableTypes.write(entry.types, types, out);
+                    types = entry.types;
                 }
             }
         } catch (IOException e) {
@@ -139,7 +149,14 @@ public final class InputUpload {
             List<Entry> listed = new ArrayList<>();
             inputs.put(new Input(in.readUTF(), in.readUTF()), listed);
             for (int files = in.readInt(); files > 0; files--) {
-                listed.add(new Entry(in.readUTF(), in.readUTF(), in.readInt(), in.readLong(), in.readLong()));
+                String previous = listed.isEmpty() ? "" : listed.get(listed.size() - 1).types;
+                listed.add(new Entry(
+                        in.readUTF(),
+                        in.readUTF(),
+                        in.readInt(),
+                        in.readLong(),
+                        in.readLong(),
+                        TableTypes.read(previous, in)));
             }
         }
         return inputs;

@@ -99,7 +99,8 @@ public final class UploadedFiles extends ForwardingStorage {
                         entry.displayName(),
                         entry.length(),
                         VERSION,
-                        InputUpload.PREFIX + entry.number()))
+                        InputUpload.PREFIX + entry.number(),
+                        entry.types()))
                 .toList();
     }
 

@@ -65,6 +65,7 @@ class LocalOutputAreaTest {
                   "definition" : "word count",
                   "records" : 2,
                   "bytes" : 12,
+                  "tables" : [ ],
                   "parts" : [
                     {
                       "name" : "part-r-00000",

@@ -4,9 +4,11 @@ import static dev.jangada.sql.duck.SqlText.list;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.jangada.api.internal.RecordedTypes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -193,6 +195,30 @@ public record SqlType(@JsonValue String sql) {
             }
         }
         return members;
+    }
+
+    /** Records this type and its parts for a place in the rows of a CSV or JSON output. */
+    public void record(RecordedTypes.Path path, RecordedTypes types) {
+        TypeKind kind = kind();
+        types.add(
+                path,
+                switch (kind) {
+                    case TINYINT -> "byte";
+                    case SMALLINT, UTINYINT -> "short";
+                    case INTEGER, USMALLINT -> "int";
+                    case BIGINT, HUGEINT, UINTEGER, UBIGINT, UHUGEINT -> "long";
+                    case VARCHAR, ENUM -> "string";
+                    case BLOB -> "bytes";
+                    case STRUCT -> "record";
+                    case TIMESTAMP, TIMESTAMP_S, TIMESTAMP_MS -> "date_time";
+                    case TIMESTAMP_WITH_TIME_ZONE -> "instant";
+                    case DECIMAL -> sql.toLowerCase(Locale.ROOT).replace(" ", "");
+                    case BOOLEAN, FLOAT, DOUBLE, DATE, TIME, UUID, LIST, MAP ->
+                        kind.name().toLowerCase(Locale.ROOT);
+                    default -> "other";
+                });
+        element().ifPresent(element -> element.record(path.elements(), types));
+        fields().forEach((name, field) -> field.record(path.member(name), types));
     }
 
     /** Returns a value of this type in which each BLOB is Base64, as in the text that Java and Python write. */

@@ -3,6 +3,7 @@ package dev.jangada.sql.result;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
 import dev.jangada.api.format.WriteFormat;
+import dev.jangada.api.internal.RecordedTypes;
 import dev.jangada.api.staged.StageTask;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,7 @@ import java.util.TreeMap;
 
 /**
  * Lets DuckDB write each part of the output. A record has the number of rows that it adds, in eight bytes, and the next
- * bytes of the part.
+ * bytes of the part. With the number -1, it has the text of the {@link RecordedTypes} instead.
  *
  * @param id parquet, csv or json
  * @param options the further options of DuckDB's writer, as SQL by their names
@@ -33,6 +35,8 @@ import java.util.TreeMap;
 public record FileResult(String id, SortedMap<String, String> options) implements ResultSink, WriteFormat<Utf8> {
     /** A text that may be read back as a number, a date or a truth value; see {@link DetectedValues}. */
     private static final String LOOKS_TYPED = "'(?i)^\\s*([-.0-9]|(true|false|nan|inf|infinity)\\s*$)'";
+
+    private static final long TYPES = -1;
 
     private boolean isParquet() {
         return id.equals("parquet");
@@ -83,6 +87,15 @@ public record FileResult(String id, SortedMap<String, String> options) implement
     public long write(Duck duck, String query, List<Column> columns, StageTask task) throws Exception {
         Path file = duck.newFile();
         long rows = copy(duck, query, columns, file);
+        if (!isParquet()) {
+            RecordedTypes types = new RecordedTypes();
+            columns.forEach(column -> column.type().record(RecordedTypes.Path.ROW.member(column.name()), types));
+            byte[] text = types.text().getBytes(StandardCharsets.US_ASCII);
+            task.emit(Utf8.wrap(ByteBuffer.allocate(Long.BYTES + text.length)
+                    .putLong(TYPES)
+                    .put(text)
+                    .array()));
+        }
         ByteBuffer record = ByteBuffer.allocate(256 << 10).putLong(rows);
         try (FileChannel in = FileChannel.open(file)) {
             for (; in.read(record) > 0; record.clear().putLong(0)) {
@@ -108,16 +121,31 @@ public record FileResult(String id, SortedMap<String, String> options) implement
 
     @Override
     public Writer<Utf8> open(OutputStream part, Type<Utf8> type) {
-        return new Writer<>() {
-            @Override
-            public void write(Utf8 record) throws IOException {
-                part.write(record.bytes(), record.offset() + Long.BYTES, record.length() - Long.BYTES);
-            }
+        return new PartWriter(part, new RecordedTypes());
+    }
 
-            @Override
-            public long rows(Utf8 record) {
-                return ByteBuffer.wrap(record.bytes()).getLong(record.offset());
+    private record PartWriter(OutputStream part, RecordedTypes recordedTypes)
+            implements Writer<Utf8>, RecordedTypes.Source {
+        private static long number(Utf8 record) {
+            return ByteBuffer.wrap(record.bytes()).getLong(record.offset());
+        }
+
+        @Override
+        public void write(Utf8 record) throws IOException {
+            int start = record.offset() + Long.BYTES;
+            int length = record.length() - Long.BYTES;
+            if (number(record) == TYPES) {
+                recordedTypes.addAll(new String(record.bytes(), start, length, StandardCharsets.US_ASCII)
+                        .lines()
+                        .toList());
+            } else {
+                part.write(record.bytes(), start, length);
             }
-        };
+        }
+
+        @Override
+        public long rows(Utf8 record) {
+            return Math.max(0, number(record));
+        }
     }
 }

@@ -4,6 +4,7 @@ import dev.jangada.storage.Ancestor;
 import dev.jangada.storage.CacheFiles;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.Manifest;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.OutputVerification;
@@ -118,9 +119,23 @@ public final class S3Storage implements Storage {
     }
 
     private Optional<JobIdentity> publisher(S3Location directory) throws StorageException {
+        return manifestBytes(directory).flatMap(ManifestJson::ownerOf);
+    }
+
+    @Override
+    public Optional<Manifest> manifest(String directory) throws StorageException {
+        S3Location location = S3Location.of(directory);
+        Optional<byte[]> bytes = location.key().isEmpty() ? Optional.empty() : manifestBytes(location);
         try {
-            return objects.get(directory.with(directory.key() + "/" + OutputArea.MANIFEST))
-                    .flatMap(ManifestJson::ownerOf);
+            return bytes.isEmpty() ? Optional.empty() : Optional.of(ManifestJson.decode(bytes.get(), directory));
+        } catch (StorageException e) {
+            return Optional.empty(); // The listing refuses a damaged manifest that belongs to the input.
+        }
+    }
+
+    private Optional<byte[]> manifestBytes(S3Location directory) throws StorageException {
+        try {
+            return objects.get(directory.with(directory.key() + "/" + OutputArea.MANIFEST));
         } catch (StorageException e) {
             if (e.retryable()) {
                 throw e;

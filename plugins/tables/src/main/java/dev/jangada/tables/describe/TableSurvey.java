@@ -49,6 +49,7 @@ public final class TableSurvey implements ReadFormat.Survey {
 
     private final TableOptions options;
     private final List<ListedFile> all;
+    private final List<ListedFile> filled;
     private final List<ListedFile> chosen;
     private final long chosenBytes;
     private final TextSample text;
@@ -91,8 +92,7 @@ public final class TableSurvey implements ReadFormat.Survey {
         this.options = options;
         this.proposes = proposes;
         this.all = files;
-        List<ListedFile> filled =
-                files.stream().filter(file -> file.length() > 0).toList();
+        this.filled = files.stream().filter(file -> file.length() > 0).toList();
         int most = filled.stream().anyMatch(file -> file.name().contains("://")) ? MAX_REMOTE_FILES : MAX_LOCAL_FILES;
         int count = options.typing().sampleBytes() == Long.MAX_VALUE ? filled.size() : Math.min(most, filled.size());
         this.chosen = IntStream.range(0, count)
@@ -198,7 +198,8 @@ public final class TableSurvey implements ReadFormat.Survey {
         }
         names.addAll(declared.keySet());
         findOtherCases();
-        text.addShapes(this::add);
+        WrittenTypes written = new WrittenTypes(options.typing().detects() ? filled : List.of());
+        text.addShapes((name, guess, place) -> add(name, written.apply(name, guess), place));
         List<Column> columns = new ArrayList<>();
         for (String name : names) {
             Shape found = stored.containsKey(name) ? storedShape(name) : directoryShape(name, directories.get(name));

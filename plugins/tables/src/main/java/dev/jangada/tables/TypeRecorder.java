@@ -1,0 +1,134 @@
+package dev.jangada.tables;
+
+import dev.jangada.api.format.WriteFormat;
+import dev.jangada.api.internal.RecordedTypes;
+import dev.jangada.api.internal.RecordedTypes.Path;
+import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.tables.model.DetectedValues;
+import dev.jangada.tables.model.RowWriter;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.Times;
+import dev.jangada.tables.model.TypeNames;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Passes rows to the writer of a CSV or JSON file, and records their types. Owned by one thread. */
+final class TypeRecorder implements WriteFormat.Writer<Object>, RecordedTypes.Source {
+    /** The most digits that Spark and DuckDB support in a decimal. */
+    private static final int MAX_DIGITS = 38;
+
+    private final WriteFormat.Writer<Object> out;
+    private final RecordedTypes types = new RecordedTypes();
+
+    /** The shape of the previous record. */
+    private Shape.@Nullable Struct shape;
+
+    /** Examines a record of that shape. It is null if the shape alone decides the types. */
+    private @Nullable Consumer<Object> examiner;
+
+    /** Creates a writer of {@link Row}s, each of which has its own shape. */
+    TypeRecorder(WriteFormat.Writer<Object> out) {
+        this.out = out;
+    }
+
+    /** Creates a writer of records that all have one shape. */
+    TypeRecorder(WriteFormat.Writer<Object> out, Shape.Struct shape) {
+        this.out = out;
+        this.examiner = addFields(Path.ROW, shape);
+    }
+
+    @Override
+    public void write(Object record) throws IOException {
+        out.write(record);
+        if (record instanceof Row row && row.columns.shape != shape) {
+            shape = row.columns.shape;
+            examiner = addFields(Path.ROW, row.columns.shape);
+        }
+        if (examiner != null) {
+            examiner.accept(record instanceof Row row ? row.values : record);
+        }
+    }
+
+    /** Records what a shape says. Returns what examines its values, or null if they cannot add anything. */
+    private @Nullable Consumer<Object> add(Path path, Shape declared) {
+        Consumer<Object> present = addContent(path, declared.content());
+        if (present == null) {
+            return null;
+        }
+        return stored -> {
+            Object value = RowWriter.present(declared, stored);
+            if (value != null) {
+                present.accept(value);
+            }
+        };
+    }
+
+    private @Nullable Consumer<Object> addContent(Path path, Shape content) {
+        if (content instanceof Shape.ListOf list) {
+            types.add(path, "list");
+            Consumer<Object> each = add(path.elements(), list.element());
+            return each == null ? null : value -> ((List<?>) value).forEach(each);
+        } else if (content instanceof Shape.MapOf map) {
+            types.add(path, "map");
+            Consumer<Object> each = map.key() instanceof Shape.Scalar ? add(path.elements(), map.value()) : null;
+            return each == null ? null : value -> ((Map<?, ?>) value).values().forEach(each);
+        } else if (content instanceof Shape.Struct struct) {
+            types.add(path, "record");
+            return addFields(path, struct);
+        }
+        Shape.Scalar scalar = (Shape.Scalar) content;
+        if (scalar.kind() == Primitive.DECIMAL && scalar.precision() == 0) {
+            return decimals(path);
+        } else if (scalar.kind() == Primitive.DECIMAL && scalar.scale() == 0 && DetectedValues.isGuess(scalar)) {
+            types.add(path, "long"); // They were read as large integers.
+        } else if (!scalar.equals(RowSurvey.NULL)) {
+            types.add(path, scalar.form().startsWith(Times.DURATION) ? "other" : TypeNames.of(scalar));
+        }
+        return null;
+    }
+
+    private @Nullable Consumer<Object> addFields(Path path, Shape.Struct struct) {
+        List<Consumer<Object>> fields = new ArrayList<>();
+        for (int i = 0; i < struct.fields().size(); i++) {
+            int index = i;
+            Shape.Field field = struct.fields().get(i);
+            Consumer<Object> each =
+                    field.column().equals(DetectedValues.REST) ? null : add(path.member(field.column()), field.shape());
+            if (each != null) {
+                fields.add(record -> each.accept(struct.get(record, index)));
+            }
+        }
+        return fields.stream().reduce(Consumer::andThen).orElse(null);
+    }
+
+    /** A decimal without a declared size has the scales of its values. */
+    private Consumer<Object> decimals(Path path) {
+        BitSet scales = new BitSet();
+        return value -> {
+            BigDecimal number = (BigDecimal) value;
+            int scale = Math.max(0, number.scale());
+            if (scale + Math.max(0L, (long) number.precision() - number.scale()) > MAX_DIGITS) {
+                types.add(path, "other");
+            } else if (!scales.get(scale)) {
+                scales.set(scale);
+                types.add(path, "decimal(" + MAX_DIGITS + "," + scale + ")");
+            }
+        };
+    }
+
+    @Override
+    public void close() throws IOException {
+        out.close();
+    }
+
+    @Override
+    public RecordedTypes recordedTypes() {
+        return types;
+    }
+}
