@@ -65,54 +65,51 @@ nav:
       - tutorials/replace-everything.md
       - tutorials/first-cluster.md
   - Guides:
-      - Writing jobs:
+      - Write jobs:
           - guides/write-a-job.md
-          - guides/recipes.md
+          - guides/project.md
           - guides/test-a-job.md
-          - guides/submit-a-job.md
-          - guides/applications.md
-          - guides/gradle.md
-          - guides/logging.md
-          - guides/debugging.md
-          - guides/schedulers.md
-          - guides/tables.md
-          - guides/sql.md
-          - guides/dataframes.md
-          - guides/sql-or-duckdb.md
           - guides/joins.md
           - guides/iteration.md
-          - guides/cache.md
-      - Hadoop programs and other languages:
-          - guides/hadoop.md
+          - guides/recipes.md
+          - guides/sql.md
+          - guides/dataframes.md
           - guides/streaming.md
           - guides/node.md
-          - guides/kotlin.md
-      - Solving problems:
-          - guides/slow-jobs.md
-          - guides/skew.md
-          - guides/bad-records.md
-          - guides/resume.md
-          - guides/share-a-cluster.md
-          - guides/resources.md
-          - guides/chaos-testing.md
-      - Storage:
+      - Read and write data:
+          - guides/tables.md
           - guides/s3.md
           - guides/hdfs.md
           - guides/data-sets.md
           - guides/databases.md
-      - Extending Jangada:
+      - Keep finished work:
+          - guides/resume.md
+          - guides/cache.md
+      - Fix a job:
+          - guides/debugging.md
+          - guides/bad-records.md
+          - guides/slow-jobs.md
+          - guides/skew.md
+      - Run jobs:
+          - guides/submit-a-job.md
+          - guides/schedulers.md
+          - guides/resources.md
+          - guides/share-a-cluster.md
+          - guides/slurm.md
+          - guides/chaos-testing.md
+      - Come from another system:
+          - guides/from-spark.md
+          - guides/hadoop.md
+          - guides/from-hadoop.md
+          - guides/course.md
+      - Extend Jangada:
           - guides/add-an-operator.md
-          - guides/add-an-engine.md
           - guides/add-a-format.md
           - guides/add-a-type.md
           - guides/add-a-storage.md
-      - Coming from elsewhere:
-          - guides/from-spark.md
-          - guides/from-hadoop.md
-          - guides/course.md
+          - guides/add-an-engine.md
   - Operations:
       - operations/deployment.md
-      - guides/slurm.md
       - operations/field-trial.md
       - operations/releasing.md
       - operations/processes.md

@@ -5,8 +5,13 @@ import dev.jangada.cli.job.PluginCommandLine;
 import dev.jangada.cli.server.ServerCommand;
 import dev.jangada.client.internal.shipping.BuiltInJobs;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -27,6 +32,8 @@ final class ReferencePages {
             that command to see the description of every option. Commands print results to stdout, and
             progress and messages to stderr. A `TIME` is a number with a unit, such as `500ms`, `30s`, `5m`, `2h` or `1d`.
             For `jangada chaos`, which injects faults, run `jangada chaos --help`.
+
+            An option that several commands share is described under the first of them. The others link to it.
 
             """;
 
@@ -57,20 +64,20 @@ final class ReferencePages {
         StringBuilder page = new StringBuilder(NOTICE + COMMANDS_INTRODUCTION + header("Command", "Purpose"));
         for (CommandSpec command : commands) {
             String summary = text(command.usageMessage().description()).split("(?<=\\.) ", 2)[0];
-            page.append(row("[`" + command.name() + "`](#jangada-" + command.name() + ")", summary));
+            page.append(row(link(command), summary));
         }
+        Map<String, CommandSpec> described = new HashMap<>();
         for (CommandSpec command : commands) {
-            page.append(section("##", command));
+            page.append(section("##", command, described));
             // Reflection returns the methods of a command group in no particular order.
             command.subcommands().values().stream()
                     .map(CommandLine::getCommandSpec)
                     .sorted(Comparator.comparing(CommandSpec::name))
-                    .forEach(subcommand -> page.append(section("###", subcommand)));
+                    .forEach(subcommand -> page.append(section("###", subcommand, described)));
         }
-        page.append("\n## Built-in jobs\n\nRun these with `jangada run JOB`.\n\n");
-        page.append(header("Job", "Purpose", "Arguments"));
-        BuiltInJobs.all()
-                .forEach((name, job) -> page.append(row(code(name), text(job.description()), code(job.arguments()))));
+        Set<String> builtInJobs = BuiltInJobs.all().keySet();
+        page.append("\n## Built-in jobs\n\n");
+        page.append(names("These [jobs](built-in-jobs.md) are built in", builtInJobs));
         return page.toString();
     }
 
@@ -87,16 +94,27 @@ final class ReferencePages {
         return page.toString();
     }
 
-    private static String section(String level, CommandSpec command) {
+    /**
+     * Returns the section of a command. It links to the options that an earlier section has described.
+     *
+     * @param described the command that describes each option, by its table row; this method adds to it
+     */
+    private static String section(String level, CommandSpec command, Map<String, CommandSpec> described) {
         StringBuilder section = new StringBuilder("\n" + level + " " + command.qualifiedName() + "\n\n");
         section.append(text(command.usageMessage().description())).append("\n\n");
         section.append("```text\n").append(synopsis(command)).append("\n```\n");
 
         List<ArgSpec> arguments = new ArrayList<>(command.positionalParameters());
-        List<OptionSpec> options = command.options().stream()
-                .filter(option -> !option.hidden() && !option.usageHelp() && !isSetting(command, option))
-                .sorted(Comparator.comparing(OptionSpec::longestName))
-                .toList();
+        List<OptionSpec> options = new ArrayList<>();
+        Map<CommandSpec, List<String>> shared = new LinkedHashMap<>();
+        for (OptionSpec option : options(command)) {
+            CommandSpec first = described.putIfAbsent(row(option), command);
+            if (first == null) {
+                options.add(option);
+            } else {
+                shared.computeIfAbsent(first, unused -> new ArrayList<>()).add(option.longestName());
+            }
+        }
         if (ShortHelp.COMMANDS.contains(command.name()) || command.mixins().containsKey(PluginCommandLine.MIXIN)) {
             section.append(table("Argument", arguments));
             OptionSubject.group(options).forEach((subject, group) -> section.append(table(subject.title(), group)));
@@ -104,16 +122,32 @@ final class ReferencePages {
             arguments.addAll(options);
             section.append(table("Argument", arguments));
         }
+        shared.forEach((first, names) -> section.append("\n").append(names("Shared with " + link(first), names)));
         if (command.userObject() instanceof ServerCommand) {
             section.append("\nEach of its [settings](settings.md#jangada-" + command.name() + ") is also a flag.\n");
         }
         return section + footer(command);
     }
 
+    private static List<OptionSpec> options(CommandSpec command) {
+        return command.options().stream()
+                .filter(option -> !option.hidden() && !option.usageHelp() && !isSetting(command, option))
+                .sorted(Comparator.comparing(OptionSpec::longestName))
+                .toList();
+    }
+
+    private static String link(CommandSpec command) {
+        String name = command.qualifiedName();
+        return "[" + code(name.replaceFirst("jangada ", "")) + "](#" + name.replace(' ', '-') + ")";
+    }
+
+    /** Returns a line that lists names. {@code ReferenceFacts} in {@code tests/integration} reads such lines. */
+    private static String names(String title, Collection<String> names) {
+        return names.stream().map(ReferencePages::code).collect(Collectors.joining(", ", title + ": ", ".\n"));
+    }
+
     private static String table(String title, List<? extends ArgSpec> arguments) {
-        String rows = arguments.stream()
-                .map(argument -> row(code(label(argument)), text(argument.description())))
-                .collect(Collectors.joining());
+        String rows = arguments.stream().map(ReferencePages::row).collect(Collectors.joining());
         return rows.isEmpty() ? "" : "\n" + header(title, "Description") + rows;
     }
 
@@ -166,6 +200,10 @@ final class ReferencePages {
 
     private static String header(String... titles) {
         return row(titles) + "|---".repeat(titles.length) + "|\n";
+    }
+
+    private static String row(ArgSpec argument) {
+        return row(code(label(argument)), text(argument.description()));
     }
 
     private static String row(Setting setting) {

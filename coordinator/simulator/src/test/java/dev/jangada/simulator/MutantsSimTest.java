@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
  * Tests that the checks detect bugs. It plants each mutant from {@code mutants.txt} and searches for it with the
  * simulator and the command fuzzer.
  *
- * <p>With {@code -Dmutants.full=true} it searches longer, also plants all pairs, and rewrites the table on the
- * verification page.
+ * <p>With {@code -Dmutants.full=true} it searches longer, also plants all pairs, and rewrites the table in
+ * {@code mutant-results.md}.
  */
 @Slow
 class MutantsSimTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
-    private static final Path PAGE = ROOT.resolve("docs/internals/verification.md");
+    private static final Path PAGE = Path.of("src/test/resources/mutant-results.md");
     private static final long WALKS = 120;
     private static final long SCHEDULES = 120;
     private static final long FULL_WALKS = 240;

@@ -9,7 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The table of scenarios in {@code docs/internals/verification.md}: one line for each, with the tests that cover it.
+ * The table of scenarios: one line for each, with the tests that cover it. {@code docs/internals/verification.md} has
+ * its summary.
  */
 record ScenarioTable(List<Scenario> scenarios, List<CoveringTest> tests) {
     /** Returns the scenarios that only the long forms cover. CI would accept a change that breaks them. */
@@ -50,7 +51,8 @@ record ScenarioTable(List<Scenario> scenarios, List<CoveringTest> tests) {
         return lines;
     }
 
-    private String summary() {
+    /** Returns the first line of the table, which counts the covered scenarios. */
+    String summary() {
         String elsewhere = scenarios.stream()
                 .filter(scenario -> !of(scenario).isEmpty() && !isCovered(scenario, CoveringTest::runsForEachChange))
                 .map(Scenario::what)

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class VerificationPageTest {
     private static final Path SCENARIOS = Path.of("src/test/resources/scenarios.txt");
+    private static final Path REPORT = Path.of("target/scenarios.md");
     private static final String BEGIN = "<!-- scenarios: generated";
     private static final String END = "<!-- end of scenarios -->";
 
@@ -31,24 +32,17 @@ class VerificationPageTest {
         int end = indexOf(lines, END);
         if (Boolean.getBoolean("verification.update")) {
             List<String> updated = new java.util.ArrayList<>(lines.subList(0, begin + 1));
-            updated.addAll(table.lines(new TestReports(project)::resultOf));
+            updated.add(table.summary());
             updated.addAll(lines.subList(end, lines.size()));
             Files.write(page, updated);
+            Files.write(REPORT, table.lines(new TestReports(project)::resultOf));
             lines = updated;
             end = indexOf(lines, END);
         }
-        assertThat(withoutResults(lines.subList(begin + 1, end)))
-                .as("the scenarios in docs/internals/verification.md are stale; after a full test run,"
-                        + " regenerate them with"
+        assertThat(lines.subList(begin + 1, end))
+                .as("the summary of scenarios in docs/internals/verification.md is stale; regenerate it with"
                         + " tests/run VerificationPageTest -Dverification.update=true")
-                .isEqualTo(withoutResults(table.lines(test -> "")));
-    }
-
-    /** Removes the result column, because results differ between machines. */
-    private static List<String> withoutResults(List<String> lines) {
-        return lines.stream()
-                .map(line -> line.startsWith("|") ? line.replaceFirst("\\|[^|]*\\|$", "|") : line)
-                .toList();
+                .containsExactly(table.summary());
     }
 
     private static int indexOf(List<String> lines, String marker) {

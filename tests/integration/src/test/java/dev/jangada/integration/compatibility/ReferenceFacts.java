@@ -2,13 +2,16 @@ package dev.jangada.integration.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Derives facts from the generated reference pages. Other tests keep those pages equal to the code. */
 final class ReferenceFacts {
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-zA-Z][\\w-]*");
+    private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     private ReferenceFacts() {}
 
@@ -34,15 +37,26 @@ final class ReferenceFacts {
 
     static List<String> commands(String page) {
         List<String> facts = new ArrayList<>();
+        Map<String, String> labels = new HashMap<>();
         for (Row row : rows(page)) {
             String label = row.cells().get(0);
-            if (row.heading().equals("Built-in jobs")) {
-                facts.add("jangada run: job " + label);
-            } else if (label.startsWith("-")) {
-                String value = label.replace(", ", ",").contains(" ") ? " VALUE" : "";
-                OPTION.matcher(label)
-                        .results()
-                        .forEach(name -> facts.add(row.heading() + ": option " + name.group() + value));
+            if (label.startsWith("-")) {
+                addOption(row.heading(), label, facts);
+                OPTION.matcher(label).results().forEach(name -> labels.put(row.heading() + " " + name.group(), label));
+            }
+        }
+        String heading = "";
+        for (String line : page.lines().toList()) {
+            List<String> names = codeIn(line);
+            if (line.startsWith("##")) {
+                heading = line.replaceFirst("#+ ", "");
+            } else if (heading.equals("Built-in jobs")) {
+                names.forEach(name -> facts.add("jangada run: job " + name));
+            } else if (line.startsWith("Shared with ")) {
+                // The first name is that of the command whose table has the options.
+                for (String option : names.subList(1, names.size())) {
+                    addOption(heading, labels.get("jangada " + names.get(0) + " " + option), facts);
+                }
             }
         }
         Pattern.compile("(?m)^#+ (jangada .*)\n(?s:.*?)^```text\n\\1(.*)")
@@ -50,6 +64,15 @@ final class ReferenceFacts {
                 .results()
                 .forEach(found -> addSynopsis(found.group(1), found.group(2), facts));
         return facts;
+    }
+
+    private static List<String> codeIn(String line) {
+        return CODE.matcher(line).results().map(code -> code.group(1)).toList();
+    }
+
+    private static void addOption(String command, String label, List<String> facts) {
+        String value = label.replace(", ", ",").contains(" ") ? " VALUE" : "";
+        OPTION.matcher(label).results().forEach(name -> facts.add(command + ": option " + name.group() + value));
     }
 
     private static void addSynopsis(String command, String synopsis, List<String> facts) {
