@@ -53,6 +53,9 @@ class ScriptTest {
                         + " UPDATE t SET cents = cents / 3, year = cents WHERE t.year = 2026; FROM t",
                 "CREATE TABLE d (k VARCHAR, rate DECIMAL(4, 1)); INSERT INTO d VALUES ('BR', 1.26), ('DE', 2);"
                         + " INSERT INTO d (k) SELECT max(country) FROM '@/sales.csv'; FROM d ORDER BY ALL",
+                "CREATE TABLE t AS SELECT country, cents FROM '@/sales.csv'; INSERT INTO t VALUES (7, 2.6), (NULL, 1);"
+                        + " INSERT INTO t (cents) SELECT year / 3 FROM '@/sales.csv'; INSERT INTO t FROM t;"
+                        + " FROM t ORDER BY ALL",
                 "SET VARIABLE y = [2025]; SELECT cents FROM '@/sales.csv' WHERE year IN getvariable('y')",
                 "SELECT column_name, column_type FROM (DESCRIBE FROM '@/sales.csv')",
                 "SELECT $tag$a;'b$tag$, e'c\\';d', \"x;\" FROM (SELECT 1 AS \"x;\")"

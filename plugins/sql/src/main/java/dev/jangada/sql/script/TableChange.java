@@ -65,7 +65,7 @@ final class TableChange {
     static String query(Tokens statement, List<Declared> columns) {
         String table = identifier(tableOf(statement));
         if (statement.is(0, "insert")) {
-            return "FROM " + table + " UNION ALL " + inserted(statement, columns);
+            return "FROM " + table + " UNION ALL " + inserted(statement, table, columns);
         }
         int where = statement.find(0, "where");
         String condition = where < statement.size() ? statement.text(where + 1, statement.size()) : "true";
@@ -90,8 +90,8 @@ final class TableChange {
                 .formatted(identifier(assignment.content(0)), condition, assignment.text(2, assignment.size()));
     }
 
-    private static String inserted(Tokens statement, List<Declared> columns) {
-        if (columns.isEmpty() || statement.is(3, "by", "default", "as")) {
+    private static String inserted(Tokens statement, String table, List<Declared> columns) {
+        if (statement.is(3, "by", "default", "as")) {
             throw unsupported(statement);
         }
         boolean hasNames = statement.is(3, "(") && !statement.is(4, "select", "from", "with", "values", "(");
@@ -101,17 +101,40 @@ final class TableChange {
                         .map(name -> name.content(0))
                         .toList()
                 : columns.stream().map(Declared::name).toList();
-        if (!names.stream().allMatch(name -> columns.stream().anyMatch(column -> column.name.equalsIgnoreCase(name)))) {
+        String rows = statement.text(start, statement.size());
+        if (columns.isEmpty()) {
+            return castLike(table, names, rows);
+        } else if (!names.stream()
+                .allMatch(name -> columns.stream().anyMatch(column -> column.name.equalsIgnoreCase(name)))) {
             throw Script.refusal("INSERT names a column that the table lacks", statement.slice(0, start));
         }
         String values = list(
                 columns,
                 column -> column.cast(
                         names.stream().anyMatch(column.name::equalsIgnoreCase) ? identifier(column.name) : "NULL"));
-        // An alias may name fewer columns than its query has. The union makes DuckDB compare their numbers.
-        return "SELECT " + values + " FROM (SELECT * FROM (" + statement.text(start, statement.size())
-                + ") UNION ALL SELECT " + list(names, name -> "NULL") + " WHERE false) AS inserted("
-                + list(names, name -> identifier(name)) + ")";
+        return "SELECT " + values + " FROM " + named(rows, names);
+    }
+
+    /**
+     * Casts rows to the types of a table whose columns only DuckDB knows. A plain union would widen those of the table.
+     *
+     * @param names the columns that the rows have, or an empty list for all
+     */
+    private static String castLike(String table, List<String> names, String rows) {
+        String cast = "cast_to_type(%s, (SELECT %s FROM %s AS old_row LIMIT 0))";
+        if (names.isEmpty()) {
+            return "SELECT unnest(" + cast.formatted("row(*COLUMNS(*))", "old_row", table) + ") FROM (" + rows + ")";
+        }
+        String values = list(
+                names.stream().map(name -> identifier(name)).toList(),
+                name -> cast.formatted(name, "old_row." + name, table) + " AS " + name);
+        return "BY NAME SELECT " + values + " FROM " + named(rows, names);
+    }
+
+    /** An alias may name fewer columns than its query has. The union makes DuckDB compare their numbers. */
+    private static String named(String rows, List<String> names) {
+        return "(SELECT * FROM (" + rows + ") UNION ALL SELECT " + list(names, name -> "NULL")
+                + " WHERE false) AS inserted(" + list(names, name -> identifier(name)) + ")";
     }
 
     static JobDefinitionException unsupported(Tokens statement) {
