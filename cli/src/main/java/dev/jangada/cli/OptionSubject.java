@@ -27,7 +27,7 @@ enum OptionSubject {
     PLACE("Where the job runs", "--client-timeout", "--masters", "--resource", "--state-dir"),
     TASKS("Tasks and scheduling", "--cache", "--no-speculation", "--priority", "--reduce-tasks", "--split-size"),
     FAILURES("Failures", "--attempt-timeout", "--attempts", "--checkpoint-every", "--deadline", "--skip-records"),
-    RESUMING("Resuming", "--from-step", "--hold-after", "--hold-for", "--keep-results", "--resume"),
+    RESUMING("Resuming", "--dry-run", "--from-step", "--hold-after", "--hold-for", "--keep-results", "--resume"),
     REPEATING("Repeating a command", "--accept-stale", "--retry-failed", "--token"),
     WAITING("Waiting for the result", "--detach", "--json", "--max-wait", "--require-convergence"),
     MONITORING("Monitoring", "--console", "--flight-recorder", "--label", "--name", "--report", "--verbose");

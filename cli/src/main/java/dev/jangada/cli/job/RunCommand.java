@@ -136,6 +136,9 @@ public class RunCommand implements Callable<Integer> {
     @Option(names = "--keep-results", description = "with --resume: keep the results of changed code or inputs")
     private boolean keepsResults;
 
+    @Option(names = "--dry-run", description = "with --resume: only print what would be kept and what would run again")
+    private boolean isDryRun;
+
     @Option(
             names = "--skip-records",
             paramLabel = "N",
@@ -259,8 +262,9 @@ public class RunCommand implements Callable<Integer> {
             JobInspection.checkWritable(report);
         }
         Supplier<Warehouse> storage = () -> warehouse.find(terminal, cluster);
-        if (resumed == null ? fromStep != null || keepsResults : collected != null) {
-            throw CommandException.usage("--from-step and --keep-results need --resume, which excludes --collect");
+        if (resumed == null ? fromStep != null || keepsResults || isDryRun : collected != null) {
+            throw CommandException.usage(
+                    "--dry-run, --from-step and --keep-results need --resume, which excludes --collect");
         } else if (collected != null && shown == null) {
             return collect(job, collected, masters, storage);
         }
@@ -299,16 +303,17 @@ public class RunCommand implements Callable<Integer> {
         optional(fromStep).ifPresent(step -> JobCommandLine.atLeastOne("--from-step", step));
         ResumeOptions options = new ResumeOptions(
                 Optional.empty(), List.of(), optional(skippableRecords), optional(fromStep), keepsResults);
-        JobResumption request = new JobResumption(options, Optional.of(code), false);
+        JobResumption request = new JobResumption(options, Optional.of(code), isDryRun);
         if (stateDirectory != null) {
             try (EmbeddedRun run = EmbeddedRun.reopen(terminal, cluster, stateDirectory)) {
-                return follow(run.resume(id, request, form), run.client(), id);
+                JobWaiter waiter = run.resume(id, request, form);
+                return isDryRun ? ExitCode.SUCCEEDED : follow(waiter, run.client(), id);
             }
         }
         try (MasterClient client = cluster.client(terminal)) {
             JobWaiter waiter = new JobWaiter(terminal, client, id, masters.map(all -> " --masters " + all));
             waiter.resume(request, Optional.ofNullable(timeout), form);
-            return follow(waiter, client, id);
+            return isDryRun ? ExitCode.SUCCEEDED : follow(waiter, client, id);
         }
     }
 

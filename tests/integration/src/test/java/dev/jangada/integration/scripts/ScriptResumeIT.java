@@ -109,6 +109,7 @@ class ScriptResumeIT {
         assertThat(stream(2, resume, output("other"))).contains("another --output");
         assertThat(stream(2, resume, "--reduce-tasks=2")).contains("--reduce-tasks");
         assertThat(stream(2, "--keep-results")).contains("need --resume");
+        assertThat(stream(0, resume, "--dry-run")).contains("is unchanged. If it is resumed");
         assertThat(stream(1, resume, "--key-fields=2", "--keep-results")).contains("do not fit together");
 
         assertThat(stream(0, resume, input(), output("out"))).contains(KEEPS_MAPS);
