@@ -3,7 +3,9 @@
 import datetime
 import os
 import pathlib
+import random
 import socket
+import sqlite3
 import subprocess
 import tempfile
 import time
@@ -172,6 +174,40 @@ class SharedCacheTest(ReuseTest):
         records = session.of([1]).map(lambda _: "new" if pathlib.Path(*above, *parts).exists() else "old")
         self.assert_follows(records, lambda text: self.file(text, ""))
 
+    def test_directory_that_a_function_lists_and_writes_to(self):
+        folder = self.root / "folder"
+        folder.mkdir()
+        (folder / "log").touch()
+
+        def newest(_):
+            with open(folder / "log", "a") as log:
+                log.write("x")
+            return min(name for name in os.listdir(folder) if name != "log")
+
+        self.assert_follows(session.of([1]).map(newest), lambda text: (folder / text).touch())
+
+    def test_database_with_a_write_ahead_log(self):
+        path = str(self.root / "lookup.db")
+        database = sqlite3.connect(path, isolation_level=None)
+        self.addCleanup(database.close)
+        database.executescript("PRAGMA journal_mode = WAL; CREATE TABLE t (a); INSERT INTO t VALUES ('')")
+        records = session.of([1]).map(lambda _: sqlite3.connect(path).execute("SELECT a FROM t").fetchone()[0])
+        for text in ("old", "new"):
+            database.execute("UPDATE t SET a = ?", [text])
+            self.assertEqual(self.run_job(records.cache()), ([text], 0))
+
+    def test_clocks_and_generators_without_a_seed_are_volatile(self):
+        for function, is_volatile in (
+            (lambda _: time.strftime("%F"), True),
+            (lambda _: time.gmtime(), True),
+            (lambda _: random.Random().random(), True),
+            (lambda n: time.strftime("%F", time.gmtime(n)), False),
+            (lambda n: random.Random(n).random(), False),
+        ):
+            reach = _reach.Reach()
+            reach.digest(function)
+            self.assertEqual(bool(reach.usage.volatile), is_volatile)
+
     def test_descriptions_subclasses_and_variables_that_the_code_reads(self):
         class Rule:
             pass
@@ -182,9 +218,9 @@ class SharedCacheTest(ReuseTest):
         def code_of(function):
             return _reach.Reach().digest(function)
 
-        def set_variable():
-            self.addCleanup(os.environ.pop, "TEST_MODE")
-            os.environ["TEST_MODE"] = "new"
+        def set_variable(name="TEST_MODE"):
+            self.addCleanup(os.environ.pop, name)
+            os.environ[name] = "new"
 
         kept = []
         for function, change in (
@@ -192,6 +228,7 @@ class SharedCacheTest(ReuseTest):
             (lambda _: Rule.__doc__, lambda: setattr(Rule, "__doc__", "new")),
             (lambda _: setting.__name__, lambda: setattr(setting, "__name__", "new")),
             (lambda _: setting("TEST_MODE"), set_variable),
+            (lambda country: setting("TEST_RATE_" + country), lambda: set_variable("TEST_RATE_BR")),
         ):
             before = code_of(function)
             change()

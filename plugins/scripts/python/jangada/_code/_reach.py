@@ -42,9 +42,15 @@ _PICKLERS = {"pickle", "pkl", "cloudpickle", "dill", "joblib", "torch", "allow_p
 _CLOCKS = frozenset(("now", "today", "utcnow"))
 #: The functions of the module time that give the date. The other clocks can only measure a duration.
 _SYSTEM_CLOCKS = frozenset(("time", "time_ns"))
+#: These give the present time if they have no argument.
+_CONVERSIONS = frozenset(("gmtime", "localtime", "ctime", "asctime"))
+#: These of pandas and NumPy give it for the strings "now" and "today".
+_DATE_PARSERS = frozenset(("to_datetime", "Timestamp", "datetime64"))
 _RANDOM_IDS = frozenset(("urandom", "uuid1", "uuid4"))
 _RANDOM_DRAWS = frozenset("random rand randn randint choice choices sample shuffle permutation uniform normal".split())
-_SEEDS = frozenset(("seed", "Random", "RandomState", "default_rng"))
+_GENERATORS = frozenset(("Random", "RandomState", "default_rng", "SystemRandom"))
+_SEEDS = _GENERATORS | {"seed"}
+_CALLS = frozenset(("CALL", "CALL_FUNCTION", "CALL_METHOD"))
 _READER = re.compile(r"(read|scan)_\w+|load|dataset|from_pretrained")
 _ENVIRONMENT = frozenset(("environ", "getenv", "expandvars"))
 #: Of the strings in the values of one chain, only so many may name a file or an environment variable.
@@ -81,6 +87,7 @@ class Code(NamedTuple):
         passed: The variables that are used for more than to get an attribute.
         imports: The name, level and imported names of each import statement.
         members: Each variable from which an attribute is read, with that attribute.
+        bare_calls: The names of the functions that are called without arguments.
     """
 
     digest: bytes
@@ -90,6 +97,7 @@ class Code(NamedTuple):
     imports: tuple
     passed: frozenset
     members: frozenset
+    bare_calls: frozenset
 
 
 @functools.lru_cache(maxsize=4096)
@@ -135,6 +143,16 @@ def read(code: types.CodeType) -> Code:
             for step, following in zip(steps, steps[1:])
             if type(step.argval) is str and following.opname in ("LOAD_ATTR", "LOAD_METHOD")
         ).union(*(each.members for each in inner)),
+        _bare_calls(steps).union(*(each.bare_calls for each in inner)),
+    )
+
+
+def _bare_calls(steps: list[dis.Instruction]) -> frozenset:
+    named = [each for each in steps if each.opname not in ("PUSH_NULL", "PRECALL")]
+    return frozenset(
+        step.argval
+        for step, following in zip(named, named[1:])
+        if type(step.argval) is str and following.opname in _CALLS and following.arg == 0
     )
 
 
@@ -317,9 +335,11 @@ class Reach:
         return walk.hash.hexdigest()[:32]
 
     def _environment(self, usage: Usage) -> tuple:
-        """Returns the environment variables that some functions may read. Any of their strings may name one."""
+        """Returns the environment variables that some functions may read. A string may be part of a name."""
         names = usage.strings.union(*(re.findall(r"\$\{?(\w+)", each) for each in usage.strings))
-        names.intersection_update(os.environ)
+        starts = tuple(each for each in names if re.fullmatch(r"\w+_", each))  # As in "RATE_" + country.
+        ends = tuple(each for each in names if re.fullmatch(r"_[A-Z]\w*", each))
+        names = {name for name in os.environ if name in names or name.startswith(starts) or name.endswith(ends)}
         self.variables.update(dict.fromkeys(names, usage.environment))
         self.reads_environment = True
         kept = (name for name in names if not OF_THE_MACHINE.fullmatch(name) and not _CREDENTIAL.fullmatch(name))
@@ -609,7 +629,7 @@ class _Walk:
         draws = "random" in names and names & _RANDOM_DRAWS - {"random"} or _uses_shared_random(values.values())
         if calls:
             usage.volatile = f"{owner} calls {min(calls)}"
-        elif draws and not names & _SEEDS:
+        elif (draws and not names & _SEEDS) or code.bare_calls & _GENERATORS:
             usage.volatile = f"{owner} draws random numbers"
 
     def _module(self, name: str, user: Code | None, depth: int = 0) -> None:
@@ -636,12 +656,16 @@ def _is_member(name: str, user: Code | None) -> bool:
 
 
 def _system_clocks(code: Code, values: dict) -> set[str]:
-    """Returns the functions of the module time with which some code reads the date."""
+    """Returns the functions, other than `_CLOCKS`, with which some code reads the date."""
     modules = {name for name, _, _ in code.imports if name == "time"}
     modules.update(name for name, value in values.items() if value is time)
     found = {member for owner, member in code.members if owner in modules}
     found.update(name for name in _SYSTEM_CLOCKS for value in values.values() if value is getattr(time, name))
-    return {f"time.{name}" for name in found & _SYSTEM_CLOCKS}
+    clocks = found & _SYSTEM_CLOCKS | code.bare_calls & _CONVERSIONS
+    if "strftime" in found and not _CONVERSIONS.union(["strptime", "timetuple"]).intersection(code.names):
+        clocks.add("strftime")
+    parsers = _DATE_PARSERS.intersection(code.names) if code.strings & {"now", "today"} else ()
+    return {f"time.{name}" for name in clocks}.union(parsers)
 
 
 def _uses_shared_random(values: Iterable[Any]) -> bool:

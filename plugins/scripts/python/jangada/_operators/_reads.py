@@ -34,7 +34,7 @@ _WRAPPERS = frozenset("subprocess os genericpath posixpath pathlib glob configpa
 #: The audit events of PEP 578 whose first argument is a path that is read.
 _READS = frozenset(("open", "os.listdir", "os.scandir", "sqlite3.connect"))
 _STARTS = frozenset(("subprocess.Popen", "os.system", "os.posix_spawn", "os.spawn"))
-_EVENTS = _READS | _STARTS | {"socket.connect", "socket.sendto"}
+_EVENTS = _READS | _STARTS | {"socket.connect", "socket.sendto", "os.mkdir"}
 #: If none of the first records of a task names a file, the others are not examined.
 _SAMPLED_RECORDS = 50
 #: A change within one tick of the kernel's clock leaves the times of a file as they are.
@@ -72,6 +72,7 @@ class Reads:
         self._directories: dict[str, dict[str, str]] = {}
         self._probed: dict[str, str] = {}
         self._written: set[str] = set()
+        self._created: set[str] = set()
         self._is_paused = False
         self._distributions: dict[str, dict[str, list[str]]] = {}
         sys.addaudithook(self._audit)
@@ -95,6 +96,8 @@ class Reads:
             return
         if event in _STARTS:
             self.service = self.service or ("starts a program" if _is_called_by_user() else "")
+        elif event == "os.mkdir":
+            self._add_created(arguments[0])
         elif event not in _READS:
             self.service = self.service or "uses the network"
         elif not isinstance(arguments[0], int) and not _is_importing():
@@ -103,8 +106,20 @@ class Reads:
             flags = arguments[2] if event == "open" else 0
             if flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL):
                 self._add_written(path)
-            elif path not in self._written and (not path.startswith(_SYSTEM) or _is_called_by_user()):
+            elif not self._is_own(path, event) and (not path.startswith(_SYSTEM) or _is_called_by_user()):
                 self._add(self._files, path)
+                if event == "sqlite3.connect":  # It has the commits that are not yet in the database file.
+                    self._add(self._files, path + "-wal")
+
+    def _is_own(self, path: str, event: str) -> bool:
+        """Returns whether this process has produced a path. Others may add files to a directory in which it writes."""
+        return path in (self._created if event in ("os.listdir", "os.scandir") else self._written)
+
+    def _add_created(self, name: Any) -> None:
+        if len(self._created) >= 100 * MAX_FILES:
+            self._created.clear()
+        if not isinstance(name, int) and stamp(name) == "none":
+            self._created.add(os.path.abspath(os.fsdecode(name)))
 
     def _add_written(self, path: str) -> None:
         if len(self._written) >= 100 * MAX_FILES:

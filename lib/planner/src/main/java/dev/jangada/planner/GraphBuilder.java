@@ -326,7 +326,7 @@ final class GraphBuilder implements JobBuilder {
     }
 
     /** Returns what tells, once the job is defined, whether a check may call the function of the next node again. */
-    BooleanSupplier allowsExtraCallsOfNextNode() {
+    BooleanSupplier checksNextNode() {
         int number = nodes.all().size();
         return () -> number >= expensiveNodes;
     }

@@ -40,6 +40,8 @@ final class OutsideReads {
                     + "|java/util/(UUID\\.randomUUID|concurrent/ThreadLocalRandom\\.current)|kotlin/random/Random\\$Default\\.\\w+"
                     + "|java/io/File\\.(exists|isFile|isDirectory|length|lastModified|list.*)"
                     + "|java/util/(zip/Zip|jar/Jar)File\\.<init>)\\(.*"
+                    + "|java/util/random/RandomGenerator\\.(getDefault|of)\\(.*"
+                    + "|javax/xml/parsers/\\w+\\.parse\\(Ljava/lang/String;.*"
                     + "|java/util/(Date|GregorianCalendar|(Splittable)?Random)\\.<init>\\(\\)V"
                     + "|java/util/Collections\\.shuffle\\(Ljava/util/List;\\)V");
 
