@@ -4,6 +4,7 @@ import contextlib
 import datetime
 import decimal
 import io
+import itertools
 import math
 import os
 import pathlib
@@ -72,6 +73,31 @@ class TablesTest(unittest.TestCase):
         for path in ("out", "copy", "out/*.gz", *pathlib.Path("out").glob("part-*")):
             self.assertEqual(repr(self.session.read_json(path).collect()), repr([row]))
         self.assertEqual(self.session.read_json("out", detect_types=False).first()["date"], "2026-01-02")
+
+    def test_layout_of_our_own_csv_is_not_guessed(self):
+        self.session.of([{"a;b": "x;y"}, {"a;b": "z;w"}]).write_csv("one")
+        self.assertEqual(self.session.read_csv("one").collect(), [{"a;b": "x;y"}, {"a;b": "z;w"}])
+        script = "COPY (VALUES ('ana', 1::INT), ('bo', 2)) TO 'bare' (FORMAT csv, HEADER false, DELIMITER ':')"
+        subprocess.run(["jangada", "sql", script], check=True)
+        self.assertEqual(self.session.read_csv("bare").schema(), {"column0": "string", "column1": "int"})
+        self.assertEqual(self.session.read_csv("bare").count().first(), 2)
+
+    def test_values_beyond_the_sample_have_their_written_types(self):
+        rows = [{"hash": 1, "raw": None}, {"hash": 2**64 - 1, "raw": b"ab", "day": datetime.date(2026, 1, 2)}]
+        self.session.of(rows).write_json("out")
+        self.assertEqual(repr(self.session.read_json("out", sample="1").collect()[1]), repr(rows[1]))
+
+    def test_numbers_that_no_type_holds_can_be_read(self):
+        rows = [{"d": decimal.Decimal(1) / 3_000_000, "n": 10**38 + 1}, {"d": decimal.Decimal("250000.00"), "n": 1}]
+        for kind in ("csv", "json"):
+            getattr(self.session.of(rows), f"write_{kind}")(kind)
+            self.assertEqual([int(row["n"]) for row in self.session.read_table(kind).collect()], [10**38 + 1, 1])
+
+    def test_nan_of_pandas_is_written_as_a_missing_value(self):
+        rows = [{"name": "10:00:00", "x": math.inf, "k": "a"}, {"name": math.nan, "x": math.nan, "k": math.nan}]
+        for kind, keys in itertools.product(("csv", "json"), ([], ["k"])):
+            getattr(self.session.of(rows), f"write_{kind}")("out", partition_by=keys, overwrite=True)
+            self.assertCountEqual(self.session.read_table("out").collect(), [rows[0], dict.fromkeys(rows[1])])
 
     def test_columns_with_several_types_are_detected(self):
         rows = [{"a": b"x", "b": 1}, {"a": "not Base64", "b": 2.5}]

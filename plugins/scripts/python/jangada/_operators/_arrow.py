@@ -461,7 +461,8 @@ def _unify(all_schemas: list) -> Any:
             if not _fits(field.type, result.field(field.name).type, True):
                 raise TypeError(f"'{field.name}' is both {field.type} and {result.field(field.name).type}")
     except _ERRORS as error:
-        raise DefinitionError(f"a column has values of different types ({error}): convert them with map") from None
+        advice = "convert them with map, and replace the NaN that pandas has for a missing text with None"
+        raise DefinitionError(f"a column has values of different types ({error}): {advice}") from None
     return pa.schema([field.with_nullable(True) for field in result])
 
 

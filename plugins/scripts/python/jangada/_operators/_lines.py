@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import base64
+import dataclasses
 import decimal
 import itertools
+import math
 from typing import Any, Callable, Iterable, Iterator, Sequence
 
 from .._errors import DefinitionError, describe
 from .._records import _columns, _paths, _text, _values
-from .._records._recorded import RecordedTypes
+from .._records._recorded import Infinity, RecordedTypes
 
 _MAX_COLUMNS = 10_000
 _ROWS_OF_PIECE = 1000
@@ -58,7 +60,7 @@ def partition(names: list[str], records: Iterator[Any]) -> Iterator[tuple]:
         row = dict(as_row(record))
         if not set(names) < set(row):
             raise DefinitionError(f"partition_by needs some, but not all, of the columns {list(row)}, and not {names}")
-        values = [row.pop(name) for name in names]
+        values = [None if _is_nan(value) else value for value in map(row.pop, names)]
         yield _paths.directories(names, values, [_type_of(value) for value in values]), row
 
 
@@ -81,13 +83,19 @@ def _csv_line(values: Iterable[Any], separator: str) -> bytes:
     return separator.join([_field(value, separator) for value in values]).encode() + b"\n"
 
 
-def _pieces(header: bytes, rows: Iterator[dict], line_of: Callable[[dict], bytes], directory: str) -> Iterator[bytes]:
+def _pieces(
+    header: bytes, rows: Iterator[dict], encode: Callable[[Any], tuple], directory: str, separator: str = ""
+) -> Iterator[bytes]:
+    """Yields the pieces of a file. ``encode`` returns a row as it is written, and its line."""
     types = RecordedTypes()
+    if separator:
+        types.add_csv_layout(separator)
 
     def lines() -> Iterator[bytes]:
         for row in rows:
+            row, line = encode(row)
             types.add(row)
-            yield line_of(row)
+            yield line
 
     position, remaining = 0, lines()
     for chunk in itertools.chain([[]], iter(lambda: list(itertools.islice(remaining, _ROWS_OF_PIECE)), [])):
@@ -98,7 +106,41 @@ def _pieces(header: bytes, rows: Iterator[dict], line_of: Callable[[dict], bytes
 
 def write_csv(separator: str, records: Iterator[Any], columns: Sequence[str], directory: str = "") -> Iterator[bytes]:
     header = _csv_line(columns, separator) if columns else b""
-    return _pieces(header, map(as_row, records), lambda row: _csv_line(map(row.get, columns), separator), directory)
+
+    def encode(record: Any) -> tuple[dict, bytes]:
+        row = {name: None if _is_nan(value) else value for name, value in as_row(record).items()}
+        return row, _csv_line(map(row.get, columns), separator)
+
+    return _pieces(header, records, encode, directory, separator)
+
+
+def _is_nan(value: Any) -> bool:
+    """Pandas has NaN for a missing value of any type. As text, it would become the string "nan"."""
+    return isinstance(value, float) and value != value
+
+
+def _finite(value: Any) -> Any:
+    """Replaces the floats that JSON lacks. NaN is missing, as in pandas, and an infinity is a string, as in Java."""
+    if isinstance(value, float):
+        if math.isinf(value):
+            return Infinity("Infinity" if value > 0 else "-Infinity")
+        return None if value != value else value
+    if type(value).__module__ == "numpy" and value.dtype.kind in "fO":
+        return _finite(value.tolist())
+    if dataclasses.is_dataclass(value):
+        value = _columns.as_row(value)
+    if isinstance(value, dict):
+        return {name: _finite(each) for name, each in value.items()}
+    return [_finite(each) for each in value] if isinstance(value, (list, tuple)) else value
+
+
+def _as_json(record: Any) -> tuple[Any, bytes]:
+    """Returns a record as it is written, and its JSON."""
+    text = _text.dumps(record)
+    if b"NaN" in text or b"Infinity" in text:
+        record = _finite(record)
+        text = _text.dumps(record)
+    return record, text
 
 
 def write_csv_groups(separator: str, keys: list, groups: Iterator[tuple], columns: Sequence[str]) -> Iterator[bytes]:
@@ -107,14 +149,17 @@ def write_csv_groups(separator: str, keys: list, groups: Iterator[tuple], column
 
 
 def write_json_groups(groups: Iterator[tuple]) -> Iterator[bytes]:
+    def encode(record: Any) -> tuple[Any, bytes]:
+        row, text = _as_json(record)
+        return row, text + b"\n"
+
     for directory, rows in groups:
-        yield from _pieces(b"", iter(rows), lambda row: _text.dumps(row) + b"\n", directory)
+        yield from _pieces(b"", iter(rows), encode, directory)
 
 
 def write_json(records: Iterator[Any]) -> Iterator[bytes]:
     """Yields the JSON of each record. The types that it is the first to have are on the lines before it."""
     types = RecordedTypes()
-    for record in records:
-        line = _text.dumps(record)
+    for record, line in map(_as_json, records):
         types.add(record)
         yield types.take() + b"\n" + line if types.new else line

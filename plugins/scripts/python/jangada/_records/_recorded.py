@@ -15,15 +15,22 @@ _MAX_ENTRIES = 2_000
 _MAX_PATH_LENGTH = 250
 _MAX_DEPTH = 9
 _MAX_DIGITS = 38
+_LONG = 1 << 63
 #: The number of combinations of names and classes that are remembered.
 _MAX_LAYOUTS = 10_000
 _ESCAPED = re.compile(r"[^!-~]|[/*%]")
+
+
+class Infinity(str):
+    """An infinite float, which JSON can hold only as a string."""
+
+
 #: The classes that alone decide the type of their values. A missing value has none.
 _PLAIN = {
     type(None): "",
     str: "string",
-    int: "long",
     float: "double",
+    Infinity: "double",
     bool: "boolean",
     bytes: "bytes",
     bytearray: "bytes",
@@ -42,12 +49,10 @@ def _name_of(value: Any) -> str:
         return ""
     if isinstance(value, datetime.datetime):
         return "date_time" if value.utcoffset() is None else "instant"
-    if isinstance(value, decimal.Decimal) and value.is_finite():
-        scale = max(0, -int(value.as_tuple().exponent))
-        if scale + max(0, value.adjusted() + 1) <= _MAX_DIGITS:
-            return f"decimal({_MAX_DIGITS},{scale})"
+    if type(value) is int:
+        return "long" if -_LONG <= value < _LONG else "integer" if abs(value) < 10**_MAX_DIGITS else "other"
     if type(value).__module__ == "numpy" and value.shape == () and value.dtype.kind in "biufU":
-        return _PLAIN.get(type(value.item()), "other")
+        return _PLAIN.get(type(value.item())) or ("other" if value.dtype.kind == "f" else _name_of(value.item()))
     return "other"
 
 
@@ -69,6 +74,11 @@ class RecordedTypes:
             self._add_members(1, "", row)
         elif dataclasses.is_dataclass(row):
             self._add_members(1, "", {each.name: getattr(row, each.name) for each in dataclasses.fields(row)})
+
+    def add_csv_layout(self, separator: str) -> None:
+        """Records the layout of a CSV file, so that a reader need not guess it."""
+        self._record(0, "", f"separator {ord(separator)}")
+        self._record(0, "", "header true")
 
     def take(self) -> bytes:
         """Returns the new entries, each after a line feed."""
@@ -94,12 +104,15 @@ class RecordedTypes:
                 if type(value) in _PLAIN:
                     self._record(depth, place, _PLAIN[type(value)])
                 else:
+                    self._record(depth, place, "long" if type(value) is int else "")
                     others.append((name, place))
             if len(self._layouts) == _MAX_LAYOUTS:
                 self._layouts.clear()
             self._layouts[layout] = others
         for name, place in others:
-            self._add_value(depth, place, members[name])
+            value = members[name]
+            if type(value) is not int or not -_LONG <= value < _LONG:
+                self._add_value(depth, place, value)
 
     def _add_value(self, depth: int, path: str, value: Any) -> None:
         if dataclasses.is_dataclass(value):
@@ -112,6 +125,10 @@ class RecordedTypes:
             self._record(depth, path, "list")
             if depth < _MAX_DEPTH:
                 self._add_elements(depth + 1, path + "/*", value)
+        elif isinstance(value, decimal.Decimal) and value.is_finite():
+            self._record(depth, path, "decimal")
+            for fact, count in (("digits", value.adjusted() + 1), ("scale", -int(value.as_tuple().exponent))):
+                self._record(depth, path, f"{fact} {max(0, min(_MAX_DIGITS + 1, count))}")
         else:
             self._record(depth, path, _name_of(value))
 
@@ -119,6 +136,10 @@ class RecordedTypes:
         for kind in set(map(type, elements)):
             if kind in _PLAIN:
                 self._record(depth, path, _PLAIN[kind])
+            elif kind is int:
+                numbers = [each for each in elements if type(each) is int]
+                for name in ("long", _name_of(min(numbers)), _name_of(max(numbers))):
+                    self._record(depth, path, name)
             else:
                 for element in elements:
                     if type(element) is kind:

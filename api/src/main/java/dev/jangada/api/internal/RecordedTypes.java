@@ -2,7 +2,10 @@ package dev.jangada.api.internal;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The types that the writers of a CSV or JSON table have recorded, because the text does not show them. The manifest of
@@ -26,6 +29,10 @@ public final class RecordedTypes {
 
     /** The longest result of {@link #text}. */
     public static final int MAX_TEXT_LENGTH = MAX_ENTRIES * (MAX_PATH_LENGTH + MAX_TYPE_LENGTH + 2);
+
+    private static final String SEPARATOR = "separator ";
+    private static final String HEADER = "header ";
+    private static final Pattern ESCAPE = Pattern.compile("%([0-9a-f]{4})");
 
     private final TreeSet<String> entries = new TreeSet<>();
 
@@ -74,6 +81,40 @@ public final class RecordedTypes {
         if (path.depth() <= MAX_DEPTH && path.steps().length() < MAX_PATH_LENGTH) {
             addAll(List.of(path.prefix() + type));
         }
+    }
+
+    /** Records the layout of a CSV file, so that a reader need not guess it. */
+    public void addCsvLayout(char separator, boolean hasHeader) {
+        add(Path.ROW, SEPARATOR + (int) separator);
+        add(Path.ROW, HEADER + hasHeader);
+    }
+
+    /** Returns the separator of all CSV files, if it is known. */
+    public Optional<Character> separator() {
+        return onlyValue(SEPARATOR).filter(code -> code.matches("[0-9]{1,4}")).map(code ->
+                (char) Integer.parseInt(code));
+    }
+
+    /** Returns whether all CSV files have a header, if that is known. */
+    public Optional<Boolean> hasHeader() {
+        return onlyValue(HEADER).map(Boolean::parseBoolean);
+    }
+
+    private Optional<String> onlyValue(String prefix) {
+        List<String> found =
+                at(Path.ROW).stream().filter(each -> each.startsWith(prefix)).toList();
+        return found.size() == 1 ? Optional.of(found.get(0).substring(prefix.length())) : Optional.empty();
+    }
+
+    /** Returns the names of the columns that have an entry. */
+    public List<String> columns() {
+        return entries.subSet("1/", "10").stream()
+                .map(entry -> entry.substring(2, entry.indexOf(' ')))
+                .distinct()
+                .map(name -> ESCAPE.matcher(name)
+                        .replaceAll(code ->
+                                Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(code.group(1), 16)))))
+                .toList();
     }
 
     /** Adds the {@link #entries} of another set. Those that no writer would produce are left out. */

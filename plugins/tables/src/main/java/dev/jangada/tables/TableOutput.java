@@ -231,13 +231,18 @@ public final class TableOutput implements WriteFormat<Object> {
 
     @Override
     public Writer<Object> open(OutputStream part, Type<Object> type) throws IOException {
-        boolean isText = kind == Kind.CSV || kind == Kind.JSON_LINES;
-        if (type instanceof DynamicType) {
-            return isText ? new TypeRecorder(openForRows(part)) : openForRows(part);
+        Shape.Struct shape = type instanceof DynamicType ? null : fileShape(shapes.ofRows(type));
+        Writer<Object> writer = shape == null ? openForRows(part) : open(part, shape, Map.of());
+        if (kind == Kind.PARQUET || kind == Kind.AVRO) {
+            return writer;
         }
-        Shape.Struct shape = fileShape(shapes.ofRows(type));
-        Writer<Object> writer = open(part, shape, Map.of());
-        return isText ? new TypeRecorder(writer, stored(shape, Map.of())) : writer;
+        TypeRecorder recorder = shape == null
+                ? new TypeRecorder(writer, partitions)
+                : new TypeRecorder(writer, stored(shape, Map.of()));
+        if (kind == Kind.CSV) {
+            recorder.recordedTypes().addCsvLayout(separator, true);
+        }
+        return recorder;
     }
 
     private Writer<Object> openForRows(OutputStream part) throws IOException {

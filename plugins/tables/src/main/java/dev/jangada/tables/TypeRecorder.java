@@ -24,6 +24,7 @@ final class TypeRecorder implements WriteFormat.Writer<Object>, RecordedTypes.So
     private static final int MAX_DIGITS = 38;
 
     private final WriteFormat.Writer<Object> out;
+    private final List<String> partitions;
     private final RecordedTypes types = new RecordedTypes();
 
     /** The shape of the previous record. */
@@ -32,18 +33,20 @@ final class TypeRecorder implements WriteFormat.Writer<Object>, RecordedTypes.So
     /** Examines a record of that shape. It is null if the shape alone decides the types. */
     private @Nullable Consumer<Object> examiner;
 
-    /** Creates a writer of {@link Row}s, each of which has its own shape. */
-    TypeRecorder(WriteFormat.Writer<Object> out) {
+    /** Creates a writer of {@link Row}s, each of which has its own shape. Directories hold some of their columns. */
+    TypeRecorder(WriteFormat.Writer<Object> out, List<String> partitions) {
         this.out = out;
+        this.partitions = partitions;
     }
 
     /** Creates a writer of records that all have one shape. */
     TypeRecorder(WriteFormat.Writer<Object> out, Shape.Struct shape) {
-        this.out = out;
+        this(out, List.of());
         this.examiner = addFields(Path.ROW, shape);
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // Most rows share their shape, and an equal one only costs time.
     public void write(Object record) throws IOException {
         out.write(record);
         if (record instanceof Row row && row.columns.shape != shape) {
@@ -86,7 +89,7 @@ final class TypeRecorder implements WriteFormat.Writer<Object>, RecordedTypes.So
         if (scalar.kind() == Primitive.DECIMAL && scalar.precision() == 0) {
             return decimals(path);
         } else if (scalar.kind() == Primitive.DECIMAL && scalar.scale() == 0 && DetectedValues.isGuess(scalar)) {
-            types.add(path, "long"); // They were read as large integers.
+            types.add(path, "integer");
         } else if (!scalar.equals(RowSurvey.NULL)) {
             types.add(path, scalar.form().startsWith(Times.DURATION) ? "other" : TypeNames.of(scalar));
         }
@@ -98,8 +101,9 @@ final class TypeRecorder implements WriteFormat.Writer<Object>, RecordedTypes.So
         for (int i = 0; i < struct.fields().size(); i++) {
             int index = i;
             Shape.Field field = struct.fields().get(i);
-            Consumer<Object> each =
-                    field.column().equals(DetectedValues.REST) ? null : add(path.member(field.column()), field.shape());
+            boolean isLeftOut = field.column().equals(DetectedValues.REST)
+                    || (path.depth() == 0 && partitions.contains(field.column()));
+            Consumer<Object> each = isLeftOut ? null : add(path.member(field.column()), field.shape());
             if (each != null) {
                 fields.add(record -> each.accept(struct.get(record, index)));
             }
@@ -107,19 +111,24 @@ final class TypeRecorder implements WriteFormat.Writer<Object>, RecordedTypes.So
         return fields.stream().reduce(Consumer::andThen).orElse(null);
     }
 
-    /** A decimal without a declared size has the scales of its values. */
+    /** A decimal without a declared size needs as many digits as its values have, before and after the point. */
     private Consumer<Object> decimals(Path path) {
+        BitSet wholeDigits = new BitSet();
         BitSet scales = new BitSet();
+        types.add(path, "decimal");
         return value -> {
             BigDecimal number = (BigDecimal) value;
-            int scale = Math.max(0, number.scale());
-            if (scale + Math.max(0L, (long) number.precision() - number.scale()) > MAX_DIGITS) {
-                types.add(path, "other");
-            } else if (!scales.get(scale)) {
-                scales.set(scale);
-                types.add(path, "decimal(" + MAX_DIGITS + "," + scale + ")");
-            }
+            addCount(path, "digits ", (long) number.precision() - number.scale(), wholeDigits);
+            addCount(path, "scale ", number.scale(), scales);
         };
+    }
+
+    private void addCount(Path path, String prefix, long count, BitSet known) {
+        int bounded = (int) Math.max(0, Math.min(MAX_DIGITS + 1, count));
+        if (!known.get(bounded)) {
+            known.set(bounded);
+            types.add(path, prefix + bounded);
+        }
     }
 
     @Override

@@ -206,7 +206,7 @@ public record SqlType(@JsonValue String sql) {
                     case TINYINT -> "byte";
                     case SMALLINT, UTINYINT -> "short";
                     case INTEGER, USMALLINT -> "int";
-                    case BIGINT, HUGEINT, UINTEGER, UBIGINT, UHUGEINT -> "long";
+                    case BIGINT, UINTEGER -> "long";
                     case VARCHAR, ENUM -> "string";
                     case BLOB -> "bytes";
                     case STRUCT -> "record";

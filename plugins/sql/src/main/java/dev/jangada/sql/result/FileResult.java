@@ -21,6 +21,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -88,9 +89,7 @@ public record FileResult(String id, SortedMap<String, String> options) implement
         Path file = duck.newFile();
         long rows = copy(duck, query, columns, file);
         if (!isParquet()) {
-            RecordedTypes types = new RecordedTypes();
-            columns.forEach(column -> column.type().record(RecordedTypes.Path.ROW.member(column.name()), types));
-            byte[] text = types.text().getBytes(StandardCharsets.US_ASCII);
+            byte[] text = recordedTypes(duck, columns).text().getBytes(StandardCharsets.US_ASCII);
             task.emit(Utf8.wrap(ByteBuffer.allocate(Long.BYTES + text.length)
                     .putLong(TYPES)
                     .put(text)
@@ -103,6 +102,28 @@ public record FileResult(String id, SortedMap<String, String> options) implement
             }
         }
         return rows;
+    }
+
+    private RecordedTypes recordedTypes(Duck duck, List<Column> columns) throws IOException {
+        RecordedTypes types = new RecordedTypes();
+        boolean hasHeader = true;
+        if (id.equals("csv")) {
+            List<String> layout = duck.rows("SELECT replace(%s, '\\t', chr(9)), (%s)::BOOLEAN"
+                            .formatted(
+                                    options.getOrDefault("delimiter", "','"), options.getOrDefault("header", "true")))
+                    .get(0);
+            hasHeader = layout.get(1).equals("true");
+            if (layout.get(0).length() == 1) {
+                types.addCsvLayout(layout.get(0).charAt(0), hasHeader);
+            }
+        }
+        // A reader numbers the columns of a file without a header.
+        String numbered = "column%0" + String.valueOf(columns.size() - 1).length() + "d";
+        for (int i = 0; i < columns.size(); i++) {
+            String name = hasHeader ? columns.get(i).name() : String.format(Locale.ROOT, numbered, i);
+            columns.get(i).type().record(RecordedTypes.Path.ROW.member(name), types);
+        }
+        return types;
     }
 
     @Override

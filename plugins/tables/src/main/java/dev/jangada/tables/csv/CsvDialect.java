@@ -105,7 +105,7 @@ public record CsvDialect(
     }
 
     /** Returns whether the other options allow a separator. */
-    boolean allowsSeparator(char other) {
+    public boolean allowsSeparator(char other) {
         return other != layout.comment() && (charset.equals(UTF_8) || hasAsciiSyntax(charset, other, quoting));
     }
 

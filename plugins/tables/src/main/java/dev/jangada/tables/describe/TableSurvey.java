@@ -49,7 +49,6 @@ public final class TableSurvey implements ReadFormat.Survey {
 
     private final TableOptions options;
     private final List<ListedFile> all;
-    private final List<ListedFile> filled;
     private final List<ListedFile> chosen;
     private final long chosenBytes;
     private final TextSample text;
@@ -92,14 +91,15 @@ public final class TableSurvey implements ReadFormat.Survey {
         this.options = options;
         this.proposes = proposes;
         this.all = files;
-        this.filled = files.stream().filter(file -> file.length() > 0).toList();
+        List<ListedFile> filled =
+                files.stream().filter(file -> file.length() > 0).toList();
         int most = filled.stream().anyMatch(file -> file.name().contains("://")) ? MAX_REMOTE_FILES : MAX_LOCAL_FILES;
         int count = options.typing().sampleBytes() == Long.MAX_VALUE ? filled.size() : Math.min(most, filled.size());
         this.chosen = IntStream.range(0, count)
                 .mapToObj(i -> filled.get((int) ((filled.size() - 1L) * i / Math.max(1, count - 1))))
                 .toList();
         this.chosenBytes = chosen.stream().mapToLong(ListedFile::length).sum();
-        this.text = new TextSample(options, proposes, count == filled.size());
+        this.text = new TextSample(options, new WrittenTypes(filled), proposes, count == filled.size());
     }
 
     /** Reads all files that this survey needs, and returns it. */
@@ -198,8 +198,7 @@ public final class TableSurvey implements ReadFormat.Survey {
         }
         names.addAll(declared.keySet());
         findOtherCases();
-        WrittenTypes written = new WrittenTypes(options.typing().detects() ? filled : List.of());
-        text.addShapes((name, guess, place) -> add(name, written.apply(name, guess), place));
+        text.addShapes(this::add);
         List<Column> columns = new ArrayList<>();
         for (String name : names) {
             Shape found = stored.containsKey(name) ? storedShape(name) : directoryShape(name, directories.get(name));

@@ -39,6 +39,7 @@ public final class TextSample {
     private static final long MAX_BAD_START_BYTES = 1 << 20;
 
     private final TableOptions options;
+    private final WrittenTypes written;
     private final boolean proposes;
     private final Map<Character, CsvDialect> dialects = new TreeMap<>();
     private final Map<String, TextSurvey> fields = new LinkedHashMap<>();
@@ -59,7 +60,8 @@ public final class TextSample {
         void add(String name, Shape shape, String place);
     }
 
-    TextSample(TableOptions options, boolean proposes, boolean hasAllFiles) {
+    TextSample(TableOptions options, WrittenTypes written, boolean proposes, boolean hasAllFiles) {
+        this.written = written;
         this.options = options;
         this.proposes = proposes;
         this.objects = new ValueSurvey(proposes);
@@ -68,11 +70,12 @@ public final class TextSample {
 
     /** Examines the first bytes of a file, and returns the names of its columns. The first file decides the dialect. */
     List<String> addCsv(InputRange file, CsvDialect implied, long share) throws IOException {
+        TableOptions known = written.withLayout(options, implied);
         CsvDialect dialect = dialects.get(implied.separator());
         if (dialect == null) {
-            dialect = CsvSniffer.guess(file, implied, options.given());
+            dialect = CsvSniffer.guess(file, known.csv(), known.given());
         }
-        if (doubtfulHeader == null && isHeaderGuessed(dialect)) {
+        if (doubtfulHeader == null && isHeaderGuessed(dialect, known)) {
             doubtfulHeader = doubtAboutHeader(file, dialect, !dialects.containsKey(implied.separator()));
         }
         CsvSample sample = new CsvSample(dialect, file);
@@ -116,7 +119,7 @@ public final class TextSample {
                 : null;
     }
 
-    private boolean isHeaderGuessed(CsvDialect dialect) {
+    private static boolean isHeaderGuessed(CsvDialect dialect, TableOptions options) {
         return dialect.layout().skippedLines() == options.csv().layout().skippedLines()
                 && Collections.disjoint(
                         options.given(), List.of(CsvSniffer.Choice.HEADER, CsvSniffer.Choice.NO_HEADER));
@@ -192,7 +195,19 @@ public final class TextSample {
     Set<String> names() {
         Set<String> names = new LinkedHashSet<>(fields.keySet());
         names.addAll(objects.names());
+        names.addAll(laterMembers());
         return names;
+    }
+
+    /** Returns the members of JSON rows that the writer has recorded, and that the sample lacks. */
+    private List<String> laterMembers() {
+        boolean mayLackSome =
+                !isComplete && !proposes && fields.isEmpty() && !objects.names().isEmpty();
+        return mayLackSome
+                ? written.columns().stream()
+                        .filter(name -> !objects.names().contains(name))
+                        .toList()
+                : List.of();
     }
 
     /** Passes on the shape of each column. Call it once. */
@@ -204,11 +219,14 @@ public final class TextSample {
                 shape = values.shape(false, name, unused)
                         .withForm(values.count(true) > 0 ? DetectedValues.DETECTED : DetectedValues.UNSEEN);
             }
-            sink.add(name, new Shape.Maybe(shape), "the CSV files");
+            Shape guess = new Shape.Maybe(shape);
+            sink.add(name, options.typing().detects() ? written.apply(name, guess) : guess, "the CSV files");
         });
         if (!proposes) {
-            objects.fields("", unused)
-                    .forEach(field -> sink.add(field.column(), Shapes.asGuess(field.shape()), "the JSON files"));
+            Map<String, Shape> members = new LinkedHashMap<>();
+            objects.fields("", unused).forEach(field -> members.put(field.column(), Shapes.asGuess(field.shape())));
+            laterMembers().forEach(name -> members.put(name, new Shape.Maybe(Shape.Scalar.of(Primitive.JSON))));
+            members.forEach((name, guess) -> sink.add(name, written.apply(name, guess), "the JSON files"));
         }
     }
 
