@@ -50,7 +50,7 @@ final class ArchitectureRules {
             simulator:  api core master protocol worker
             examples:   api tables
             chaos:      api cli client core engine examples master protocol security simulator storage worker
-            benchmarks: api formats planner client core data engine examples master protocol security storage tables worker
+            benchmarks: api formats planner chaos cli client core data engine examples master protocol security storage tables worker
             """;
 
     private static final Map<String, List<String>> MODULES = modules();

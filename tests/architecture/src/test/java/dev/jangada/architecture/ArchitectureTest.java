@@ -87,7 +87,7 @@ class ArchitectureTest {
                     simulator uses only its dependencies  | simulator.KnowsChaos
                     examples uses only its dependencies   | examples.KnowsTheEngine
                     chaos uses only its dependencies      | chaos.KnowsBenchmarks
-                    benchmarks uses only its dependencies | benchmarks.KnowsChaos
+                    benchmarks uses only its dependencies | benchmarks.KnowsTheConsole
                     Ratis in one package                  | master.UsesRatis
                     generated code in shells              | engine.UsesGeneratedCode
                     no Java serialization                 | worker.WritesObjects

@@ -3,6 +3,7 @@ package dev.jangada.benchmarks;
 import dev.jangada.benchmarks.kernels.Kernels;
 import dev.jangada.benchmarks.load.ScaleBenchmark;
 import dev.jangada.benchmarks.load.SchedulerBenchmark;
+import dev.jangada.benchmarks.trial.ClusterTrial;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -90,6 +91,25 @@ public final class Benchmarks {
             throws Exception {
         new ScaleBenchmark(workDirectory(), out).run(terabytes, workers, masters, !isPlain);
         return 0;
+    }
+
+    @Command(
+            name = "trial",
+            description = "Sort and join on five masters and many workers, each on its own host, while leaders and"
+                    + " workers are killed. It needs root, and tests/install-tools test-bed bubblewrap.")
+    int trial(
+            @Option(
+                            names = "--workers",
+                            defaultValue = "0",
+                            description = "workers (default: as many as the memory allows, and at least 24)")
+                    int workers,
+            @Option(
+                            names = "--gigabytes",
+                            defaultValue = "0",
+                            description = "size of the input (default: 20, or what the disk allows)")
+                    double gigabytes)
+            throws Exception {
+        return new ClusterTrial(workDirectory(), out).run(workers, gigabytes) ? 0 : 1;
     }
 
     @Command(name = "scheduler", description = "Measure how busy a leader keeps many workers, on a virtual clock.")
