@@ -311,7 +311,7 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
                 schedule.fragments().subList(stage + 1, schedule.fragments().size());
         Set<Integer> keeps = readsOf(later);
         List<String> stages = new ArrayList<>(state.stages());
-        stages.addAll(hashes(state, List.of(fragment)));
+        stages.addAll(hashes(state, later.isEmpty() ? List.of() : List.of(fragment))); // Only later stages need them.
         byte[] carried = later.isEmpty()
                 ? new byte[0]
                 : encode(new State(

@@ -32,6 +32,7 @@ final class ParquetSplit implements SplitCopy {
     private final TableDescription description;
     private final List<Copy> copies = new ArrayList<>();
     private final Map<Object, List<Column>> columnsBySchema = new HashMap<>();
+    private final Map<List<Column>, List<Column>> matchedByColumns = new HashMap<>();
     private Size size = Size.ZERO;
 
     /** A local file, the name of its original, and the columns to read it with. */
@@ -68,14 +69,19 @@ final class ParquetSplit implements SplitCopy {
         }
         excerpt.drop(excludedGroups(file, own), scan.maxRows() - size.rows());
         if (excerpt.rows() > 0) {
-            checkFields(SqlType.ofRow(table.stored()), SqlType.ofRow(own), range.fileName());
+            List<Column> matched = matchedByColumns.get(own);
+            if (matched == null) {
+                checkFields(SqlType.ofRow(table.stored()), SqlType.ofRow(own), range.fileName());
+                matched = matched(own);
+                matchedByColumns.put(own, matched);
+            }
             // DuckDB renames a column that has no name, or the name of another one.
             Predicate<String> isRead = name -> name.isEmpty()
                     || scan.columns().keySet().stream()
                             .anyMatch(read -> read.equalsIgnoreCase(name)
                                     || read.replaceFirst("_\\d+$", "").equalsIgnoreCase(name));
             size = size.plus(new Size(excerpt.rows(), excerpt.write(file, isRead)));
-            copies.add(new Copy(file, range.fileName(), matched(own)));
+            copies.add(new Copy(file, range.fileName(), matched));
         }
     }
 
@@ -123,7 +129,9 @@ final class ParquetSplit implements SplitCopy {
      * Refuses a field that the survey has not seen, if the query uses its whole row or struct. DuckDB would drop it.
      */
     private void checkFields(SqlType known, SqlType found, String file) throws FormatException {
-        if (known.element().isPresent() && found.element().isPresent()) {
+        if (known.equals(found)) {
+            return;
+        } else if (known.element().isPresent() && found.element().isPresent()) {
             checkFields(known.element().get(), found.element().get(), file);
         }
         for (Map.Entry<String, SqlType> field : found.fields().entrySet()) {
