@@ -75,6 +75,8 @@ class Reads:
         self._created: set[str] = set()
         self._is_paused = False
         self._distributions: dict[str, dict[str, list[str]]] = {}
+        #: The imported modules at the last search, and its result.
+        self._libraries: tuple[set[str], list[list[str]]] = set(), []
         sys.addaudithook(self._audit)
         self._watch_stat()
 
@@ -204,6 +206,11 @@ class Reads:
         """Returns the installed distributions of the imported modules as dependencies."""
         if self._is_packed:  # The version of the archive is part of the job's identity.
             return []
+        if self._libraries[0] != sys.modules.keys():  # A task may take less time than the search.
+            self._libraries = set(sys.modules), self._find_libraries()
+        return self._libraries[1]
+
+    def _find_libraries(self) -> list[list[str]]:
         places = (getattr(module, "__dict__", {}).get("__file__") for module in list(sys.modules.values()))
         found: set[str] = set()
         for site, top in {match.groups() for place in places if (match := _LIBRARY.match(str(place)))}:
