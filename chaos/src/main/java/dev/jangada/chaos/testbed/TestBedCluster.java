@@ -93,7 +93,10 @@ public final class TestBedCluster extends MultiHostTarget {
         if (isRunning(node)) {
             return;
         }
-        List<String> command = new ArrayList<>(List.of("env"));
+        // Linux may divide the processors among sessions, and each executor has its own. In one session, all masters
+        // and
+        // workers together would get the share of one executor.
+        List<String> command = new ArrayList<>(List.of("setsid", "env"));
         environment(node).forEach((name, value) -> command.add(name + "=" + value));
         if (masters().contains(node)) {
             command.add("JANGADA_WAREHOUSE=" + data().resolve("home"));

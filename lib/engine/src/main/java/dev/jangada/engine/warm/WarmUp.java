@@ -39,7 +39,7 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * Runs small jobs in an idle executor JVM, so that the JIT compiler has compiled the engine's hot paths before the
  * first real job. The jobs cover reading, tokenizing, aggregating, sorting, merging, joins, loops, writing and
- * decryption. The warm-up takes a few seconds of CPU time.
+ * decryption. The warm-up takes several seconds of CPU time.
  */
 public final class WarmUp {
     private static final int ROUNDS = 8;

@@ -5,6 +5,7 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.warm.WarmUp;
 import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -40,9 +41,14 @@ public final class WarmUpThread {
         stopped = true;
     }
 
-    /** Tells the warm-up whether to continue, and blocks while the pause file exists. */
+    /**
+     * Tells the warm-up whether to continue, and blocks while the pause file exists. The warm-up ends on a busy host. A
+     * worker knows only its own tasks, and the warm-ups of many workers on one host would delay their jobs by minutes.
+     */
     private static final class PauseCheck implements BooleanSupplier {
         private final Path pause;
+        private final CpuShare share =
+                new CpuShare(System::nanoTime, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
         private long checkedAtNanos = System.nanoTime() - CHECK_INTERVAL_NANOS;
 
         private PauseCheck(Path pause) {
@@ -52,8 +58,12 @@ public final class WarmUpThread {
         @Override
         public boolean getAsBoolean() {
             if (!stopped && System.nanoTime() - checkedAtNanos >= CHECK_INTERVAL_NANOS) {
+                if (share.isStarved()) {
+                    stop();
+                }
                 while (!stopped && Files.exists(pause)) {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+                    share.restart();
                 }
                 checkedAtNanos = System.nanoTime();
             }
