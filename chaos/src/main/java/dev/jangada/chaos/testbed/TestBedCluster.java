@@ -32,6 +32,7 @@ public final class TestBedCluster extends MultiHostTarget {
     private final LocalCluster.Size size;
     private final TestBed bed;
     private final Map<String, Process> processes = new ConcurrentHashMap<>();
+    private final Map<String, String> masterVariables = new ConcurrentHashMap<>();
 
     private TestBedCluster(Path directory, LocalCluster.Size size) throws IOException {
         super(directory, size.masters(), size.workers(), FEATURES);
@@ -88,6 +89,11 @@ public final class TestBedCluster extends MultiHostTarget {
         return host(node).domainName();
     }
 
+    /** Sets an environment variable for the masters that are launched from now on. */
+    public void setMasterVariable(String name, String value) {
+        masterVariables.put(name, value);
+    }
+
     @Override
     public void launch(String node) throws IOException {
         if (isRunning(node)) {
@@ -100,6 +106,7 @@ public final class TestBedCluster extends MultiHostTarget {
         environment(node).forEach((name, value) -> command.add(name + "=" + value));
         if (masters().contains(node)) {
             command.add("JANGADA_WAREHOUSE=" + data().resolve("home"));
+            masterVariables.forEach((name, value) -> command.add(name + "=" + value));
         } else {
             command.add("JANGADA_EXECUTOR=" + size.executor());
             if (size.slots() > 0) {

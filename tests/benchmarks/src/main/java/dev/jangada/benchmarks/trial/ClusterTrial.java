@@ -28,11 +28,13 @@ import java.util.stream.Stream;
 
 /**
  * Sorts and joins two tables on five masters and many workers, while leaders and workers are killed. Each process has
- * its own host, disk and certificate, and the default settings apart from one slot. Used once, by one thread.
+ * its own host, disk and certificate, and one slot. The timeouts grow with the number of workers for each core,
+ * because each process gets only its share of the machine. Used once, by one thread.
  */
 public final class ClusterTrial {
     private static final int MASTERS = 5;
     private static final int MIN_WORKERS = 24;
+    private static final int MAX_TIMEOUT_SCALE = 60;
 
     /** The memory for a worker with its executor and a spare one, and for the masters and the page cache. */
     private static final long WORKER_BYTES = 720L << 20;
@@ -75,11 +77,14 @@ public final class ClusterTrial {
         double size = gigabytes > 0 ? gigabytes : Math.min(MAX_GIGABYTES, Math.floor(freeGigabytes / DISK_FACTOR));
         long memory = availableMemory();
         int count = workers > 0 ? workers : (int) Math.max(MIN_WORKERS, (memory - RESERVED_BYTES) / WORKER_BYTES);
+        int cores = Runtime.getRuntime().availableProcessors();
+        int scale = Math.max(1, Math.min(MAX_TIMEOUT_SCALE, count / cores));
         out.printf(
-                "%d masters and %d workers on %d cores and %.1f GiB of available memory, Java %s%n",
+                "%d masters with --timeout-scale %d and %d workers, on %d cores with %.1f GiB available, Java %s%n",
                 MASTERS,
+                scale,
                 count,
-                Runtime.getRuntime().availableProcessors(),
+                cores,
                 memory / (double) (1 << 30),
                 Runtime.version().feature());
         LocalCluster.Size nodes = new LocalCluster.Size(MASTERS, count, 1, "process");
@@ -87,6 +92,7 @@ public final class ClusterTrial {
             TrialTables tables = TrialTables.write(cluster.data().resolve("in"), (long) (size * 1e9));
             out.printf("%.1f GB in %,d lines%n", size, tables.all().lines());
             mountDisks(cluster);
+            cluster.setMasterVariable("JANGADA_TIMEOUT_SCALE", Integer.toString(scale));
             cluster.start();
             try (Jangada jangada = Jangada.connect(cluster.masterAddresses())) {
                 Job sort = Job.builtIn("sort").input(tables.orders()).input(tables.customers());
