@@ -76,6 +76,7 @@ final class AffectedEntities {
             .on(Event.RecordSkipped.class, (all, event) -> all.changed(event.task()))
             // Any consequences arrive as separate events.
             .ignore(Event.HolderUnreachable.class)
+            .on(Event.DeathRetracted.class, (all, event) -> {})
             .on(Event.ReduceVoided.class, (all, event) -> all.changed(event.attempt()))
             .on(Event.WorkerRegistered.class, AffectedEntities::workerRegistered)
             .on(Event.WorkerProfileChanged.class, (all, event) -> all.workers.add(event.worker()))

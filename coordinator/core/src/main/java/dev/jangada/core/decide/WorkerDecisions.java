@@ -112,6 +112,8 @@ final class WorkerDecisions {
         Set<AttemptId> offered = new TreeSet<>(command.keptOutputs());
         if (worker.isTrusted()) {
             LossDecisions.suspect(context, worker, WorkerLoss.of(WorkerLoss.Kind.RESTARTED), List.of());
+        } else if (sameProcess) {
+            WorkerDeaths.retract(context, worker);
         }
         context.emit(new Event.WorkerReturned(worker.ref(), command.incarnation(), command.profile()));
         RecoveryDecisions.returned(context, worker, output -> sameProcess || offered.contains(output.id()));

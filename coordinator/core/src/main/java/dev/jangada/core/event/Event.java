@@ -167,6 +167,9 @@ public sealed interface Event {
      */
     record AttemptLost(AttemptId attempt, Cause cause, String logTail, boolean countsDeath) implements Event {}
 
+    /** A worker whose loss was counted against a task has turned out to be alive. */
+    record DeathRetracted(TaskId task) implements Event {}
+
     /** An attempt was stopped or released. */
     record AttemptStopped(AttemptId attempt, StopCause kind, Cause cause) implements Event {}
 

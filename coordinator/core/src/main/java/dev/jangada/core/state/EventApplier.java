@@ -98,6 +98,7 @@ final class EventApplier {
             .on(Event.CheckpointLost.class, EventApplier::checkpointLost)
             .on(Event.ResultReleased.class, EventApplier::resultReleased)
             .on(Event.HolderUnreachable.class, EventApplier::holderUnreachable)
+            .on(Event.DeathRetracted.class, EventApplier::deathRetracted)
             .on(Event.ReduceVoided.class, EventApplier::reduceVoided)
             .on(Event.WorkerRegistered.class, EventApplier::workerRegistered)
             .on(Event.WorkerResumed.class, EventApplier::workerResumed)
@@ -379,6 +380,10 @@ final class EventApplier {
         addHistory(
                 job,
                 new JobHistoryEvent.RecordSkipped(event.task(), event.record().where()));
+    }
+
+    private void deathRetracted(Event.DeathRetracted event) {
+        job(event.task().job()).retractDeath(event.task());
     }
 
     private void attemptLost(Event.AttemptLost event) {

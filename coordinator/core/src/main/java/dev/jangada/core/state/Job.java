@@ -397,6 +397,19 @@ public final class Job {
         return suspects;
     }
 
+    /** Returns those tasks of {@link #stages} against which a death counts. */
+    public List<TaskId> tasksWithDeaths() {
+        List<TaskId> tasks = new ArrayList<>();
+        for (Stage stage : deaths.isEmpty() ? List.<Stage>of() : stages()) {
+            deaths.counted(place(stage.id(0))).forEach(place -> tasks.add(stage.id(place.index())));
+        }
+        return tasks;
+    }
+
+    void retractDeath(TaskId task) {
+        deaths.retract(place(task));
+    }
+
     void countDeath(TaskId task) {
         deaths.count(place(task));
     }

@@ -64,12 +64,29 @@ final class TaskDeaths {
 
     /** Returns the suspects of the stage that has {@code first} as its first task, in order. */
     NavigableSet<Place> suspects(Place first) {
-        return suspects.subSet(
+        return ofStage(suspects, first);
+    }
+
+    /** Does the same for all tasks that have a count. */
+    NavigableSet<Place> counted(Place first) {
+        return ofStage(counts.navigableKeySet(), first);
+    }
+
+    private static NavigableSet<Place> ofStage(NavigableSet<Place> places, Place first) {
+        return places.subSet(
                 first, true, new Place(first.position(), first.kind(), first.tasks(), Integer.MAX_VALUE), false);
     }
 
     void count(Place place) {
         set(place, new DeathCount(of(place).deaths() + 1));
+    }
+
+    void retract(Place place) {
+        int left = of(place).deaths() - 1;
+        clear(place);
+        if (left > 0) {
+            set(place, new DeathCount(left));
+        }
     }
 
     private void set(Place place, DeathCount count) {
