@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -55,7 +56,10 @@ final class ReferenceFacts {
             } else if (line.startsWith("Shared with ")) {
                 // The first name is that of the command whose table has the options.
                 for (String option : names.subList(1, names.size())) {
-                    addOption(heading, labels.get("jangada " + names.get(0) + " " + option), facts);
+                    addOption(
+                            heading,
+                            Objects.requireNonNull(labels.get("jangada " + names.get(0) + " " + option)),
+                            facts);
                 }
             }
         }
