@@ -69,7 +69,7 @@ class IsolationTest {
         for (int i = 0; i < Limits.DEATHS_BEFORE_ISOLATION; i++) {
             world.run(map(0), w1);
             world.apply(new Command.SuspectWorker(w1, WorkerLoss.silentFor(5_000)));
-            world.worker("w1", 4, Resources.NONE);
+            world.restart(w1);
         }
         AttemptId last = world.run(map(1), w2);
 

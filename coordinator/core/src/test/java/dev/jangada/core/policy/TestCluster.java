@@ -27,6 +27,7 @@ import dev.jangada.core.spec.JobOrigin;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Task;
+import dev.jangada.core.state.Worker;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,12 @@ final class TestCluster {
         WorkerProfile profile = new WorkerProfile(id + ":1", "machine", "/tmp", slots, "test", false, resources);
         apply(new Command.RegisterWorker(new WorkerId(id), id, profile, 0, List.of()));
         return state().worker(new WorkerId(id)).orElseThrow().ref();
+    }
+
+    /** Registers a new process of a worker, which continues its epoch. */
+    void restart(WorkerRef worker) {
+        Worker old = state().worker(worker.worker()).orElseThrow();
+        apply(new Command.RegisterWorker(old.id(), old.incarnation() + "+", old.profile(), worker.epoch(), List.of()));
     }
 
     JobId submit() {
