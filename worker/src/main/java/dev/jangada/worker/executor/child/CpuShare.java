@@ -9,7 +9,7 @@ final class CpuShare {
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** With less than a tenth of a processor, a warm-up would take minutes. */
-    private static final int LEAST_SHARE = 10;
+    private static final int MIN_SHARE = 10;
 
     private final LongSupplier elapsedNanos;
     private final LongSupplier cpuNanos;
@@ -35,7 +35,7 @@ final class CpuShare {
         if (elapsed < WINDOW_NANOS) {
             return false;
         }
-        boolean isStarved = cpuAtStart >= 0 && (cpuNanos.getAsLong() - cpuAtStart) * LEAST_SHARE < elapsed;
+        boolean isStarved = cpuAtStart >= 0 && (cpuNanos.getAsLong() - cpuAtStart) * MIN_SHARE < elapsed;
         restart();
         return isStarved;
     }
