@@ -15,6 +15,7 @@ import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.schedule.Schedule;
 import dev.jangada.simulator.schedule.SimFault;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -30,6 +31,12 @@ final class KillerChecker {
     private final Map<JobId, Integer> killsByJob = new HashMap<>();
     private final Map<Place, Integer> losses = new HashMap<>();
     private final Map<Place, Integer> lossesAlone = new HashMap<>();
+
+    /** The losses after which the same process has returned. */
+    private final Map<Place, Integer> lossesSurvived = new HashMap<>();
+
+    private final Map<WorkerRef, String> incarnations = new HashMap<>();
+    private final Map<WorkerRef, List<Place>> ranWhenLost = new HashMap<>();
 
     /** The number of attempts on the worker that was lost last. */
     private long company;
@@ -61,6 +68,10 @@ final class KillerChecker {
     void onEvent(Event event) {
         if (event instanceof Event.AttemptAssigned assigned) {
             live.put(assigned.attempt(), assigned.worker());
+        } else if (event instanceof Event.WorkerRegistered registered) {
+            incarnations.put(registered.worker(), registered.incarnation());
+        } else if (event instanceof Event.WorkerReturned returned) {
+            returned(returned.worker(), returned.incarnation());
         } else if (event instanceof Event.WorkerSuspected suspected) {
             lost(suspected.worker());
         } else if (event instanceof Event.WorkerFenced fenced) {
@@ -86,7 +97,18 @@ final class KillerChecker {
     }
 
     private void lost(WorkerRef worker) {
-        company = live.values().stream().filter(worker::equals).count();
+        List<Place> ran = live.keySet().stream()
+                .filter(attempt -> worker.equals(live.get(attempt)))
+                .map(attempt -> new Place(attempt.task()))
+                .toList();
+        ranWhenLost.put(worker, ran);
+        company = ran.size();
+    }
+
+    private void returned(WorkerRef worker, String incarnation) {
+        if (incarnation.equals(incarnations.put(worker, incarnation))) {
+            ranWhenLost.getOrDefault(worker, List.of()).forEach(place -> lossesSurvived.merge(place, 1, Integer::sum));
+        }
     }
 
     private void checkBlame(StopReason.TaskFailed failed) {
@@ -98,6 +120,9 @@ final class KillerChecker {
             SimCheck.BYSTANDERS_ARE_SPARED.require(
                     all >= MAX_DEATHS && alone >= DEATHS_ALONE,
                     task + " is blamed for " + all + " deaths, of which " + alone + " were without other attempts");
+            SimCheck.BYSTANDERS_ARE_SPARED.require(
+                    lossesSurvived.getOrDefault(new Place(task), 0) < all,
+                    task + " is blamed, although its workers have survived all of its " + all + " losses");
         }
     }
 }

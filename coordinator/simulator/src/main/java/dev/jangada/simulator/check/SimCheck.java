@@ -136,7 +136,10 @@ public enum SimCheck {
     REVOKED_STAYS_REVOKED,
     /** Without other faults, a task kills at most five workers. */
     KILLERS_ARE_STOPPED,
-    /** A task is blamed for killing workers only after five deaths, of which two were without other attempts. */
+    /**
+     * A task is blamed for killing workers only after five deaths, of which two were without other attempts. It is not
+     * blamed if all of those workers were only slow.
+     */
     BYSTANDERS_ARE_SPARED,
     /** A plan whose tasks do not fit in the memory quota is refused. */
     PLANS_FIT,

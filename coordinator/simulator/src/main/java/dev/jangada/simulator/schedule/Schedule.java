@@ -93,9 +93,16 @@ public record Schedule(
                 : 0;
     }
 
-    /** Returns the time at which faults stop, in microseconds. */
+    /**
+     * Returns the time at which faults stop, in microseconds. A schedule that is written by hand may end with a fault
+     * that is later than any generated one. Faults then stop when that one ends.
+     */
     public long healAt() {
-        return mode == Mode.LIVENESS ? FAULTS_END : Long.MAX_VALUE;
+        if (mode != Mode.LIVENESS) {
+            return Long.MAX_VALUE;
+        }
+        SimFault last = faults.isEmpty() ? null : faults.get(faults.size() - 1);
+        return last != null && last.at() > 2 * SAFETY_END ? last.at() + last.length() : FAULTS_END;
     }
 
     /** Returns the latest end of the run, in microseconds. In liveness mode, every job must have ended by then. */
