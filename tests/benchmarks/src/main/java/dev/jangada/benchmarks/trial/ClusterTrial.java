@@ -36,10 +36,12 @@ public final class ClusterTrial {
     private static final int MIN_WORKERS = 24;
     private static final int MAX_TIMEOUT_SCALE = 60;
 
-    /** The memory for a worker with its executor and a spare one, and for the masters and the page cache. */
-    private static final long WORKER_BYTES = 720L << 20;
+    /** The memory for a worker with its executor and a spare one. With 720 MiB, the join left none available. */
+    private static final long WORKER_BYTES = 800L << 20;
 
+    /** The memory for the masters and the page cache. */
     private static final long RESERVED_BYTES = 4L << 30;
+
     private static final double MAX_GIGABYTES = 20;
 
     /** The disk holds the input, the map outputs and the output, and some files of killed attempts. */
