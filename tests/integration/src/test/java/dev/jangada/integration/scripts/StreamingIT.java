@@ -98,7 +98,7 @@ class StreamingIT {
     void rowsOfTablesAreJson() {
         shell().succeed("printf 'a,b\\n1,\"x\\ny\"\\n' > in.csv; jangada stream in.csv --output out --mapper cat"
                 + " --rows-as-json --reduce-tasks 0");
-        assertThat(shell().lines("out")).containsExactly("{\"a\":\"1\",\"b\":\"x\\ny\"}");
+        assertThat(shell().lines("out")).containsExactly("{\"a\":1,\"b\":\"x\\ny\"}");
     }
 
     @ParameterizedTest
