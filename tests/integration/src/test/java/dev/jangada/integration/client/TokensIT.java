@@ -307,8 +307,14 @@ class TokensIT {
                     ids = {submit(define, "in", token=sys.argv[1], client_timeout=600).id for _ in range(2)}
                     print("jobs:", len(ids))
                 """);
-        assertThat(shell.succeed("JANGADA_MASTERS=" + SharedCluster.masters() + " python3 job.py " + token))
-                .contains("jobs: 1");
+        // A sandboxed worker needs the same Python on its own search path, and that of the shared cluster lacks it.
+        String printed = shell.succeed("""
+                trap 'jangada cluster stop --dir cluster' EXIT
+                export JANGADA_MASTERS=$(jangada cluster start --dir cluster --master-count 1 --worker-count 1)
+                python3 job.py %s
+                """.formatted(token));
+
+        assertThat(printed).contains("jobs: 1");
     }
 
     @Test
