@@ -150,8 +150,8 @@ public final class ClusterCommand {
                     ExitCode.FAILED, "the cluster is running with a different --security setting: stop it first");
         }
         if (host != null || cluster.layout().hasHost()) {
-            terminal.printMessage("to add a worker: jangada worker --config " + cluster.writeWorkerSettings()
-                    + " --id pool-NAME --directory DIR");
+            terminal.printMessage("to add a worker: jangada worker --config '" + cluster.writeWorkerSettings()
+                    + "' --id pool-NAME --directory DIR");
         }
         List<String> started = cluster.start();
         if (started.isEmpty()) {

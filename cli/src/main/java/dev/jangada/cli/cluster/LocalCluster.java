@@ -76,7 +76,7 @@ public final class LocalCluster {
      */
     public static LocalCluster open(Path directory, Consumer<String> progress) {
         Path absolute = directory.toAbsolutePath().normalize();
-        return new LocalCluster(
+        return existing(
                 absolute,
                 ClusterFile.read(absolute)
                         .orElseThrow(() -> CommandException.failed("there is no cluster in " + absolute
@@ -100,7 +100,21 @@ public final class LocalCluster {
             throw CommandException.failed("the cluster in " + absolute + " has " + describe(actual) + ", not "
                     + describe(size) + ": start it without these options, or choose another --dir");
         }
-        return new LocalCluster(absolute, layout, progress);
+        return existing(absolute, layout, progress);
+    }
+
+    /**
+     * Fails if the cluster runs on another machine. Otherwise a command on a second login node would take its processes
+     * for stopped, and would overwrite their addresses and PID files.
+     */
+    private static LocalCluster existing(Path directory, ClusterLayout layout, Consumer<String> progress) {
+        LocalCluster cluster = new LocalCluster(directory, layout, progress);
+        if (layout.masters().stream()
+                .anyMatch(master -> cluster.process(master.id()).runsOnAnotherMachine())) {
+            throw CommandException.failed("the cluster in " + directory + " is running on another machine, at "
+                    + layout.apiAddresses() + ": run this command there");
+        }
+        return cluster;
     }
 
     private static String describe(Size size) {

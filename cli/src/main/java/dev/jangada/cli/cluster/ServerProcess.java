@@ -2,10 +2,12 @@ package dev.jangada.cli.cluster;
 
 import dev.jangada.cli.terminal.CommandException;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,6 +70,24 @@ final class ServerProcess {
         } catch (IOException | RuntimeException e) {
             throw CommandException.failed(
                     pidFile + " cannot be read: stop " + name + " if it is running, and delete the file", e);
+        }
+    }
+
+    /**
+     * Returns whether a master runs on another machine that shares the directory. That is so if it was not started
+     * since this machine booted, and yet its directory is locked.
+     */
+    boolean runsOnAnotherMachine() {
+        try {
+            if (Files.readString(pidFile).contains(Files.readString(BOOT_ID).strip())
+                    || running().isPresent()) {
+                return false;
+            }
+            try (FileChannel lock = FileChannel.open(dataDirectory.resolve("lock"), StandardOpenOption.WRITE)) {
+                return lock.tryLock() == null;
+            }
+        } catch (IOException e) {
+            return false; // It was never started, or this is not Linux.
         }
     }
 

@@ -2,6 +2,7 @@ package dev.jangada.cli.config;
 
 import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.security.FileErrors;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -81,7 +82,9 @@ public final class Settings {
         Properties properties = new Properties();
         try (Reader reader = Files.newBufferedReader(file)) {
             properties.load(reader);
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException e) {
+            problems.add("cannot read the file of --config: " + FileErrors.reason(e));
+        } catch (IllegalArgumentException e) {
             problems.add("cannot read the file " + file + " of --config: " + e.getMessage());
         }
         return properties;

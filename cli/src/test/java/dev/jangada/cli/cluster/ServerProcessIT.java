@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.master.FreePorts;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,31 @@ class ServerProcessIT {
         await().until(() -> process.logTail(1).contains("hello"));
         ServerProcess.kill(started.orElseThrow());
         assertThat(process.running()).isEmpty();
+    }
+
+    @Test
+    void lockOfAnUnknownProcessMeansAnotherMachine() throws IOException {
+        Path lock = Files.createDirectories(directory.resolve("nodes/w1")).resolve("lock");
+        Path holder = Files.writeString(directory.resolve("Holder.java"), """
+                class Holder {
+                    public static void main(String[] arguments) throws Exception {
+                        var lock = new java.io.FileOutputStream(arguments[0]).getChannel().lock();
+                        System.out.println("locked");
+                        Thread.sleep(600_000);
+                        lock.release();
+                    }
+                }
+                """);
+        ServerProcess process =
+                start("exec '%s/bin/java' %s %s".formatted(System.getProperty("java.home"), holder, lock));
+        await().atMost(Timeouts.MEDIUM).until(() -> process.logTail(1).contains("locked"));
+        assertThat(process.runsOnAnotherMachine()).isFalse();
+
+        Files.writeString(directory.resolve("pids/w1.pid"), "4242 17@another-boot\n");
+        assertThat(process.runsOnAnotherMachine()).isTrue();
+
+        ServerProcess.kill(started.orElseThrow());
+        await("as after a reboot").atMost(Timeouts.MEDIUM).until(() -> !process.runsOnAnotherMachine());
     }
 
     /** Otherwise a restart would mistake the sandbox for the server and start nothing. */

@@ -5,11 +5,16 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Makes paths independent of the working directory. */
 public final class AbsolutePaths {
     private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:/.*|file:.*");
+
+    /** A URI with {@code USER:PASSWORD@}. A key of AWS may contain a slash, and a port is not a password. */
+    private static final Pattern PASSWORD =
+            Pattern.compile("([A-Za-z][A-Za-z0-9+.-]+://)[^/:@\\[]+:(?![0-9]*/)[^@]*(@.*)");
 
     private AbsolutePaths() {}
 
@@ -17,9 +22,17 @@ public final class AbsolutePaths {
      * Makes a path or glob absolute and removes its {@code .} components. Keeps {@code ..}, whose meaning depends on
      * symbolic links. A URI is returned unchanged.
      *
-     * @throws InvalidPathException if this JVM's locale cannot represent the absolute path
+     * @throws InvalidPathException if this JVM's locale cannot represent the absolute path, or if a URI has a password,
+     *     which would reach the replicated log and every message about the job
      */
     public static String of(String path) {
+        Matcher password = PASSWORD.matcher(path);
+        if (password.matches()) {
+            throw new InvalidPathException(
+                    password.group(1) + "..." + password.group(2),
+                    "A location must not contain credentials. For S3, set AWS_ACCESS_KEY_ID and"
+                            + " AWS_SECRET_ACCESS_KEY for the workers, and remove them from this location");
+        }
         if (SCHEME.matcher(path).matches()) {
             return path;
         }

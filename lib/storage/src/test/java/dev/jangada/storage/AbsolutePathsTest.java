@@ -1,6 +1,7 @@
 package dev.jangada.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,20 @@ class AbsolutePathsTest {
     @ValueSource(strings = {"hdfs://host:9000/out", "hdfs:///out", "hdfs:/out", "s3://bucket/out", "file:/out"})
     void pathWithASchemeIsNeverLocal(String path) {
         assertThat(AbsolutePaths.of(path)).isEqualTo(path);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hdfs://host:9000/a@b", "hdfs://[::1]:9000/a@b", "s3://bucket/a:b@c", "hdfs://olga@host/a"})
+    void atSignAloneIsNotAPassword(String path) {
+        assertThat(AbsolutePaths.of(path)).isEqualTo(path);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"s3://key:secret@bucket/out", "s3a://key:secret/secret@bucket/out"})
+    void passwordIsRefusedAndNotShown(String path) {
+        assertThatThrownBy(() -> AbsolutePaths.of(path))
+                .hasMessageContaining("://...@bucket/out")
+                .hasMessageNotContaining("secret");
     }
 
     @Test

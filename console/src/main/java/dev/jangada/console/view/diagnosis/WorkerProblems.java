@@ -158,23 +158,31 @@ final class WorkerProblems {
 
     /**
      * Describes a lost worker. After the worker is retired it no longer degrades the cluster, but it is listed for a
-     * day.
+     * day. A preemptible worker is expected to vanish, and never degrades the cluster.
      */
     private static Optional<Problem> lost(Worker worker, List<MasterInfo> masters, long nowMillis) {
         if (worker.isTrusted() || worker.loss().isEmpty() || nowMillis - worker.sinceMillis() > MISSED_MILLIS) {
             return Optional.empty();
+        }
+        String message = "Worker " + worker.id() + " is lost, with its "
+                + Phrases.count(worker.profile().slots(), "slot")
+                + (worker.neededOutputs() > 0
+                        ? " and " + Phrases.count(worker.neededOutputs(), "finished output") + " at risk: "
+                        : ": ")
+                + CauseText.of(worker.loss().get()) + ".";
+        if (worker.profile().isPreemptible()) {
+            String advice = "It is preemptible, so jobs do not need it to return. Any new worker can replace it.";
+            return Optional.of(
+                    Problems.of(EventKind.WORKER_LOST, "worker/" + worker.id(), message, advice, "").toBuilder()
+                            .setSeverity(Severity.NOTICE)
+                            .build());
         }
         // The master cannot work out the right command by itself, so a configured one is preferred.
         String restart = Problems.restartCommand(masters, worker.id().value());
         Problem lost = Problems.of(
                 EventKind.WORKER_LOST,
                 "worker/" + worker.id(),
-                "Worker " + worker.id() + " is lost, with its "
-                        + Phrases.count(worker.profile().slots(), "slot")
-                        + (worker.neededOutputs() > 0
-                                ? " and " + Phrases.count(worker.neededOutputs(), "finished output") + " at risk: "
-                                : ": ")
-                        + CauseText.of(worker.loss().get()) + ".",
+                message,
                 "If it is only cut off, it rejoins automatically once it reaches the leader. If it "
                         + "has stopped, start it again"
                         + (restart.isEmpty() ? ", with its other options as before:" : ":"),

@@ -13,6 +13,7 @@ import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.report.Failure;
+import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.master.leader.SampleCluster;
@@ -107,6 +108,19 @@ class ClusterDiagnosisTest {
                         "DEGRADED DISK_FULL master/m3",
                         "DEGRADED DISK_FULL worker/w1");
         assertThat(status().getSummary().getCommand()).isEqualTo("jangada masters transfer");
+    }
+
+    @Test
+    void lostPreemptibleWorkerIsOnlyANotice() {
+        WorkerId id = new WorkerId("pool-1");
+        WorkerProfile profile = new WorkerProfile("h:2", "h", "/e", 1, "0", true, dev.jangada.api.Resources.NONE);
+        cluster.apply(new Command.RegisterWorker(id, "process", profile, 0, List.of()));
+        WorkerRef worker = cluster.state().worker(id).orElseThrow().ref();
+
+        cluster.apply(new Command.FenceWorker(worker, WorkerLoss.silentFor(5_000)));
+
+        assertThat(problems()).containsExactly("NOTICE WORKER_LOST worker/pool-1");
+        assertThat(status().getProblems(0).getCommand()).isEmpty();
     }
 
     @Test

@@ -22,7 +22,7 @@ class FieldTrialIT {
             ProcessBuilder trial = new UserShell(directory)
                     .command("""
                     trap 'jangada cluster stop --dir cluster' EXIT
-                    JANGADA_MASTERS=$(jangada cluster start --dir cluster) %s s3://%s/trial 0.02 || cat field-trial/log.txt
+                    JANGADA_MASTERS=$(jangada cluster start --dir cluster) %s s3://%s/trial 0.1 || cat field-trial/log.txt
                     """.formatted(ExternalCommand.PROJECT.resolve("release/field-trial"), S3Server.BUCKET));
             trial.environment().putAll(server.environment());
 
