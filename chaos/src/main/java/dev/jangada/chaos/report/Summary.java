@@ -89,6 +89,9 @@ public final class Summary {
         violations.stream().limit(MAX_VIOLATIONS).forEach(violation -> lines.add("  Check " + violation));
         if (outputs > 0 && violations.stream().noneMatch(violation -> violation.check() == Check.OUTPUT_CORRECT)) {
             lines.add("The outputs equal those of a run without faults, record for record (" + outputs + " compared).");
+            if (outputs < result.jobs() && result.outcome() == RunResult.Outcome.PASSED) {
+                lines.add("The other jobs were meant to fail or to be cancelled.");
+            }
         }
         return lines;
     }

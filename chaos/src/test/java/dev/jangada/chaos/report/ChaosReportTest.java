@@ -101,6 +101,7 @@ class ChaosReportTest {
                 Not possible here: clock. The report says why.
                 PASSED: 9 jobs ran through 2 faults, and no job was lost.
                 The outputs equal those of a run without faults, record for record (1 compared).
+                The other jobs were meant to fail or to be cancelled.
                 """);
     }
 
