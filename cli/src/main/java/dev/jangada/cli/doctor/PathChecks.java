@@ -33,6 +33,9 @@ final class PathChecks {
     /** The maximum number of workers to ask for a listing. They are asked one at a time. */
     private static final int MAX_LISTINGS = 20;
 
+    /** The leader waits only briefly for a worker, and the first query of a storage must load its client. */
+    private static final int MAX_TRIES = 3;
+
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
 
     /** The ids of the active workers that are connected. */
@@ -82,6 +85,15 @@ final class PathChecks {
                     Finding.skipped(Check.PATHS, "The leader refused to ask the workers: " + e.getMessage() + "."));
         }
         return findings;
+    }
+
+    /** Sends a query, and repeats it while a worker does not answer. */
+    private QueryStorageResponse ask(QueryStorageRequest request) {
+        QueryStorageResponse response = leader.apply(request);
+        for (int tries = 1; tries < MAX_TRIES && response.getSilent() > 0; tries++) {
+            response = leader.apply(request);
+        }
+        return response;
     }
 
     private List<Finding> directory(String path) {
@@ -171,7 +183,7 @@ final class PathChecks {
     }
 
     private Sample sample(String path) {
-        List<StorageAnswer> answers = leader.apply(QueryStorageRequest.newBuilder()
+        List<StorageAnswer> answers = ask(QueryStorageRequest.newBuilder()
                         .setQuery(StorageQuery.newBuilder()
                                 .setDirectories(PathList.newBuilder().addPaths(path)))
                         .build())
@@ -195,7 +207,7 @@ final class PathChecks {
     private List<Finding> listing(String location) {
         Map<String, List<String>> byError = new LinkedHashMap<>();
         for (String worker : workers.subList(0, Math.min(workers.size(), MAX_LISTINGS))) {
-            QueryStorageResponse response = leader.apply(QueryStorageRequest.newBuilder()
+            QueryStorageResponse response = ask(QueryStorageRequest.newBuilder()
                     .setQuery(StorageQuery.newBuilder().setList(location))
                     .addWorkers(worker)
                     .build());

@@ -128,10 +128,10 @@ class ResumeIT {
     }
 
     @Test
-    void jobWithOtherOperatorsStartsAgain() throws IOException {
+    void jobWithOtherOperatorsKeepsTheStepsBeforeThem() throws IOException {
         String id = held(code -> ResumableJob.BUG.apply(code).replace("-> count)", "-> count).filter(n -> n > 7)"));
 
-        assertThat(jobs(0, "resume", id, "--jar", job.source(identity()))).contains("keeps no results");
+        assertThat(jobs(0, "resume", id, "--jar", job.source(identity()))).contains("keeps the results of step 1.");
 
         assertEqualsFreshRun();
     }
