@@ -94,6 +94,6 @@ class TablesOnStorageIT {
         assertThat(commands.succeed("cat", output + "-sql")).isEqualTo("{\"n\":50000}");
         assertThat(commands.succeed("cat", output + "/parquet/*/parity=1/*.parquet", "--limit", "1"))
                 .startsWith("{\"id\":3,")
-                .endsWith("\"kind\":\"k:0\",\"parity\":\"1\"}");
+                .endsWith("\"kind\":\"k:0\",\"parity\":1}");
     }
 }
