@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 public final class AbsolutePaths {
     private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:/.*|file:.*");
 
-    /** A URI with {@code USER:PASSWORD@}. A key of AWS may contain a slash, and a port is not a password. */
+    /** A URI with {@code USER:PASSWORD@}. A password may contain a slash. A port is no password, and S3 has none. */
     private static final Pattern PASSWORD =
-            Pattern.compile("([A-Za-z][A-Za-z0-9+.-]+://)[^/:@\\[]+:(?![0-9]*/)[^@]*(@.*)");
+            Pattern.compile("((?i:s3a?)://|[A-Za-z][A-Za-z0-9+.-]+://(?![^/@]*:[0-9]+/))[^/:@\\[]+:[^@]*(@.*)");
 
     private AbsolutePaths() {}
 

@@ -23,7 +23,8 @@ class AbsolutePathsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"s3://key:secret@bucket/out", "s3a://key:secret/secret@bucket/out"})
+    @ValueSource(
+            strings = {"s3://key:secret@bucket/out", "s3a://key:/secret@bucket/out", "s3://key:7/secret@bucket/out"})
     void passwordIsRefusedAndNotShown(String path) {
         assertThatThrownBy(() -> AbsolutePaths.of(path))
                 .hasMessageContaining("://...@bucket/out")
