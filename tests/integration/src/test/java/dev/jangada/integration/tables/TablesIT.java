@@ -160,7 +160,7 @@ class TablesIT {
                         "{\"price\":1.50,\"day\":\"2026-01-01\",\"shop\":\"a\"}",
                         "{\"price\":2.25,\"day\":\"2026-01-02\",\"shop\":\"b/c\"}");
         assertThat(succeed("cat", output + "/csv", "--limit", "1").out())
-                .isEqualTo("{\"shop\":\"a\",\"day\":\"2026-01-01\",\"price\":1.5}\n");
+                .isEqualTo("{\"shop\":\"a\",\"day\":\"2026-01-01\",\"price\":1.50}\n");
         assertThat(succeed("cat", output + "/avro", output + "/none").out().lines())
                 .hasSize(2);
         assertThat(succeed("cat", output + "/text").out()).contains("{\"line\":\"b/c\"}");
