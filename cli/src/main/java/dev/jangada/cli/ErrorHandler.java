@@ -12,6 +12,7 @@ import dev.jangada.client.JobCancelledException;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.storage.StorageException;
+import java.nio.file.InvalidPathException;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -57,7 +58,9 @@ final class ErrorHandler implements IExecutionExceptionHandler, IParameterExcept
         if (InterruptHook.isEnding()) {
             return ExitCode.INTERRUPTED;
         }
-        if (hasUserMessage(e)) {
+        if (e instanceof InvalidPathException invalid) {
+            terminal.printMessage("cannot use " + invalid.getInput() + ": " + invalid.getReason());
+        } else if (hasUserMessage(e)) {
             terminal.printMessage(String.valueOf(e.getMessage()));
         } else {
             terminal.printMessage("internal error: " + e + (verbose ? "" : " (--verbose prints the stack trace)"));
@@ -97,6 +100,8 @@ final class ErrorHandler implements IExecutionExceptionHandler, IParameterExcept
         } else if (e instanceof InterruptedCallException) {
             return ExitCode.INTERRUPTED;
         } else if (e instanceof InvalidJobException invalid && invalid.fault() == InvalidJobException.Fault.REQUEST) {
+            return ExitCode.USAGE;
+        } else if (e instanceof InvalidPathException) {
             return ExitCode.USAGE;
         }
         return ExitCode.FAILED;

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JangadaCommandTest {
     private final TestTerminal console = new TestTerminal();
@@ -50,6 +51,25 @@ class JangadaCommandTest {
         assertThat(console.run("run", "wordcount", "", "--output", "b")).isEqualTo(ExitCode.USAGE);
         assertThat(console.run("run", "wordcount", "a", "--output", "")).isEqualTo(ExitCode.USAGE);
         assertThat(console.err()).contains("the input path is empty", "the output path is empty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run wordcount %s --output b",
+                "run wordcount a --output %s",
+                "run wordcount a --output b --cache %s",
+                "run wordcount a --output data:b --warehouse %s",
+                "cat %s",
+                "schema %s"
+            })
+    void passwordInALocationIsAUsageErrorAndIsNotShown(String line) {
+        assertThat(console.run(line.formatted("s3://key:secret@bucket/x").split(" ")))
+                .as(console.err())
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(console.err())
+                .contains("s3://...@bucket/x", "AWS_SECRET_ACCESS_KEY")
+                .doesNotContain("secret", "internal error");
     }
 
     @Test

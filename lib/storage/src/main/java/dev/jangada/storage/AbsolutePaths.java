@@ -26,13 +26,7 @@ public final class AbsolutePaths {
      *     which would reach the replicated log and every message about the job
      */
     public static String of(String path) {
-        Matcher password = PASSWORD.matcher(path);
-        if (password.matches()) {
-            throw new InvalidPathException(
-                    password.group(1) + "..." + password.group(2),
-                    "A location must not contain credentials. For S3, set AWS_ACCESS_KEY_ID and"
-                            + " AWS_SECRET_ACCESS_KEY for the workers, and remove them from this location");
-        }
+        checkNoPassword(path);
         if (SCHEME.matcher(path).matches()) {
             return path;
         }
@@ -55,5 +49,16 @@ public final class AbsolutePaths {
             }
         }
         return cleaned.toString();
+    }
+
+    /** Throws an {@link InvalidPathException} if a URI has a password. The exception does not contain the password. */
+    public static void checkNoPassword(String path) {
+        Matcher password = PASSWORD.matcher(path);
+        if (password.matches()) {
+            throw new InvalidPathException(
+                    password.group(1) + "..." + password.group(2),
+                    "a location must not contain credentials. For S3, set AWS_ACCESS_KEY_ID and"
+                            + " AWS_SECRET_ACCESS_KEY for the workers, and remove them from this location");
+        }
     }
 }

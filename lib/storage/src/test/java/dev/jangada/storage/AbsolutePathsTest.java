@@ -3,6 +3,7 @@ package dev.jangada.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.storage.routing.Storages;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,10 @@ class AbsolutePathsTest {
             strings = {"s3://key:secret@bucket/out", "s3a://key:/secret@bucket/out", "s3://key:7/secret@bucket/out"})
     void passwordIsRefusedAndNotShown(String path) {
         assertThatThrownBy(() -> AbsolutePaths.of(path))
+                .hasMessageContaining("://...@bucket/out")
+                .hasMessageNotContaining("secret");
+        assertThatThrownBy(() -> Storages.byPath().list(path, path))
+                .isInstanceOf(StorageException.class)
                 .hasMessageContaining("://...@bucket/out")
                 .hasMessageNotContaining("secret");
     }

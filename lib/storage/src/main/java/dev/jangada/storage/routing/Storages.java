@@ -1,5 +1,6 @@
 package dev.jangada.storage.routing;
 
+import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Storage;
@@ -8,6 +9,7 @@ import dev.jangada.storage.StorageProvider;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.local.LocalStorage;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -54,12 +56,17 @@ public final class Storages {
      * Returns the storage for a path. Plain paths and {@code file:} URIs are local, and so is a file name that merely
      * contains a colon.
      *
-     * @throws StorageException if no provider supports the scheme
+     * @throws StorageException if no provider supports the scheme, or if the URI has a password
      */
     public static Storage forPath(String path) throws StorageException {
         Matcher matcher = SCHEME.matcher(path);
         if (!matcher.matches() || matcher.group(1).equalsIgnoreCase("file")) {
             return LocalStorage.INSTANCE;
+        }
+        try {
+            AbsolutePaths.checkNoPassword(path); // The messages of a storage name the path, and reach the masters.
+        } catch (InvalidPathException e) {
+            throw StorageException.permanent("Cannot use " + e.getInput() + ": " + e.getReason() + ".");
         }
         String scheme = matcher.group(1).toLowerCase(Locale.ROOT);
         for (StorageProvider provider : Providers.ALL) {
