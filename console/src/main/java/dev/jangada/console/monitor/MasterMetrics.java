@@ -229,8 +229,9 @@ public final class MasterMetrics implements MonitoringEndpoints {
         text.add("jangada_workers_active", "Workers that accept new tasks.", () -> inState("ACTIVE"));
         ofWorker(
                 "jangada_worker_lost",
-                "1 from when the worker is lost until it returns, for at least ten minutes.",
-                worker -> worker.getState().equals("SUSPECTED") ? 1 : 0);
+                "1 from when the worker is lost until it returns, for at least ten minutes."
+                        + " A preemptible worker is expected to vanish, and has 0.",
+                worker -> needsRestart(worker) ? 1 : 0);
         ofWorker(
                 "jangada_worker_recent_losses",
                 "Number of times the worker was lost in the last 15 minutes.",
@@ -244,6 +245,10 @@ public final class MasterMetrics implements MonitoringEndpoints {
                 "jangada_worker_slots_busy",
                 "Slots of the worker that are occupied by an attempt.",
                 worker -> Math.min(worker.getLiveAttempts(), worker.getDetails().getSlots()));
+    }
+
+    static boolean needsRestart(WorkerInfo worker) {
+        return worker.getState().equals("SUSPECTED") && !worker.getDetails().getPreemptible();
     }
 
     private void addMeasured() {
