@@ -20,7 +20,10 @@ public final class NodeClocks {
     /** Clocks that differ by at most this much agree. */
     public static final long TOLERANCE_MILLIS = 5_000;
 
-    /** A delayed message makes a clock seem behind. A lower reading thus counts only once it has lasted this long. */
+    /**
+     * A delayed message makes a clock seem behind. Lower readings thus count only once they have lasted this long, and
+     * then the highest of them counts.
+     */
     private static final long SETTLE_MILLIS = 5_000;
 
     private static final long EXPIRY_MILLIS = 30_000;
@@ -34,8 +37,25 @@ public final class NodeClocks {
      * A node's wall clock minus this master's monotonic clock. It stays valid when this master's wall clock is set.
      *
      * @param lowerSinceMillis since when the node has sent only lower readings; {@code Long.MAX_VALUE} if it has not
+     * @param highestLowerMillis the highest of these readings; {@code Long.MIN_VALUE} if there is none
      */
-    private record Reading(long baseMillis, long heardMillis, long lowerSinceMillis) {}
+    private record Reading(long baseMillis, long heardMillis, long lowerSinceMillis, long highestLowerMillis) {
+        static Reading of(long baseMillis, long heardMillis) {
+            return new Reading(baseMillis, heardMillis, Long.MAX_VALUE, Long.MIN_VALUE);
+        }
+
+        Reading followedBy(Reading fresh) {
+            if (fresh.baseMillis >= baseMillis) {
+                return fresh;
+            }
+            long lowerSince = Math.min(lowerSinceMillis, fresh.heardMillis);
+            long highestLower = Math.max(highestLowerMillis, fresh.baseMillis);
+            if (fresh.heardMillis - lowerSince < SETTLE_MILLIS) {
+                return new Reading(baseMillis, fresh.heardMillis, lowerSince, highestLower);
+            }
+            return of(highestLower, fresh.heardMillis).followedBy(fresh);
+        }
+    }
 
     /** Creates the comparison for the master {@code self}, which has the given clocks. */
     public NodeClocks(String self, LongSupplier wallMillis, LongSupplier monotonicMillis) {
@@ -50,11 +70,7 @@ public final class NodeClocks {
             return;
         }
         long now = monotonicMillis.getAsLong();
-        readings.merge(node, new Reading(clockMillis - now, now, Long.MAX_VALUE), (old, fresh) -> {
-            long lowerSince = Math.min(old.lowerSinceMillis, now);
-            boolean mayBeDelayed = fresh.baseMillis < old.baseMillis && now - lowerSince < SETTLE_MILLIS;
-            return mayBeDelayed ? new Reading(old.baseMillis, now, lowerSince) : fresh;
-        });
+        readings.merge(node, Reading.of(clockMillis - now, now), Reading::followedBy);
     }
 
     /** Returns by how much each clock is ahead of this master's, including its own. */

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeClocksTest {
     private static final long DAY = 86_400_000;
@@ -52,6 +54,19 @@ class NodeClocksTest {
         hear("worker/w1", 0);
         hear("worker/w2", 0);
         assertThat(clocks.errors(List.of("worker/w1", "worker/w2"))).containsEntry("master/m1", -DAY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    void oneLateMessageAmongSlightlyLateOnesIsNotAWrongClock(int before) {
+        for (int second = 0; second < before; second++) {
+            elapsed += 1_000;
+            hear("worker/w1", -second);
+        }
+        elapsed += 21_000;
+        hear("worker/w1", -20_000);
+
+        assertThat(clocks.errors(List.of("worker/w1")).get("worker/w1")).isBetween(-20L, 0L);
     }
 
     @Test
