@@ -21,7 +21,7 @@ public record MastersStatus(List<Master> masters, Optional<Failover> lastFailove
     /**
      * Returns the current leader.
      *
-     * @return the leader, or empty if the reporting master knows none
+     * @return the leader, or empty if no master that answered is the leader
      */
     public Optional<Master> leader() {
         return masters.stream().filter(master -> master.role().equals("LEADER")).findFirst();

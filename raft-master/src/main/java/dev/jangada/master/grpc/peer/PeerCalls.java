@@ -39,8 +39,12 @@ import java.util.function.Function;
 
 /** The gRPC client for calls to the other masters. It opens one connection per master on first use. Thread-safe. */
 public final class PeerCalls implements AutoCloseable {
-    private static final Duration DESCRIBE_TIMEOUT = Duration.ofMillis(300);
+    /** A master that does not answer in this time is unreachable. */
     private static final Duration SURVEY_TIMEOUT = Duration.ofMillis(1_500);
+
+    /** A list waits only this long for a master that is already unreachable. */
+    private static final Duration SILENT_TIMEOUT = Duration.ofMillis(300);
+
     private static final Duration SURVEY_CACHE_TIME = Duration.ofMillis(900);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -78,18 +82,23 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     /**
-     * Returns each master's description of itself. A master that does not respond quickly is reported as UNREACHABLE.
+     * Returns each master's description of itself. A master that does not respond is reported as UNREACHABLE.
+     * Masters that did not respond to the last survey get a short timeout.
      *
      * @param withHashes whether to add the state hashes. Hashing a large state is slow, so it is a second request. A
      *     master that is late with it is listed without a hash
      */
     public CompletableFuture<List<MasterInfo>> describeAll(boolean withHashes) {
-        return describeAll(request().setHash(withHashes).build(), master -> DESCRIBE_TIMEOUT);
+        return describeAll(request().setHash(withHashes).build(), this::listTimeout);
+    }
+
+    private Duration listTimeout(MasterAddress master) {
+        return links.isSilent(master.id()) ? SILENT_TIMEOUT : SURVEY_TIMEOUT;
     }
 
     /**
      * Like {@link #describeAll(boolean)}, but without hashes, and cached for up to a second so that many viewers add no
-     * load. Masters that did not respond to the last survey get a short timeout.
+     * load.
      */
     public synchronized CompletableFuture<List<MasterInfo>> cachedSurvey() {
         Leadership here = core.leadership();
@@ -98,15 +107,13 @@ public final class PeerCalls implements AutoCloseable {
                 || (cachedSurvey.isDone() && System.nanoTime() - cachedAt > SURVEY_CACHE_TIME.toNanos())) {
             cachedAt = System.nanoTime();
             cachedGroup = group;
-            cachedSurvey = describeAll(
-                    request().build(), master -> links.isSilent(master.id()) ? DESCRIBE_TIMEOUT : SURVEY_TIMEOUT);
+            cachedSurvey = describeAll(false);
         }
         return cachedSurvey;
     }
 
     /**
-     * Like {@link #describeAll(boolean)}, but without hashes, and with a timeout long enough to judge a master
-     * unreachable.
+     * Like {@link #describeAll(boolean)}, but without hashes, and with the full timeout for every master.
      */
     public CompletableFuture<List<MasterInfo>> survey(boolean takesRefusals) {
         return describeAll(request().setTakesRefusals(takesRefusals).build(), master -> SURVEY_TIMEOUT);

@@ -1,5 +1,8 @@
 package dev.jangada.master.grpc.peer;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -26,28 +29,52 @@ class PeerCallsIT {
     /** A peer that describes itself regardless of which master was addressed. */
     private static final class Described extends PeerGrpc.PeerImplBase {
         private final String id;
+        private final Duration delay;
 
-        Described(String id) {
+        Described(String id, Duration delay) {
             this.id = id;
+            this.delay = delay;
         }
 
         @Override
         public void describe(DescribeRequest request, StreamObserver<MasterInfo> call) {
-            call.onNext(MasterInfo.newBuilder().setId(id).setRole("FOLLOWER").build());
-            call.onCompleted();
+            CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
+                call.onNext(MasterInfo.newBuilder().setId(id).setRole("FOLLOWER").build());
+                call.onCompleted();
+            });
+        }
+    }
+
+    private static ApiServer start(String id, Duration delay) throws Exception {
+        return ApiServer.start(
+                id,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new Authorization(Security.NONE, nobody -> false),
+                new RefusalCounter(),
+                List.of(new Described(id, delay)));
+    }
+
+    /** The monitor's survey decides whether a master is unreachable. No list may judge more strictly. */
+    @Test
+    void slowMasterIsReachableInEachList() throws Exception {
+        FakeReplicatedCore core = new FakeReplicatedCore();
+        try (ApiServer server = start("m2", Duration.ofMillis(400));
+                PeerCalls peers = new PeerCalls("test", core, request -> SELF, Security.NONE)) {
+            core.join(new MasterAddress("m2", "127.0.0.1:1", "127.0.0.1:" + server.port(), ""));
+            await().untilAsserted(() -> assertThat(List.of(
+                            peers.survey(false).get(),
+                            peers.cachedSurvey().get(),
+                            peers.describeAll(false).get(),
+                            peers.describeAll(true).get()))
+                    .allSatisfy(masters ->
+                            assertThat(masters).extracting(MasterInfo::getRole).containsExactly("LEADER", "FOLLOWER")));
         }
     }
 
     @Test
     void responseFromTheWrongMasterIsIgnored() throws Exception {
         FakeReplicatedCore core = new FakeReplicatedCore();
-        InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (ApiServer server = ApiServer.start(
-                        "m3",
-                        any,
-                        new Authorization(Security.NONE, nobody -> false),
-                        new RefusalCounter(),
-                        List.of(new Described("m3")));
+        try (ApiServer server = start("m3", Duration.ZERO);
                 PeerCalls peers = new PeerCalls("test", core, request -> SELF, Security.NONE)) {
             String address = "127.0.0.1:" + server.port();
             core.join(

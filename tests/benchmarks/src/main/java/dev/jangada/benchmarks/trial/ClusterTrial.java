@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
-import java.util.stream.Stream;
 
 /**
  * Sorts and joins two tables on five masters and many workers, while leaders and workers are killed. Each process has
@@ -178,10 +177,14 @@ public final class ClusterTrial {
             if (elapsed.compareTo(MAX_JOB_TIME) > 0) {
                 return job.cancel("the trial has waited for " + MAX_JOB_TIME.toHours() + " hours");
             } else if (kills < KILLS_AT.size() && status.progress() >= KILLS_AT.get(kills)) {
-                List<String> victims = kill(cluster, jangada, kills++ % 2 == 0);
-                out.printf("  %4d s, %2.0f%%: killed %s%n", elapsed.toSeconds(), 100 * status.progress(), victims);
-                launch(cluster, dead);
-                dead.addAll(victims);
+                // Without a leader, the kill waits for the next poll.
+                Optional<MastersStatus.Master> leader = jangada.masters().leader();
+                if (leader.isPresent()) {
+                    List<String> victims = kill(cluster, leader.get().id(), kills++ % 2 == 0);
+                    out.printf("  %4d s, %2.0f%%: killed %s%n", elapsed.toSeconds(), 100 * status.progress(), victims);
+                    launch(cluster, dead);
+                    dead.addAll(victims);
+                }
             }
             leastMemory = Math.min(leastMemory, availableMemory());
             Thread.sleep(POLL.toMillis());
@@ -191,13 +194,11 @@ public final class ClusterTrial {
     }
 
     /** Kills the leader and all processes on the host of a worker. They return at the next kill. */
-    private List<String> kill(TestBedCluster cluster, Jangada jangada, boolean losesDisk) throws IOException {
+    private List<String> kill(TestBedCluster cluster, String leader, boolean losesDisk) throws IOException {
         List<String> running =
                 cluster.workers().stream().filter(cluster::isRunning).toList();
         String worker = running.get(random.nextInt(running.size()));
-        List<String> victims = Stream.concat(
-                        jangada.masters().leader().map(MastersStatus.Master::id).stream(), Stream.of(worker))
-                .toList();
+        List<String> victims = List.of(leader, worker);
         for (String node : victims) {
             cluster.kill(node);
         }
