@@ -102,7 +102,7 @@ final class SimMaster extends SimProcess {
     NodeClocks clocks() {
         for (SimMaster other : sim.masters()) {
             if (other.isAlive()) {
-                clocks.heard("master/" + other.id, other.wallMillis());
+                clocks.heard("master/" + other.id, other.wallMillis(), clocks.stampMillis());
             }
         }
         return clocks;

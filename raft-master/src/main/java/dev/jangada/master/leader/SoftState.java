@@ -10,6 +10,7 @@ import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.StallDetector;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.replication.NodeClocks;
+import dev.jangada.protocol.v1.ClockReading;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.RefusedCalls;
 import dev.jangada.protocol.v1.WorkerMetrics;
@@ -123,7 +124,15 @@ public final class SoftState {
         if (last.getSerializedSize() <= METRICS_BYTES) {
             metrics.put(worker, last);
         }
-        clocks.heard("worker/" + worker, last.getClockMillis());
+    }
+
+    /** Returns the stamp for a pong, which the worker returns with the readings of its clock. */
+    public long stampMillis() {
+        return clocks.stampMillis();
+    }
+
+    void readClock(WorkerId worker, ClockReading reading) {
+        clocks.heard("worker/" + worker, reading.getClockMillis(), reading.getStampMillis());
     }
 
     /** Returns the broken links, and the workers that get no tasks because of broken links or full disks. */

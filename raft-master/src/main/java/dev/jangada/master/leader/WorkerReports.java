@@ -155,6 +155,9 @@ final class WorkerReports {
 
     private void takeMeasurements(WorkerRef worker, Report report) {
         report.getRefusalsList().forEach(calls -> soft.refused(worker.worker(), calls));
+        if (report.hasClock()) {
+            soft.readClock(worker.worker(), report.getClock());
+        }
         if (report.hasMetrics()) {
             soft.measured(worker.worker(), report.getMetrics());
             health.measured(worker.worker(), report.getMetrics().getResources());

@@ -14,17 +14,17 @@ import java.util.function.LongSupplier;
 /**
  * Compares the wall clocks of the nodes from which this master has recently heard. Nodes are named like the subjects of
  * events, such as {@code master/m1} and {@code worker/w1}. Thread-safe.
+ *
+ * <p>A late message looks like a clock that is behind. Only a round trip bounds the delay, so a reading counts only if
+ * its round trip was short (Cristian, "Probabilistic clock synchronization", 1989).
  */
 public final class NodeClocks {
 
     /** Clocks that differ by at most this much agree. */
     public static final long TOLERANCE_MILLIS = 5_000;
 
-    /**
-     * A delayed message makes a clock seem behind. Lower readings thus count only once they have lasted this long, and
-     * then the highest of them counts.
-     */
-    private static final long SETTLE_MILLIS = 5_000;
+    /** The longest round trip of a reading that counts. Delays thus never make two right clocks disagree. */
+    private static final long MAX_ROUND_TRIP_MILLIS = 2_000;
 
     private static final long EXPIRY_MILLIS = 30_000;
 
@@ -33,29 +33,8 @@ public final class NodeClocks {
     private final LongSupplier monotonicMillis;
     private final Map<String, Reading> readings = new HashMap<>();
 
-    /**
-     * A node's wall clock minus this master's monotonic clock. It stays valid when this master's wall clock is set.
-     *
-     * @param lowerSinceMillis since when the node has sent only lower readings; {@code Long.MAX_VALUE} if it has not
-     * @param highestLowerMillis the highest of these readings; {@code Long.MIN_VALUE} if there is none
-     */
-    private record Reading(long baseMillis, long heardMillis, long lowerSinceMillis, long highestLowerMillis) {
-        static Reading of(long baseMillis, long heardMillis) {
-            return new Reading(baseMillis, heardMillis, Long.MAX_VALUE, Long.MIN_VALUE);
-        }
-
-        Reading followedBy(Reading fresh) {
-            if (fresh.baseMillis >= baseMillis) {
-                return fresh;
-            }
-            long lowerSince = Math.min(lowerSinceMillis, fresh.heardMillis);
-            long highestLower = Math.max(highestLowerMillis, fresh.baseMillis);
-            if (fresh.heardMillis - lowerSince < SETTLE_MILLIS) {
-                return new Reading(baseMillis, fresh.heardMillis, lowerSince, highestLower);
-            }
-            return of(highestLower, fresh.heardMillis).followedBy(fresh);
-        }
-    }
+    /** A node's wall clock minus this master's monotonic clock. It stays valid when this master's wall clock is set. */
+    private record Reading(long baseMillis, long heardMillis) {}
 
     /** Creates the comparison for the master {@code self}, which has the given clocks. */
     public NodeClocks(String self, LongSupplier wallMillis, LongSupplier monotonicMillis) {
@@ -64,13 +43,23 @@ public final class NodeClocks {
         this.monotonicMillis = monotonicMillis;
     }
 
-    /** Records the time that a node has just sent, in milliseconds since the Unix epoch. The time 0 is ignored. */
-    public synchronized void heard(String node, long clockMillis) {
-        if (clockMillis <= 0) {
-            return;
-        }
+    /** Returns this master's monotonic time in milliseconds, which marks the start of a round trip. */
+    public long stampMillis() {
+        return monotonicMillis.getAsLong();
+    }
+
+    /**
+     * Records the time that a node has sent, unless the round trip was too long.
+     *
+     * @param clockMillis the node's time in milliseconds since the Unix epoch; 0 is ignored
+     * @param stampMillis a {@link #stampMillis} from before the node read its clock
+     */
+    public synchronized void heard(String node, long clockMillis, long stampMillis) {
         long now = monotonicMillis.getAsLong();
-        readings.merge(node, Reading.of(clockMillis - now, now), Reading::followedBy);
+        // A stamp of an earlier leader can lie in the future.
+        if (clockMillis > 0 && Math.abs(now - stampMillis) <= MAX_ROUND_TRIP_MILLIS) {
+            readings.put(node, new Reading(clockMillis - now, now));
+        }
     }
 
     /** Returns by how much each clock is ahead of this master's, including its own. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ class NodeClocksTest {
     private final NodeClocks clocks = new NodeClocks("m1", () -> DATE + elapsed + ownError, () -> elapsed);
 
     private void hear(String node, long error) {
-        clocks.heard(node, DATE + elapsed + error);
+        clocks.heard(node, DATE + elapsed + error, clocks.stampMillis());
     }
 
     @Test
@@ -57,29 +58,35 @@ class NodeClocksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void oneLateMessageAmongSlightlyLateOnesIsNotAWrongClock(int before) {
-        for (int second = 0; second < before; second++) {
-            elapsed += 1_000;
-            hear("worker/w1", -second);
-        }
-        elapsed += 21_000;
-        hear("worker/w1", -20_000);
+    @ValueSource(ints = {0, 1_000, 3_000, 8_000, 60_000})
+    void noDelayMakesARightClockWrong(int usualDelayMillis) {
+        Random random = new Random(usualDelayMillis);
+        List<String> workers = List.of("worker/w1", "worker/w2", "worker/w3", "worker/w4");
+        for (int report = 0; report < 1_000; report++) {
+            elapsed += 250;
+            long delay = usualDelayMillis + random.nextInt(10_000);
+            long sent = elapsed - random.nextLong(delay + 1);
+            clocks.heard(workers.get(random.nextInt(workers.size())), DATE + sent, elapsed - delay);
 
-        assertThat(clocks.errors(List.of("worker/w1")).get("worker/w1")).isBetween(-20L, 0L);
+            assertThat(clocks.errors(workers).values())
+                    .allMatch(error -> Math.abs(error) <= NodeClocks.TOLERANCE_MILLIS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-DAY, -6_000, 6_000, DAY})
+    void onePromptReadingShowsAWrongClock(long error) {
+        hear("worker/w1", 0);
+        elapsed += 1_000;
+        hear("worker/w1", error);
+
+        assertThat(clocks.errors(List.of("worker/w1"))).containsEntry("worker/w1", error);
     }
 
     @Test
-    void lateMessageIsNotAWrongClockButALastingErrorIs() {
-        hear("worker/w1", 0);
-        elapsed += 120_000;
-        hear("worker/w1", -119_000);
-        assertThat(clocks.errors(List.of("worker/w1"))).containsEntry("worker/w1", 0L);
+    void readingWithTheStampOfAnotherLeaderIsIgnored() {
+        clocks.heard("worker/w1", DATE - 8_000, clocks.stampMillis() + DAY);
 
-        for (int second = 0; second < 12; second++) {
-            elapsed += 1_000;
-            hear("worker/w1", -DAY);
-        }
-        assertThat(clocks.errors(List.of("worker/w1"))).containsEntry("worker/w1", -DAY);
+        assertThat(clocks.errors(List.of("worker/w1"))).containsOnlyKeys("master/m1");
     }
 }

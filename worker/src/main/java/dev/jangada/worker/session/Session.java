@@ -302,6 +302,9 @@ public final class Session implements AutoCloseable {
         public void message(MasterLink from, LeaderMessage message) {
             Consumer<Report.Builder> reply = report -> inbox.add(() ->
                     from.offer(WorkerMessage.newBuilder().setReport(report).build()));
+            if (message.getPong()) {
+                telemetry.receivedStamp(message.getStampMillis());
+            }
             if (message.getMeasureLink()) {
                 linkMeter.measure(
                         masters, speed -> reply.accept(Report.newBuilder().setLinkKilobitsPerSecond(speed)));

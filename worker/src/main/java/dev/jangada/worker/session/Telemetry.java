@@ -7,6 +7,7 @@ import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.TraceIds;
 import dev.jangada.protocol.v1.AttemptOutcome;
+import dev.jangada.protocol.v1.ClockReading;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -78,6 +80,9 @@ public final class Telemetry implements AutoCloseable {
     private volatile String staleAddress = "";
     private volatile SessionStatus status =
             new SessionStatus(false, false, "no master has been contacted yet", System.nanoTime());
+
+    /** The stamp of the latest pong minus this worker's monotonic time at its arrival. */
+    private volatile OptionalLong stampOffsetMillis = OptionalLong.empty();
 
     /** The state of the session after the last iteration of its loop. */
     record SessionStatus(boolean isAttached, boolean isDraining, String problem, long atNanos) {}
@@ -176,13 +181,19 @@ public final class Telemetry implements AutoCloseable {
 
     WorkerMessage withMetrics(WorkerMessage report) {
         WorkerMetrics metrics = unreported.getAndSet(null);
-        return metrics == null
-                ? report
-                : report.toBuilder()
-                        .setReport(report.getReport().toBuilder()
-                                .setMetrics(metrics)
-                                .addAllRefusals(refusals.take()))
-                        .build();
+        if (metrics == null) {
+            return report;
+        }
+        Report.Builder more = report.getReport().toBuilder().setMetrics(metrics).addAllRefusals(refusals.take());
+        stampOffsetMillis.ifPresent(offset -> more.setClock(ClockReading.newBuilder()
+                .setStampMillis(monotonicMillis() + offset)
+                .setClockMillis(System.currentTimeMillis())));
+        return report.toBuilder().setReport(more).build();
+    }
+
+    /** Records the stamp of a pong that has just arrived. */
+    void receivedStamp(long stampMillis) {
+        stampOffsetMillis = OptionalLong.of(stampMillis - monotonicMillis());
     }
 
     private static long monotonicMillis() {

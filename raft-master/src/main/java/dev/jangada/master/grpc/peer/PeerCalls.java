@@ -189,6 +189,7 @@ public final class PeerCalls implements AutoCloseable {
     /** Asks a member to describe itself, and records whether it was reachable. The future never fails. */
     private CompletableFuture<MasterInfo> probe(MasterAddress master, DescribeRequest request, Duration timeout) {
         long started = System.nanoTime();
+        long stampMillis = core.clocks().stampMillis();
         return describe(master, request, timeout).handle((answer, failure) -> {
             Reachability result = failure != null
                     ? PortCheck.classify(failure)
@@ -201,7 +202,7 @@ public final class PeerCalls implements AutoCloseable {
                 links.record(master.id(), result, started, System.nanoTime());
             }
             if (result == Reachability.REACHED) {
-                core.clocks().heard("master/" + master.id(), answer.getClockMillis());
+                core.clocks().heard("master/" + master.id(), answer.getClockMillis(), stampMillis);
                 core.clocks()
                         .agreedDateMillis(core.leadership().masters())
                         .ifPresent(date -> security.credentials()

@@ -140,6 +140,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                 forward(LeaderMessage.newBuilder()
                         .setTerm(session.term())
                         .setPong(true)
+                        .setStampMillis(session.soft().stampMillis())
                         .build());
             }
             switch (message.getMessageCase()) {

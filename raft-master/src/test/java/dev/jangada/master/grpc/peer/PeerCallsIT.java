@@ -1,8 +1,5 @@
 package dev.jangada.master.grpc.peer;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -19,7 +16,10 @@ import dev.jangada.security.Security;
 import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class PeerCallsIT {
@@ -38,10 +38,14 @@ class PeerCallsIT {
 
         @Override
         public void describe(DescribeRequest request, StreamObserver<MasterInfo> call) {
-            CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
-                call.onNext(MasterInfo.newBuilder().setId(id).setRole("FOLLOWER").build());
-                call.onCompleted();
-            });
+            CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(() -> {
+                        call.onNext(MasterInfo.newBuilder()
+                                .setId(id)
+                                .setRole("FOLLOWER")
+                                .build());
+                        call.onCompleted();
+                    });
         }
     }
 
