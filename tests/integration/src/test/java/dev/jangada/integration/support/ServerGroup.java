@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,12 @@ public final class ServerGroup implements AutoCloseable {
     private final Map<String, Path> homes = new LinkedHashMap<>();
 
     /**
+     * Holds the first port of the group's range, so that {@link FreePorts} skips the range. Otherwise a concurrent test
+     * could take the ports of a stopped master, and its cluster would answer this test's clients.
+     */
+    private final ServerSocket reservation;
+
+    /**
      * Reserves addresses, but starts no process.
      *
      * @param founders the number of initial masters: m1, m2 and so on
@@ -50,7 +57,13 @@ public final class ServerGroup implements AutoCloseable {
     public ServerGroup(Path directory, int founders, int later) {
         this.directory = directory;
         this.founders = founders;
-        List<Integer> ports = FreePorts.find(3 * (founders + later), directory);
+        List<Integer> range = FreePorts.find(1 + 3 * (founders + later), directory);
+        try {
+            reservation = new ServerSocket(range.get(0), 1, InetAddress.getLoopbackAddress());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        List<Integer> ports = range.subList(1, range.size());
         for (int i = 0; i < founders + later; i++) {
             nodes.add(new MasterNode(
                     "m" + (i + 1),
@@ -336,5 +349,10 @@ public final class ServerGroup implements AutoCloseable {
             process.destroyForcibly();
         }
         processes.keySet().forEach(this::exitCode);
+        try {
+            reservation.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
