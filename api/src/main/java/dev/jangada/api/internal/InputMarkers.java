@@ -18,24 +18,24 @@ import java.util.regex.Pattern;
  */
 public final class InputMarkers {
 
-    /** The most entries of a {@linkplain #probes probe} that need to be seen. */
-    public static final int PROBED_ENTRIES = 100;
-
     private static final String UNCOMMITTED = "_temporary";
 
     private static final List<String> PROBED =
             List.of("_delta_log", ".hoodie", "_spark_metadata", "metadata", "snapshot", UNCOMMITTED);
 
+    private static final String HIVE = "(?:(?:delete_)?delta_[0-9]{7,}_[0-9]{7,}|base_[0-9]{7})(?:_v?[0-9]+)*/";
+
     /** The paths that each table format has in the directory of a table. */
     private static final List<Map.Entry<String, String>> TABLES = List.of(
             Map.entry("Delta Lake", "_delta_log/"),
-            Map.entry("Hudi", "\\.hoodie/"),
+            Map.entry("Hudi", "\\.hoodie(?:/|_partition_metadata)"),
             Map.entry(
                     "Iceberg",
-                    "metadata/(?:v?[0-9][^/]*\\.metadata\\.json|snap-[0-9][^/]*\\.avro|version-hint\\.text)"),
+                    "metadata/(?:v?[0-9][^/]*\\.metadata\\.json|snap-[0-9][^/]*\\.avro|version-hint\\.text"
+                            + "|[0-9a-f-]{36}-m[0-9]+\\.avro)"),
             Map.entry("Paimon", "snapshot/snapshot-[0-9]+$"),
             Map.entry("Spark Structured Streaming", "_spark_metadata/"),
-            Map.entry("transactional Hive", "(?:(?:delete_)?delta_[0-9]{7,}_[0-9]{7,}|base_[0-9]{7})(?:_v?[0-9]+)*/"),
+            Map.entry("transactional Hive", HIVE),
             Map.entry("DuckLake", "ducklake-[0-9a-f-]{36}(?:-delete)?\\.parquet$"));
 
     /**
@@ -70,6 +70,27 @@ public final class InputMarkers {
     /** Returns whether the entries of a directory with this name must be seen to know whether it is a marker. */
     public static boolean needsEntries(String name) {
         return name.equals("metadata") || name.equals("snapshot");
+    }
+
+    /** Returns whether an entry makes a marker of a directory that {@linkplain #needsEntries needs entries}. */
+    public static boolean isMarker(String name, String entry) {
+        return DIRECTORY.matcher(name + "/" + entry).lookingAt();
+    }
+
+    /**
+     * Returns how the entries start that make a marker of a directory with this name. Every table with data has such an
+     * entry, so a store that can list by prefix need not list a large directory.
+     */
+    public static List<String> entryPrefixes(String name) {
+        return name.equals("metadata") ? List.of("snap-", "v") : List.of("snapshot-");
+    }
+
+    /**
+     * Returns whether a name is that of the empty object with which EMR marks a directory in S3. Copies of a bucket
+     * have such files too.
+     */
+    public static boolean isFolderMarker(String file) {
+        return file.endsWith("_$folder$");
     }
 
     /**
@@ -114,8 +135,21 @@ public final class InputMarkers {
      * @param files the files of the input
      */
     public static List<String> probes(String directory, Collection<String> files) {
-        boolean isColumnar = files.stream().anyMatch(COLUMNAR.asPredicate());
+        return probes(directory, files.stream().anyMatch(COLUMNAR.asPredicate()));
+    }
+
+    /** Returns the {@linkplain #probes probes} outside a directory that any files in it could have. */
+    public static List<String> probesAbove(String directory) {
+        return probes(directory, true).stream()
+                .filter(probe -> !probe.startsWith(directory))
+                .toList();
+    }
+
+    private static List<String> probes(String directory, boolean isColumnar) {
         List<String> probes = new ArrayList<>();
+        if (directory.substring(directory.lastIndexOf('/', directory.length() - 2) + 1).matches(HIVE)) {
+            probes.add(directory);
+        }
         boolean isPartition = true;
         for (String at = directory; isPartition || isColumnar; ) {
             for (String name : PROBED) {

@@ -32,9 +32,11 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -47,6 +49,8 @@ final class LocalListing {
     private final InputMarkers markers;
 
     private final TreeMap<String, InputFile> found = new TreeMap<>(PartNames.BY_BYTES);
+
+    private final Set<Path> probed = new HashSet<>();
 
     /** Whether the input matched anything, even an empty directory. */
     private boolean matched;
@@ -106,18 +110,47 @@ final class LocalListing {
         take(base);
     }
 
-    /** Refuses the input if a name that the listing has met, or one above the input, is a marker. */
-    private void checkMarkers() throws IOException {
-        Path parent = base.getParent();
-        Path directory = LocalPaths.canonical(parent == null || LocalPaths.leadsToDirectory(base) ? base : parent);
+    /** Implements {@link dev.jangada.storage.Storage#checkAbove} for a file or a directory. */
+    void checkAbove() throws StorageException {
+        try {
+            base = paths.absolute(pattern, displayAs);
+            probe(LocalPaths.canonical(base), InputMarkers::probesAbove);
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+        if (markers.refusal(List.of()).isPresent()) {
+            new LocalListing(paths, pattern, displayAs).run();
+        }
+    }
+
+    /** Passes the existing probes of a real directory to the markers. */
+    private void probe(Path directory, Function<String, List<String>> probes) throws IOException {
         Path root = directory.getRoot();
         String relative = directory.equals(root) ? "" : Platform.withSlashes(root.relativize(directory) + "/");
-        for (String probe : InputMarkers.probes(relative, found.keySet())) {
+        for (String probe : probes.apply(relative)) {
             try {
                 Path path = root.resolve(probe);
-                entries(path).forEach(entry -> markers.seeProbe(Platform.withSlashes(path + "/"), entry));
+                if (probed.add(path)) {
+                    markingEntry(path).ifPresent(entry -> markers.seeProbe(Platform.withSlashes(path + "/"), entry));
+                }
             } catch (InvalidPathException e) {
                 break; // A link leads to a name that the platform's encoding cannot express.
+            }
+        }
+    }
+
+    /** Refuses the input if a name that the listing has met, or one above its files, is a marker. */
+    private void checkMarkers() throws IOException {
+        Path parent = base.getParent();
+        Path top = LocalPaths.canonical(parent == null || LocalPaths.leadsToDirectory(base) ? base : parent);
+        probe(top, directory -> InputMarkers.probes(directory, found.keySet()));
+        String inside = top.toUri().toString();
+        for (InputFile file : found.values()) {
+            if (!file.identity().startsWith(inside)) { // A link leads out of the input.
+                Path real = paths.absolute(file.path(), displayAs).toRealPath();
+                probe(
+                        Objects.requireNonNull(real.getParent()),
+                        directory -> InputMarkers.probes(directory, List.of(file.identity())));
             }
         }
         Optional<String> refusal = markers.refusal(
@@ -128,21 +161,23 @@ final class LocalListing {
     }
 
     /**
-     * Returns nothing unless a path is a directory, and otherwise its first entries if they matter, or an empty string.
+     * Returns the entry that makes a marker of a directory, or an empty string if its entries do not matter. The result
+     * is empty if there is no such entry or directory.
      */
-    private static List<String> entries(Path directory) throws IOException {
+    private static Optional<String> markingEntry(Path directory) throws IOException {
         StorageRetries.reportProgress();
+        String name = directory.getFileName().toString();
         if (!Files.isDirectory(directory)) {
-            return List.of();
-        } else if (!InputMarkers.needsEntries(directory.getFileName().toString())) {
-            return List.of("");
+            return Optional.empty();
+        } else if (!InputMarkers.needsEntries(name)) {
+            return Optional.of("");
         }
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.limit(InputMarkers.PROBED_ENTRIES)
-                    .map(entry -> entry.getFileName().toString())
-                    .toList();
+            return entries.map(entry -> entry.getFileName().toString())
+                    .filter(entry -> InputMarkers.isMarker(name, entry))
+                    .findFirst();
         } catch (AccessDeniedException | NoSuchFileException e) {
-            return List.of();
+            return Optional.empty();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -155,7 +190,7 @@ final class LocalListing {
         if (!isDirectory) {
             markers.see(shown, from, path -> isReached.test(path.substring(from)));
         } else if (InputMarkers.needsEntries(shown.substring(from))) {
-            entries(entry).forEach(name -> markers.see(shown + "/" + name, from, path -> false));
+            markingEntry(entry).ifPresent(name -> markers.see(shown + "/" + name, from, path -> false));
         } else {
             markers.see(shown + "/", from, path -> true);
         }
@@ -271,6 +306,9 @@ final class LocalListing {
     }
 
     private void add(Path file, BasicFileAttributes attributes) throws IOException {
+        if (InputMarkers.isFolderMarker(file.getFileName().toString()) && !file.equals(base)) {
+            return;
+        }
         try {
             file.getFileSystem().provider().checkAccess(file, AccessMode.READ);
         } catch (AccessDeniedException e) {

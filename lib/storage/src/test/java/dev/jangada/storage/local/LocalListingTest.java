@@ -390,6 +390,24 @@ class LocalListingTest {
         });
         Files.createSymbolicLink(directory.resolve("link"), directory.resolve("refused0/t/k=1"));
         assertRefused("link", "Delta Lake");
+        Path links = Files.createDirectory(directory.resolve("links"));
+        Files.createSymbolicLink(links.resolve("k=1"), directory.resolve("refused0/t/k=1"));
+        assertRefused("links", "Delta Lake");
+        assertRefused("links/k=1/j=2/b.txt", "Delta Lake");
+    }
+
+    @Test
+    void tableIsFoundAmongManyOtherEntries() throws IOException {
+        for (int i = 0; i < 300; i++) {
+            file("t/metadata/" + i + ".stats", "");
+        }
+        file("t/data/a.parquet", "x");
+        for (int version = 1; version < 8; version++) { // The order of the entries depends on their names.
+            String marker = "t/metadata/v" + version + ".metadata.json";
+            file(marker, "x");
+            assertRefused("t/data", "Iceberg");
+            Files.delete(directory.resolve(marker));
+        }
     }
 
     private void assertOverlap(String input, String output) {

@@ -1,6 +1,7 @@
 package dev.jangada.storage.s3;
 
 import dev.jangada.api.internal.InputMarkers;
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.StorageException;
@@ -11,6 +12,7 @@ import dev.jangada.storage.s3.client.S3Version;
 import dev.jangada.storage.s3.output.S3OutputLayout;
 import dev.jangada.storage.support.GlobPattern;
 import dev.jangada.storage.support.ParallelRequests;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
@@ -27,12 +30,16 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
  * Lists the objects of one input as if they were files. A slash in a key separates directories, and names that start
- * with a dot or an underscore are skipped. Used once, by one thread.
+ * with a dot or an underscore are skipped. So are the objects with which programs mark a directory {@code d}:
+ * {@code d/}, {@code d_$folder$}, and an empty {@code d}. Used once, by one thread.
  */
 final class S3Listing {
 
     /** The maximum number of listings of an input whose outputs keep changing. */
     private static final int TRIES = 5;
+
+    /** The most keys that are read from one prefix in search of a marker. They fit into one response. */
+    private static final int PROBED_KEYS = 1_000;
 
     private final S3Objects objects;
     private final S3Location location;
@@ -48,6 +55,8 @@ final class S3Listing {
     private boolean matched;
     private boolean leftOut;
     private boolean isResult;
+    /** Whether the store has refused to say if an object has the name of the input. */
+    private boolean isDenied;
     /** The directories in which a job has started to publish. */
     private final Set<String> claimed = new HashSet<>();
 
@@ -65,11 +74,17 @@ final class S3Listing {
             }
             checkMarkers();
         } catch (SdkException e) {
-            throw S3Errors.failure("Cannot read the input " + displayAs, location, e);
+            throw unreadable(e);
+        } catch (InvalidPathException e) {
+            throw StorageException.permanent(
+                    "Cannot match the pattern " + displayAs + " with the name " + PrintableText.quoted(e.getInput())
+                            + ": name its directory instead, or rename the object.",
+                    e);
         }
         if (found.isEmpty() && !matched) {
-            throw StorageException.permanent("The input " + displayAs
-                    + " does not exist; check its name, and that it is in the" + " bucket " + location.bucket() + ".");
+            throw StorageException.permanent("The input " + displayAs + " does not exist"
+                    + (isDenied ? ", or access to it is denied" : "")
+                    + "; check its name, and that it is in the bucket " + location.bucket() + ".");
         }
         if (found.isEmpty() && leftOut && !isResult) {
             throw StorageException.permanent("No object matches the input " + displayAs
@@ -78,37 +93,58 @@ final class S3Listing {
         return new ArrayList<>(found.values());
     }
 
+    private StorageException unreadable(SdkException e) {
+        return S3Errors.failure("Cannot read the input " + displayAs, location, e);
+    }
+
+    /** Implements {@link dev.jangada.storage.Storage#checkAbove}. */
+    void checkAbove() throws StorageException {
+        String key = location.key();
+        // A glob may not list the other keys of its base, so it counts as one name in there.
+        probe(InputMarkers.probesAbove(GlobPattern.isGlob(key) ? GlobPattern.base(key) + "*/" : location.directory()));
+        if (markers.refusal(List.of()).isPresent()) {
+            new S3Listing(objects, location.toString(), displayAs).run();
+        }
+    }
+
     /** Refuses the input if a key that the listing has met, or one above the input, is a marker. */
     private void checkMarkers() throws StorageException {
-        List<String> probes = matched ? InputMarkers.probes(top, found.keySet()) : List.of();
-        List<List<String>> entries = ParallelRequests.each(probes, ParallelRequests.DEFAULT_PARALLELISM, this::entries);
-        for (int i = 0; i < probes.size(); i++) {
-            for (String entry : entries.get(i)) {
-                markers.seeProbe(probes.get(i), entry);
-            }
-        }
+        probe(matched ? InputMarkers.probes(top, found.keySet()) : List.of());
         Optional<String> refusal = matched ? markers.refusal(found.keySet()) : Optional.empty();
         if (refusal.isPresent()) {
             throw StorageException.permanent(refusal.get());
         }
     }
 
-    private List<String> entries(String directory) throws StorageException {
-        try {
-            return objects
-                    .client()
-                    .listObjectsV2(request ->
-                            request.bucket(location.bucket()).prefix(directory).maxKeys(InputMarkers.PROBED_ENTRIES))
-                    .contents()
-                    .stream()
-                    .map(object -> object.key().substring(directory.length()))
-                    .toList();
-        } catch (SdkException e) {
-            if (S3Errors.isForbidden(e)) {
-                return List.of(); // Permission to read an input need not cover the keys above it.
+    private void probe(List<String> probes) throws StorageException {
+        List<List<String>> keys = ParallelRequests.each(probes, ParallelRequests.DEFAULT_PARALLELISM, this::probedKeys);
+        for (int i = 0; i < probes.size(); i++) {
+            for (String key : keys.get(i)) {
+                markers.seeProbe(probes.get(i), key.substring(probes.get(i).length()));
             }
-            throw S3Errors.failure("Cannot read the input " + displayAs, location, e);
         }
+    }
+
+    /** Returns enough keys of a directory to show whether it is a marker. */
+    private List<String> probedKeys(String directory) throws StorageException {
+        List<String> keys = new ArrayList<>();
+        try {
+            firstKeys(directory).forEach(keys::add);
+            String name = directory.replaceFirst("(?s)(?:.*/)?([^/]+)/", "$1");
+            if (keys.size() == PROBED_KEYS && InputMarkers.needsEntries(name)) {
+                InputMarkers.entryPrefixes(name)
+                        .forEach(prefix -> firstKeys(directory + prefix).forEach(keys::add));
+            }
+        } catch (SdkException e) {
+            if (!S3Errors.isForbidden(e)) { // Permission to read an input need not cover the keys above it.
+                throw unreadable(e);
+            }
+        }
+        return keys;
+    }
+
+    private Stream<String> firstKeys(String prefix) {
+        return objects.list(location, prefix).stream().limit(PROBED_KEYS).map(S3Object::key);
     }
 
     private void takePublished() throws StorageException {
@@ -144,21 +180,57 @@ final class S3Listing {
                 null);
     }
 
+    /** Adds the object that the input names. Returns false if there is none, or if it only marks a directory. */
     private boolean takeObject() throws StorageException {
-        if (location.key().isEmpty() || location.key().endsWith("/")) {
+        Optional<HeadObjectResponse> head =
+                location.key().isEmpty() || location.key().endsWith("/") ? Optional.empty() : head();
+        if (head.isEmpty() || isDirectory(head.get())) {
             return false;
         }
-        Optional<HeadObjectResponse> head = objects.head(location);
-        if (head.isPresent()) {
-            top = location.key().substring(0, location.key().lastIndexOf('/') + 1);
-            markers.see(location.key(), top.length(), key -> true);
-            add(
-                    location.key(),
-                    displayAs,
-                    head.get().contentLength(),
-                    head.get().eTag());
+        top = location.key().substring(0, location.key().lastIndexOf('/') + 1);
+        markers.see(location.key(), top.length(), key -> true);
+        add(location.key(), displayAs, head.get().contentLength(), head.get().eTag());
+        return true;
+    }
+
+    private Optional<HeadObjectResponse> head() throws StorageException {
+        try {
+            return objects.head(location);
+        } catch (StorageException e) {
+            if (!S3Errors.isForbidden(e)) {
+                throw e;
+            }
+            isDenied = true; // The permission to read the keys below d/ need not cover d.
+            return Optional.empty();
         }
-        return head.isPresent();
+    }
+
+    /**
+     * Returns whether the object that the input names marks a directory.
+     *
+     * @throws StorageException if both it and a directory of that name have content
+     */
+    private boolean isDirectory(HeadObjectResponse object) throws StorageException {
+        String directory = location.directory();
+        Stream<String> below = objects.list(location, directory).stream().map(S3Object::key);
+        if (object.contentLength() == 0) {
+            return below.findFirst().isPresent();
+        }
+        try {
+            if (below.anyMatch(key -> isFile(key) && isIncluded(List.of(), names(key, directory)))) {
+                throw StorageException.permanent("The input " + displayAs + " is both an object and a directory: write "
+                        + displayAs + "/ to read the directory, or rename the object.");
+            }
+        } catch (SdkException e) {
+            if (!S3Errors.isForbidden(e)) { // Reading one object takes no permission to list.
+                throw e;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isFile(String key) {
+        return !key.endsWith("/") && !InputMarkers.isFolderMarker(key);
     }
 
     /**
@@ -170,7 +242,12 @@ final class S3Listing {
             throws StorageException {
         top = base;
         GlobPattern glob = new GlobPattern(base, segments);
+        Set<String> directories = new HashSet<>();
         for (S3Object object : objects.list(location, prefix)) {
+            int slash = object.key().lastIndexOf('/');
+            while (slash > 0 && directories.add(object.key().substring(0, slash))) {
+                slash = object.key().lastIndexOf('/', slash - 1);
+            }
             markers.see(object.key(), base.length(), key -> isReached(glob, key));
             List<String> names = names(object.key(), base);
             checkUnambiguous(segments, names);
@@ -179,6 +256,7 @@ final class S3Listing {
                 take(object, names, matching, displayBase, base);
             }
         }
+        found.entrySet().removeIf(file -> file.getValue().length() == 0 && directories.contains(file.getKey()));
         return key -> key.startsWith(prefix) && isIncluded(segments, names(key, base));
     }
 
@@ -195,7 +273,7 @@ final class S3Listing {
     /** Returns whether the segments match a key, and no name below the match is hidden. */
     private static boolean isIncluded(List<GlobPattern.Segment> segments, List<String> names) {
         int named = matching(segments, 0, names, 0);
-        return named >= 0 && names.stream().skip(named).noneMatch(name -> GlobPattern.hidden(Path.of(name)));
+        return named >= 0 && names.stream().skip(named).noneMatch(GlobPattern::hidden);
     }
 
     /**
@@ -205,16 +283,23 @@ final class S3Listing {
     private void checkUnambiguous(List<GlobPattern.Segment> segments, List<String> names) throws StorageException {
         for (int i = 0; i < Math.min(segments.size(), names.size()); i++) {
             GlobPattern.Segment segment = segments.get(i);
-            Path name = Path.of(names.get(i));
-            segment.checkDiffersFrom(name, displayAs);
-            if (segment.deep() || !segment.matches(name)) {
+            segment.checkDiffersFrom(Path.of(names.get(i)), displayAs);
+            if (segment.deep() || !matches(segment, names.get(i))) {
                 return;
             }
         }
     }
 
+    /** Returns whether a segment matches a name. The last name of a key that ends with a slash is empty. */
+    private static boolean matches(GlobPattern.Segment segment, String name) {
+        return !name.isEmpty() && segment.matches(Path.of(name));
+    }
+
+    /** Splits a key after its base. As in a file system, several slashes count as one. */
     private static List<String> names(String key, String base) {
-        return List.of(key.substring(base.length()).split("/", -1));
+        List<String> names = new ArrayList<>(List.of(key.substring(base.length()).split("/", -1)));
+        names.subList(0, names.size() - 1).removeIf(String::isEmpty);
+        return names;
     }
 
     /** Returns the prefix before the first wildcard. The store can filter only by prefix. */
@@ -238,7 +323,7 @@ final class S3Listing {
             return -1;
         }
         GlobPattern.Segment here = segments.get(segment);
-        boolean matches = here.matches(Path.of(names.get(name)));
+        boolean matches = matches(here, names.get(name));
         if (!here.deep()) {
             return matches ? matching(segments, segment + 1, names, name + 1) : -1;
         }
@@ -261,7 +346,7 @@ final class S3Listing {
         String last = names.get(names.size() - 1);
         String directory = object.key().substring(0, object.key().length() - last.length());
         for (String name : names.subList(named, names.size())) {
-            if (GlobPattern.hidden(Path.of(name))) {
+            if (GlobPattern.hidden(name)) {
                 if (name.equals(S3OutputLayout.CLAIM) && name.equals(last)) {
                     claimed.add(directory);
                 }
@@ -270,7 +355,7 @@ final class S3Listing {
                 return;
             }
         }
-        if (!last.isEmpty()) { // A key that ends with a slash is a directory marker.
+        if (isFile(object.key())) {
             add(object.key(), displayBase + object.key().substring(base.length()), object.size(), object.eTag());
         }
     }

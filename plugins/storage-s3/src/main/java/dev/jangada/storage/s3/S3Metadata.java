@@ -37,9 +37,7 @@ final class S3Metadata implements MetadataStore {
         String prefix = location.directory();
         List<String> keys = new ArrayList<>();
         try {
-            for (var page : objects.client()
-                    .listObjectsV2Paginator(request ->
-                            request.bucket(location.bucket()).prefix(prefix).delimiter("/"))) {
+            for (var page : objects.pages(location, request -> request.prefix(prefix).delimiter("/"))) {
                 page.contents().forEach(object -> keys.add(object.key()));
                 page.commonPrefixes().forEach(common -> keys.add(common.prefix()));
             }

@@ -70,6 +70,7 @@ class S3ScopeIT {
                                     .counters())
                             .containsEntry(counter, 1L);
                 }
+                assertPartitionsOfTablesAreRefused(jangada, s3, directory);
                 for (Job job : List.of(Job.of(WordCount.class), Job.builtIn("wordcount"))) {
                     assertThatThrownBy(() -> jangada.run(
                                     job.input(keys).remotePaths().attempts(1).output("s3://bucket/keys")))
@@ -77,6 +78,20 @@ class S3ScopeIT {
                 }
             }
             assertThat(cluster.log("w1")).content().doesNotContain("key-of-the-worker", "own credentials");
+        }
+    }
+
+    /** The sandbox shows a job neither the directories nor the keys above its input. */
+    private static void assertPartitionsOfTablesAreRefused(Jangada jangada, S3Client s3, Path directory)
+            throws IOException {
+        for (String file : List.of("table/_delta_log/0.json", "table/k=1/a")) {
+            s3.putObject(request -> request.bucket(BUCKET).key(file), RequestBody.fromString("a\n"));
+            Files.createDirectories(directory.resolve(file).getParent());
+            Files.writeString(directory.resolve(file), "a\n");
+        }
+        for (String input : List.of("s3://bucket/table/k=1", directory + "/table/k=1", directory + "/table/k=1/a")) {
+            Job job = Job.of(WordCount.class).input(input).remotePaths().output("s3://bucket/raw");
+            assertThatThrownBy(() -> jangada.run(job), "%s", input).hasMessageContaining("Delta Lake");
         }
     }
 

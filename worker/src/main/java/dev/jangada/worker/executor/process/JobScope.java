@@ -1,6 +1,7 @@
 package dev.jangada.worker.executor.process;
 
 import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.storage.CacheFiles;
@@ -114,16 +115,49 @@ final class JobScope {
                 }
             }
         }
+        checkAboveInputs(job, sandbox);
         job.output().prepareFromRequest(job.paths().storage());
     }
 
+    /** The job sees only its inputs, so it would read a partition of a Delta Lake table as if it were plain files. */
+    private static void checkAboveInputs(JobRuntime job, Sandbox sandbox) throws IOException {
+        JobScope scope = new JobScope(hidden(sandbox, job.context()), Storage.Access.NONE);
+        Set<String> checked = new HashSet<>();
+        for (InputPath input : job.request().getInputsList()) {
+            String location = JobRequests.location(input);
+            // A Hadoop job may have the InputFormat of the table. It can use that only if it may read the metadata.
+            if (input.hasDataSet()
+                    || (JobLoader.isRuntimeJob(job.request()) && isBelowAny(location, sandbox.allowed().reads()))) {
+                continue;
+            }
+            if (isLocal(location)) {
+                for (Path real : scope.addInput(location)) {
+                    // One answer holds for the files of a directory that have the same extension.
+                    String kind = Files.isDirectory(real)
+                            ? real.toString()
+                            : real.getParent() + "/*" + real.getFileName().toString().replaceFirst("(?s)^(.*\\.|.*)", "");
+                    if (checked.add(kind)) {
+                        Storages.byPath().checkAbove(real.toString(), input.getDisplayName());
+                    }
+                }
+            } else if (comparable(location).startsWith("s3:")) {
+                Storages.byPath().checkAbove(location, input.getDisplayName());
+            }
+        }
+    }
+
     private static boolean isAllowed(String path, Sandbox sandbox) throws IOException {
-        for (String allowed : sandbox.allowed().writes()) {
-            if (comparable(path).startsWith(comparable(allowed))) {
+        return isBelowAny(path, sandbox.allowed().writes())
+                || (!isLocal(path) && !comparable(path).startsWith("s3:")); // The sandbox restricts no other storage.
+    }
+
+    private static boolean isBelowAny(String path, List<String> directories) throws IOException {
+        for (String directory : directories) {
+            if (comparable(path).startsWith(comparable(directory))) {
                 return true;
             }
         }
-        return !isLocal(path) && !comparable(path).startsWith("s3:"); // The sandbox does not restrict other storages.
+        return false;
     }
 
     private static String comparable(String path) throws IOException {
@@ -229,8 +263,8 @@ final class JobScope {
         }
     }
 
-    /** Adds the files of an input, and the targets of the links among them. */
-    private void addInput(String input) throws IOException {
+    /** Adds the files of an input, and the targets of the links among them. Returns their real paths. */
+    private Set<Path> addInput(String input) throws IOException {
         Deque<Path> open = new ArrayDeque<>(matches(input));
         Set<Path> seen = new HashSet<>();
         while (!open.isEmpty()) {
@@ -240,6 +274,7 @@ final class JobScope {
                 findLinks(real.get(), open);
             }
         }
+        return seen;
     }
 
     private void checkInput(String input, Path real) throws StorageException {

@@ -66,6 +66,11 @@ public final class S3Errors {
         return status(e) == HttpURLConnection.HTTP_FORBIDDEN;
     }
 
+    /** Returns whether a storage's request failed because the store forbade it. */
+    public static boolean isForbidden(StorageException e) {
+        return e.getCause() instanceof SdkException cause && isForbidden(cause);
+    }
+
     static boolean isBeyondEnd(SdkException e) {
         return status(e) == RANGE_NOT_SATISFIABLE;
     }
@@ -152,6 +157,13 @@ public final class S3Errors {
     }
 
     private static StorageException withoutAnswer(String tried, SdkException e) {
+        Optional<ClientProblem> problem = ClientProblem.of(e);
+        if (problem.isPresent()) {
+            String message = tried + ": " + problem.get().getMessage() + ".";
+            return problem.get().isRetryable()
+                    ? StorageException.temporary(message, e)
+                    : StorageException.permanent(message, e);
+        }
         if (System.getenv("AWS_CONTAINER_AUTHORIZATION_TOKEN") != null
                 && String.valueOf(e.getMessage()).contains("load credentials")) {
             return StorageException.temporary(

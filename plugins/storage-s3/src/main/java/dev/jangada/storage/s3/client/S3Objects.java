@@ -4,16 +4,24 @@ import dev.jangada.storage.StorageException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.pagination.sync.SdkIterable;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.utils.StringUtils;
 
 /** Reads, lists, writes and deletes whole objects. Thread-safe. */
 public final class S3Objects {
@@ -32,38 +40,74 @@ public final class S3Objects {
     }
 
     /** Lists the objects with a key prefix, in the byte order of their keys. Pages are fetched during iteration. */
-    public Iterable<S3Object> list(S3Location location, String prefix) {
-        return client.listObjectsV2Paginator(
-                        request -> request.bucket(location.bucket()).prefix(prefix))
-                .contents();
+    public SdkIterable<S3Object> list(S3Location location, String prefix) {
+        return contents(pages(location, request -> request.prefix(prefix)));
+    }
+
+    private static SdkIterable<S3Object> contents(SdkIterable<ListObjectsV2Response> pages) {
+        return () -> pages.stream().flatMap(page -> page.contents().stream()).iterator();
+    }
+
+    /**
+     * Returns all pages of a listing in a location's bucket, which are fetched during iteration. Any page may be empty.
+     * The keys travel percent-encoded, because XML cannot hold most control characters.
+     */
+    public SdkIterable<ListObjectsV2Response> pages(
+            S3Location location, Consumer<ListObjectsV2Request.Builder> settings) {
+        return () -> client
+                .listObjectsV2Paginator(request ->
+                        settings.accept(request.bucket(location.bucket()).encodingType(EncodingType.URL)))
+                .stream()
+                .map(S3Objects::continuable)
+                .iterator();
+    }
+
+    /** The SDK takes a page without a token for the last one, even if the page says that it is not. */
+    private static ListObjectsV2Response continuable(ListObjectsV2Response page) {
+        if (Boolean.TRUE.equals(page.isTruncated()) && StringUtils.isEmpty(page.nextContinuationToken())) {
+            throw ClientProblem.permanent(
+                    "the store cannot continue a long listing; use a version of it that supports ListObjectsV2", null);
+        }
+        return page;
     }
 
     /** Returns an object's metadata, or empty if the object does not exist. */
     public Optional<HeadObjectResponse> head(S3Location location) throws StorageException {
+        return ifPresent(
+                "Cannot access ",
+                location,
+                () -> client.headObject(
+                        request -> request.bucket(location.bucket()).key(location.key())));
+    }
+
+    /**
+     * Sends a request for an object, and returns empty if the object does not exist. Ceph forbids a missing key if the
+     * credentials may list only some prefixes, so a listing decides after a refusal. If that fails too, its response
+     * says whether permissions, credentials or the clock are wrong, which that of a HEAD request does not.
+     */
+    private <T> Optional<T> ifPresent(String tried, S3Location location, Supplier<T> request) throws StorageException {
         try {
-            return Optional.of(client.headObject(
-                    request -> request.bucket(location.bucket()).key(location.key())));
+            try {
+                return Optional.of(request.get());
+            } catch (SdkException e) {
+                if (!S3Errors.isForbidden(e)) {
+                    throw e;
+                }
+                // A listed object may have been created since the request.
+                return isListed(location) ? Optional.of(request.get()) : Optional.empty();
+            }
         } catch (SdkException e) {
             if (S3Errors.isAbsent(e)) {
                 return Optional.empty();
             }
-            throw S3Errors.failure(
-                    "Cannot access " + location, location, S3Errors.isForbidden(e) ? explained(location, e) : e);
+            throw S3Errors.failure(tried + location, location, e);
         }
     }
 
-    /**
-     * Repeats a forbidden HEAD request as a GET. Only the GET response says whether permissions, credentials or the
-     * clock are wrong.
-     */
-    private SdkException explained(S3Location location, SdkException refusal) {
-        try {
-            client.getObject(request -> request.bucket(location.bucket()).key(location.key()))
-                    .abort();
-            return refusal;
-        } catch (SdkException e) {
-            return S3Errors.isForbidden(e) ? e : refusal;
-        }
+    private boolean isListed(S3Location location) {
+        Iterator<S3Object> first = contents(pages(location, request -> request.prefix(location.key()).maxKeys(1)))
+                .iterator();
+        return first.hasNext() && first.next().key().equals(location.key());
     }
 
     /**
@@ -84,15 +128,11 @@ public final class S3Objects {
 
     /** Reads a small object, or returns empty if it does not exist. */
     public Optional<byte[]> get(S3Location location) throws StorageException {
-        try {
-            return Optional.of(client.getObject(
-                    request -> request.bucket(location.bucket()).key(location.key()), S3Objects::whole));
-        } catch (SdkException e) {
-            if (S3Errors.isAbsent(e)) {
-                return Optional.empty();
-            }
-            throw S3Errors.failure("Cannot read " + location, location, e);
-        }
+        return ifPresent(
+                "Cannot read ",
+                location,
+                () -> client.getObject(
+                        request -> request.bucket(location.bucket()).key(location.key()), S3Objects::whole));
     }
 
     /**
