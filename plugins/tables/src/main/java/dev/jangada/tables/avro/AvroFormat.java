@@ -42,7 +42,7 @@ public final class AvroFormat implements FileFormat {
     public Shape.Struct describe(InputRange file) throws IOException {
         Container container = new Container(file);
         try {
-            return (Shape.Struct) new AvroTypes(container.isLegacyCalendar()).shape(container.schema(), 0);
+            return (Shape.Struct) new AvroTypes(container.calendar()).shape(container.schema(), 0);
         } catch (IllegalArgumentException e) {
             throw new FormatException("file " + file.fileName() + " " + e.getMessage(), e);
         }

@@ -50,7 +50,7 @@ final class AvroRowReader extends RowReader {
     AvroRowReader(Scan scan, Container container) throws IOException {
         this.scan = scan;
         this.container = container;
-        this.types = new AvroTypes(container.isLegacyCalendar());
+        this.types = new AvroTypes(container.calendar());
         this.root = fields(container.schema(), scan.shape(), "");
         container.seekRange();
         this.start = container.position();

@@ -3,6 +3,7 @@ package dev.jangada.tables.avro;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.Conversions;
+import dev.jangada.tables.model.OldCalendar;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.Times;
 import java.util.List;
@@ -23,7 +24,7 @@ final class AvroTypes {
 
     private static final int MAX_SCALE = 500;
 
-    private final boolean isLegacyCalendar;
+    private final OldCalendar calendar;
     private int fields;
 
     /**
@@ -43,8 +44,8 @@ final class AvroTypes {
         }
     }
 
-    AvroTypes(boolean isLegacyCalendar) {
-        this.isLegacyCalendar = isLegacyCalendar;
+    AvroTypes(OldCalendar calendar) {
+        this.calendar = calendar;
     }
 
     /** Returns the meaning of a type that holds a single value, or empty for any other type. */
@@ -82,7 +83,7 @@ final class AvroTypes {
         }
         long perSecond =
                 logical.endsWith("millis") ? Times.MILLIS : logical.endsWith("micros") ? Times.MICROS : Times.NANOS;
-        LongFunction<Object> reader = Times.reader(kind, perSecond, isLegacyCalendar);
+        LongFunction<Object> reader = Times.reader(kind, perSecond, calendar.limit(kind));
         String form = kind == Primitive.DATE || perSecond == Times.MICROS ? "" : logical.replaceFirst(".*-", "");
         return new Meaning(Shape.Scalar.of(kind).withForm(form), value -> reader.apply(((Number) value).longValue()));
     }

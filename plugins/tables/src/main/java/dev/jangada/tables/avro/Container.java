@@ -7,7 +7,7 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.tables.model.BlockCodec;
-import dev.jangada.tables.model.Times;
+import dev.jangada.tables.model.OldCalendar;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,8 +111,8 @@ final class Container {
         return schema;
     }
 
-    boolean isLegacyCalendar() {
-        return Times.isLegacyCalendar(metadata);
+    OldCalendar calendar() {
+        return new OldCalendar(metadata);
     }
 
     long position() {

@@ -56,17 +56,23 @@ public enum BlockCodec {
         } else if (this == NONE) {
             content = length == bytes.length ? bytes : Arrays.copyOfRange(bytes, offset, offset + length);
         } else {
-            try (InputStream in = open(new ByteArrayInputStream(bytes, offset, length))) {
-                content = read(in, expected < 0 ? MAX_BYTES : Math.min(expected, MAX_BYTES));
-                if (in.read() >= 0) {
-                    throw new IOException("a block is larger than it says, or than " + (MAX_BYTES >> 20) + " MiB");
-                }
-            }
+            content = decompressUpTo(bytes, offset, length, expected < 0 ? MAX_BYTES : Math.min(expected, MAX_BYTES));
         }
         if (expected >= 0 && content.length != expected) {
             throw new IOException("a block has " + content.length + " bytes instead of " + expected);
         }
         return content;
+    }
+
+    /** Decompresses a block whose content has at most {@code limit} bytes. Snappy is not supported. */
+    public byte[] decompressUpTo(byte[] bytes, int offset, int length, int limit) throws IOException {
+        try (InputStream in = open(new ByteArrayInputStream(bytes, offset, length))) {
+            byte[] content = read(in, limit);
+            if (in.read() >= 0) {
+                throw new IOException("a block is larger than it says, or than " + (MAX_BYTES >> 20) + " MiB");
+            }
+            return content;
+        }
     }
 
     /** Reads up to {@code length} bytes. A false length does not cause a large allocation. */

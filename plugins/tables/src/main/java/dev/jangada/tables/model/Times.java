@@ -6,8 +6,6 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.util.List;
-import java.util.Map;
 import java.util.function.LongFunction;
 
 /** Converts dates and times to and from the numbers that Parquet and Avro store. */
@@ -23,15 +21,7 @@ public final class Times {
     /** The form of a {@code long} that the user has declared to count nanoseconds. */
     public static final String NANOSECONDS = "nanoseconds";
 
-    /** The keys with which Spark marks files that use the Julian calendar for old dates (SPARK-31404). */
-    private static final List<String> SPARK_LEGACY_KEYS =
-            List.of("org.apache.spark.legacyDateTime", "org.apache.spark.legacyINT96");
-
-    /** The keys that are "false" if Hive has done the same, in Parquet and in Avro (HIVE-22589). */
-    private static final List<String> HIVE_PROLEPTIC_KEYS = List.of("writer.date.proleptic", "writer.proleptic");
-
-    private static final LocalDate FIRST_GREGORIAN_DATE = LocalDate.of(1582, 10, 15);
-    private static final long YEAR_1900_SECONDS = -2_208_988_800L;
+    private static final long SECONDS_PER_DAY = 86_400;
 
     private Times() {}
 
@@ -40,42 +30,35 @@ public final class Times {
      *
      * @param kind {@code DATE}, {@code TIME}, {@code DATE_TIME} or {@code INSTANT}
      * @param perSecond the units in a second; unused for dates, which count days
-     * @param isLegacy the result of {@link #isLegacyCalendar}
+     * @param limit the earliest second that may be read, from {@link OldCalendar}
      */
-    public static LongFunction<Object> reader(Primitive kind, long perSecond, boolean isLegacy) {
+    public static LongFunction<Object> reader(Primitive kind, long perSecond, long limit) {
         return number -> {
             if (kind == Primitive.DATE) {
                 LocalDate date = LocalDate.ofEpochDay(number);
-                checkCalendar(isLegacy && date.isBefore(FIRST_GREGORIAN_DATE));
+                checkCalendar(number * SECONDS_PER_DAY < limit);
                 return date;
             } else if (kind == Primitive.TIME) {
                 return LocalTime.ofNanoOfDay(Math.multiplyExact(number, NANOS / perSecond));
             }
             Instant instant = instant(
-                    Math.floorDiv(number, perSecond), Math.floorMod(number, perSecond) * (NANOS / perSecond), isLegacy);
+                    Math.floorDiv(number, perSecond), Math.floorMod(number, perSecond) * (NANOS / perSecond), limit);
             return kind == Primitive.INSTANT ? instant : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
         };
     }
 
     /** Returns an instant, unless it is so old that its file's calendar differs from Java's. */
-    public static Instant instant(long seconds, long nanos, boolean isLegacy) {
-        checkCalendar(isLegacy && seconds < YEAR_1900_SECONDS);
+    public static Instant instant(long seconds, long nanos, long limit) {
+        checkCalendar(seconds < limit);
         return Instant.ofEpochSecond(seconds, nanos);
     }
 
     private static void checkCalendar(boolean isAmbiguous) {
         if (isAmbiguous) {
             throw new IllegalArgumentException(
-                    "is an old date in the Julian calendar of Spark 2 or Hive (write the file again, with Spark in"
+                    "is an old date in the Julian calendar of Spark or Hive (write the file again, with Spark in"
                             + " rebase mode CORRECTED, or with Hive's proleptic.gregorian setting)");
         }
-    }
-
-    /** Returns whether a file's metadata says that Spark or Hive wrote its old dates in the Julian calendar. */
-    public static boolean isLegacyCalendar(Map<String, String> metadata) {
-        return SPARK_LEGACY_KEYS.stream().anyMatch(metadata::containsKey)
-                || HIVE_PROLEPTIC_KEYS.stream().anyMatch(key -> "false".equalsIgnoreCase(metadata.get(key)))
-                || metadata.getOrDefault("org.apache.spark.version", "").matches("[12]\\..*");
     }
 
     /** Returns the days since 1970. */

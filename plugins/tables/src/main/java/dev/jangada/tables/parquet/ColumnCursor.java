@@ -52,7 +52,7 @@ final class ColumnCursor {
     private final String name;
     private final UnaryOperator<Object> conversion;
     private final boolean isString;
-    private final RowReader rows;
+    private final Rejections rows;
     private final PageSource pages;
 
     private long entriesInChunk;
@@ -94,13 +94,18 @@ final class ColumnCursor {
         }
     }
 
+    /** Receives the values that cannot be converted, as {@link RowReader#reject(String, Object, RuntimeException)}. */
+    interface Rejections {
+        Object reject(String column, Object value, RuntimeException cause);
+    }
+
     /** Creates a cursor that converts values to {@code target}, and reports those that fail to {@code rows}. */
     ColumnCursor(
             StoredColumn column,
             String name,
             Shape target,
             UnaryOperator<Object> conversion,
-            RowReader rows,
+            Rejections rows,
             PageSource pages) {
         this.column = column;
         this.type = column.element().getType();

@@ -62,7 +62,7 @@ final class FieldAssembler {
                     name,
                     content,
                     conversion(scan, column, content, name),
-                    rows,
+                    rows::reject,
                     new PageSource(scan.range())));
             this.children = new FieldAssembler[0];
         } else if (stored.kind() == StoredField.Kind.STRUCT && content instanceof Shape.Struct struct) {

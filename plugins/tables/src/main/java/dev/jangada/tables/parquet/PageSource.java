@@ -161,18 +161,28 @@ final class PageSource extends InputStream {
         return take(ByteBuffer.wrap(decompressed), expected);
     }
 
-    /** Decodes Hadoop's frames, each with two lengths before a block. Returns empty for writers that leave them out. */
+    /**
+     * Decodes the frames of Hadoop's {@code BlockCompressorStream}. Each has the length of its content, and then blocks
+     * with their lengths until that is reached. Returns empty for writers that leave the frames out.
+     */
     private static Optional<byte[]> hadoopLz4(ByteBuffer frames, int expected) throws IOException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        while (frames.remaining() >= 2 * Integer.BYTES) {
-            int size = frames.getInt();
-            int length = frames.getInt();
-            if (size < 0 || size > expected - content.size() || length < 0 || length > frames.remaining()) {
+        while (frames.remaining() >= Integer.BYTES) {
+            int missing = frames.getInt();
+            if (missing < 0 || missing > expected - content.size()) {
                 return Optional.empty();
             }
-            content.writeBytes(
-                    BlockCodec.LZ4.decompress(frames.array(), frames.arrayOffset() + frames.position(), length, size));
-            frames.position(frames.position() + length);
+            while (missing > 0) {
+                int length = frames.remaining() < Integer.BYTES ? 0 : frames.getInt();
+                if (length <= 0 || length > frames.remaining()) {
+                    return Optional.empty();
+                }
+                byte[] block = BlockCodec.LZ4.decompressUpTo(
+                        frames.array(), frames.arrayOffset() + frames.position(), length, missing);
+                content.writeBytes(block);
+                missing -= block.length;
+                frames.position(frames.position() + length);
+            }
         }
         return content.size() == expected ? Optional.of(content.toByteArray()) : Optional.empty();
     }

@@ -16,14 +16,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.ColumnOrder;
 import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.RowGroup;
+import org.apache.parquet.format.Statistics;
+import org.apache.parquet.format.TypeDefinedOrder;
 import org.apache.parquet.format.Util;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +56,26 @@ public final class ParquetExcerpt {
         this.groups = footer.metadata().getRow_groups().stream()
                 .filter(group -> group.getNum_rows() > 0 && start(group) >= file.start() && start(group) < file.end())
                 .toList();
+        groups.forEach(this::keepValidBounds);
+        footer.metadata()
+                .setColumn_orders(
+                        Collections.nCopies(footer.root().leaves().size(), ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())));
+    }
+
+    /** DuckDB skips a row group by any bounds that it finds, whatever their order. */
+    private void keepValidBounds(RowGroup group) {
+        for (StoredColumn column : footer.root().leaves()) {
+            ColumnMetaData chunk = group.getColumns().get(column.index()).getMeta_data();
+            if (chunk.isSetStatistics()) {
+                Optional<ChunkBounds> bounds = ChunkBounds.of(footer, column, chunk);
+                Statistics statistics = chunk.getStatistics();
+                statistics.unsetMin();
+                statistics.unsetMax();
+                statistics.unsetMin_value();
+                statistics.unsetMax_value();
+                bounds.ifPresent(valid -> statistics.setMin_value(valid.min()).setMax_value(valid.max()));
+            }
+        }
     }
 
     private static long start(RowGroup group) {
@@ -91,6 +116,9 @@ public final class ParquetExcerpt {
      * cannot be read from it.
      */
     public long write(Path target, Predicate<String> columns) throws IOException {
+        for (RowGroup group : groups) {
+            CalendarCheck.run(file, footer, group, columns);
+        }
         Files.deleteIfExists(target);
         long copied = 0;
         byte[] buffer = new byte[0];
@@ -232,7 +260,7 @@ public final class ParquetExcerpt {
         } catch (IOException e) {
             throw new FormatException(
                     "file " + file.fileName()
-                            + " uses a newer type or sort order of Parquet than this release knows: write it again"
+                            + " uses a newer type of Parquet than this release knows: write it again"
                             + " without that",
                     e);
         }

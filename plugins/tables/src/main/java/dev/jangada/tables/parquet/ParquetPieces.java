@@ -47,7 +47,7 @@ public record ParquetPieces(Optional<List<String>> columns, boolean footers) imp
     private static final int PADDING_BYTES = 100;
 
     /** A record, before its bytes are read. */
-    private record Piece(long position, int length, String rows) {}
+    private record Piece(long position, int length, String rows, int group) {}
 
     @Override
     public String id() {
@@ -71,6 +71,10 @@ public record ParquetPieces(Optional<List<String>> columns, boolean footers) imp
         return false;
     }
 
+    private boolean isRead(String column) {
+        return columns.map(names -> names.contains(column)).orElse(true);
+    }
+
     private Stream<Piece> pieces(InputRange file, long fileLength, RowGroup group, int index) {
         List<ColumnMetaData> chunks =
                 group.getColumns().stream().map(ColumnChunk::getMeta_data).toList();
@@ -83,18 +87,16 @@ public record ParquetPieces(Optional<List<String>> columns, boolean footers) imp
         long first = row.applyAsLong(file.start());
         long last = row.applyAsLong(file.end());
         Stream<Piece> bytes = chunks.stream()
-                .filter(chunk -> columns.map(names ->
-                                names.contains(chunk.getPath_in_schema().get(0)))
-                        .orElse(true))
+                .filter(chunk -> isRead(chunk.getPath_in_schema().get(0)))
                 .flatMap(chunk -> {
                     long end = Math.min(
                             fileLength, Footer.start(chunk) + chunk.getTotal_compressed_size() + PADDING_BYTES);
                     return LongStream.iterate(Footer.start(chunk), at -> at < end, at -> at + PIECE_BYTES)
-                            .mapToObj(at -> new Piece(at, (int) Math.min(PIECE_BYTES, end - at), ""));
+                            .mapToObj(at -> new Piece(at, (int) Math.min(PIECE_BYTES, end - at), "", index));
                 });
         return first == last
                 ? Stream.empty()
-                : Stream.concat(bytes, Stream.of(new Piece(start, 0, "G" + index + " " + first + " " + last)));
+                : Stream.concat(bytes, Stream.of(new Piece(start, 0, "G" + index + " " + first + " " + last, index)));
     }
 
     @Override
@@ -129,6 +131,7 @@ public record ParquetPieces(Optional<List<String>> columns, boolean footers) imp
                     ByteBuffer.wrap(record).put((byte) 'D').putLong(offset);
                     file.read(offset, record, 1 + Long.BYTES, piece.length());
                 } else {
+                    CalendarCheck.run(file, footer, groups.get(piece.group()), ParquetPieces.this::isRead);
                     record = piece.rows().getBytes(StandardCharsets.US_ASCII);
                 }
                 return true;

@@ -12,9 +12,9 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.parquet.format.ColumnMetaData;
-import org.apache.parquet.format.ColumnOrder;
 import org.apache.parquet.format.RowGroup;
 import org.jspecify.annotations.Nullable;
 
@@ -203,17 +203,15 @@ final class ParquetRowReader extends RowReader {
     }
 
     private boolean mayMatch(RowGroup group) {
-        List<ColumnOrder> orders = footer.metadata().getColumn_orders();
         for (ColumnFilter filter : scan.options().filters()) {
             FieldAssembler field = fields[filter.field()];
-            if (field == null || orders == null) {
+            if (field == null) {
                 continue;
             }
             StoredColumn column = field.cursors().get(0).column();
             Shape wanted = scan.shape().fields().get(filter.field()).shape().content();
-            if (column.index() < orders.size()
-                    && orders.get(column.index()).isSetTYPE_ORDER()
-                    && !RowGroupFilter.mayMatch(filter, (Shape.Scalar) wanted, column, chunk(group, column))) {
+            Optional<ChunkBounds> bounds = ChunkBounds.of(footer, column, chunk(group, column));
+            if (bounds.isPresent() && !RowGroupFilter.mayMatch(filter, (Shape.Scalar) wanted, column, bounds.get())) {
                 return false;
             }
         }

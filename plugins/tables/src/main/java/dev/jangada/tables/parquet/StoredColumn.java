@@ -2,6 +2,7 @@ package dev.jangada.tables.parquet;
 
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.Conversions;
+import dev.jangada.tables.model.OldCalendar;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.Times;
 import java.math.BigDecimal;
@@ -29,19 +30,25 @@ import org.apache.parquet.schema.Type.Repetition;
  * @param descriptor the same for the library's decoders
  * @param shape the kind of the values
  * @param decoder converts a physical value, which is a boxed number, a boolean or an array, to that kind
+ * @param mayBeJulian whether old values are in the Julian calendar; the decoder refuses those
  */
 record StoredColumn(
         int index,
         SchemaElement element,
         ColumnDescriptor descriptor,
         Shape.Scalar shape,
-        UnaryOperator<Object> decoder) {
+        UnaryOperator<Object> decoder,
+        boolean mayBeJulian) {
 
     static final long JULIAN_DAY_OF_EPOCH = 2_440_588;
     private static final long SECONDS_PER_DAY = 86_400;
     private static final int MAX_SCALE = 500;
 
-    private record Meaning(Shape.Scalar shape, UnaryOperator<Object> decoder) {
+    private record Meaning(Shape.Scalar shape, UnaryOperator<Object> decoder, boolean mayBeJulian) {
+
+        Meaning(Shape.Scalar shape, UnaryOperator<Object> decoder) {
+            this(shape, decoder, false);
+        }
 
         static Meaning of(Primitive kind, UnaryOperator<Object> decoder) {
             return new Meaning(Shape.Scalar.of(kind), decoder);
@@ -58,7 +65,7 @@ record StoredColumn(
             SchemaElement element,
             int definition,
             int repetition,
-            boolean isLegacyCalendar,
+            OldCalendar calendar,
             ArrowSchema.Unit unit) {
         Type type = element.getType();
         if (type == null || (type == Type.FIXED_LEN_BYTE_ARRAY && element.getType_length() <= 0)) {
@@ -78,8 +85,8 @@ record StoredColumn(
                     case BOOLEAN -> Meaning.of(Primitive.BOOLEAN);
                     case FLOAT -> Meaning.of(Primitive.FLOAT);
                     case DOUBLE -> Meaning.of(Primitive.DOUBLE);
-                    case INT96 -> Meaning.of(Primitive.INSTANT, value -> int96((byte[]) value, isLegacyCalendar));
-                    case INT32, INT64 -> whole(element, logical, isLegacyCalendar);
+                    case INT96 -> int96(calendar.int96Limit());
+                    case INT32, INT64 -> whole(element, logical, calendar);
                     case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY -> bytes(element, logical);
                 };
         Shape.Scalar shape =
@@ -89,17 +96,17 @@ record StoredColumn(
             long nanos = Times.NANOS / unit.perSecond();
             meaning = unit.kind() == Primitive.LONG
                     ? Meaning.of(Primitive.LONG, value -> Math.multiplyExact(((Number) value).longValue(), nanos))
-                    : time(unit.kind(), unit.perSecond(), false);
+                    : time(unit.kind(), unit.perSecond(), OldCalendar.NONE);
             shape = meaning.shape().withForm(unit.kind() == Primitive.LONG ? Times.DURATION + nanos : "");
         }
         if (unit.hasMore() && !shape.form().startsWith(Times.DURATION)) {
             shape = shape.withForm(Shape.Scalar.ARROW + shape.form());
         }
-        return new StoredColumn(index, element, descriptor, shape, meaning.decoder());
+        return new StoredColumn(index, element, descriptor, shape, meaning.decoder(), meaning.mayBeJulian());
     }
 
     StoredColumn withForm(String form) {
-        return new StoredColumn(index, element, descriptor, shape.withForm(form), decoder);
+        return new StoredColumn(index, element, descriptor, shape.withForm(form), decoder, mayBeJulian);
     }
 
     /** Returns whether the writer knew no type for the column, because all of its values are null. */
@@ -127,24 +134,24 @@ record StoredColumn(
                         : Conversions.storedDecimal((byte[]) value, scale));
     }
 
-    private static Meaning whole(SchemaElement element, LogicalType logical, boolean isLegacyCalendar) {
+    private static Meaning whole(SchemaElement element, LogicalType logical, OldCalendar calendar) {
         ConvertedType converted = element.getConverted_type();
         String old = converted == null ? "" : converted.name();
         long oldUnit = old.endsWith("MILLIS") ? Times.MILLIS : Times.MICROS;
         if (logical.isSetTIMESTAMP()) {
             Primitive kind = logical.getTIMESTAMP().isIsAdjustedToUTC() ? Primitive.INSTANT : Primitive.DATE_TIME;
-            return time(kind, perSecond(logical.getTIMESTAMP().getUnit()), isLegacyCalendar);
+            return time(kind, perSecond(logical.getTIMESTAMP().getUnit()), calendar.limit(kind));
         } else if (logical.isSetTIME() || old.startsWith("TIME_")) {
             return time(
                     Primitive.TIME,
                     logical.isSetTIME() ? perSecond(logical.getTIME().getUnit()) : oldUnit,
-                    false);
+                    OldCalendar.NONE);
         } else if (old.startsWith("TIMESTAMP_")) {
-            return time(Primitive.INSTANT, oldUnit, isLegacyCalendar);
+            return time(Primitive.INSTANT, oldUnit, calendar.limit(Primitive.INSTANT));
         } else if (logical.isSetDATE() || converted == ConvertedType.DATE) {
-            return time(Primitive.DATE, 1, isLegacyCalendar);
+            return time(Primitive.DATE, 1, calendar.limit(Primitive.DATE));
         }
-        boolean isUnsigned = logical.isSetINTEGER() ? !logical.getINTEGER().isIsSigned() : old.startsWith("UINT_");
+        boolean isUnsigned = isUnsigned(element);
         if (element.getType() == Type.INT32) {
             return isUnsigned
                     ? Meaning.of(Primitive.LONG, value -> Integer.toUnsignedLong((Integer) value))
@@ -157,6 +164,12 @@ record StoredColumn(
                 : Meaning.of(Primitive.LONG);
     }
 
+    static boolean isUnsigned(SchemaElement element) {
+        return element.isSetLogicalType() && element.getLogicalType().isSetINTEGER()
+                ? !element.getLogicalType().getINTEGER().isIsSigned()
+                : String.valueOf(element.getConverted_type()).startsWith("UINT_");
+    }
+
     private static long perSecond(TimeUnit unit) {
         if (!unit.isSet()) {
             throw new IllegalArgumentException("a time has an unknown unit");
@@ -164,9 +177,9 @@ record StoredColumn(
         return unit.isSetMILLIS() ? Times.MILLIS : unit.isSetMICROS() ? Times.MICROS : Times.NANOS;
     }
 
-    private static Meaning time(Primitive kind, long perSecond, boolean isLegacyCalendar) {
-        LongFunction<Object> reader = Times.reader(kind, perSecond, isLegacyCalendar);
-        return Meaning.of(kind, value -> reader.apply(((Number) value).longValue()));
+    private static Meaning time(Primitive kind, long perSecond, long limit) {
+        LongFunction<Object> reader = Times.reader(kind, perSecond, limit);
+        return new Meaning(Shape.Scalar.of(kind), value -> reader.apply(((Number) value).longValue()), limit != OldCalendar.NONE);
     }
 
     private static Meaning bytes(SchemaElement element, LogicalType logical) {
@@ -185,8 +198,12 @@ record StoredColumn(
         return Meaning.of(isText ? Primitive.STRING : Primitive.BYTES);
     }
 
+    private static Meaning int96(long limit) {
+        return new Meaning(Shape.Scalar.of(Primitive.INSTANT), value -> int96((byte[]) value, limit), limit != OldCalendar.NONE);
+    }
+
     /** Converts the nanosecond of a day and a Julian day. */
-    private static Instant int96(byte[] bytes, boolean isLegacyCalendar) {
+    private static Instant int96(byte[] bytes, long limit) {
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         long nanos = in.getLong();
         long seconds = (in.getInt() - JULIAN_DAY_OF_EPOCH) * SECONDS_PER_DAY;
@@ -194,10 +211,10 @@ record StoredColumn(
             // Spark adds the Julian epoch in microseconds, which overflows for the largest times. Overflowing back
             // undoes it.
             long micros = seconds * Times.MICROS + nanos / (Times.NANOS / Times.MICROS);
-            return (Instant) Times.reader(Primitive.INSTANT, Times.MICROS, isLegacyCalendar)
+            return (Instant) Times.reader(Primitive.INSTANT, Times.MICROS, limit)
                     .apply(micros);
         }
-        return Times.instant(seconds, nanos, isLegacyCalendar);
+        return Times.instant(seconds, nanos, limit);
     }
 
     /** Converts an IEEE 754 half-precision number: a sign, 5 bits of exponent and 10 bits of fraction. */

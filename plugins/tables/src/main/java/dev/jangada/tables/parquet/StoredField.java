@@ -1,7 +1,7 @@
 package dev.jangada.tables.parquet;
 
+import dev.jangada.tables.model.OldCalendar;
 import dev.jangada.tables.model.Shape;
-import dev.jangada.tables.model.Times;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -65,7 +65,7 @@ record StoredField(
     private static final class Parser {
 
         private final Iterator<SchemaElement> elements;
-        private final boolean isLegacyCalendar;
+        private final OldCalendar calendar;
         private final Map<String, List<ArrowSchema.Unit>> units;
         private Iterator<ArrowSchema.Unit> leafUnits = Collections.emptyIterator();
         private int columns;
@@ -75,7 +75,7 @@ record StoredField(
 
         Parser(Iterator<SchemaElement> elements, Map<String, String> metadata) {
             this.elements = elements;
-            this.isLegacyCalendar = Times.isLegacyCalendar(metadata);
+            this.calendar = new OldCalendar(metadata);
             String arrow = metadata.get("ARROW:schema");
             this.units = arrow == null ? Map.of() : ArrowSchema.units(arrow);
         }
@@ -95,7 +95,7 @@ record StoredField(
             if (element.getNum_children() <= 0 && depth > 0) {
                 ArrowSchema.Unit unit = leafUnits.hasNext() ? leafUnits.next() : ArrowSchema.Unit.NONE;
                 StoredColumn column =
-                        StoredColumn.of(columns++, element, definition, repetition, isLegacyCalendar, unit);
+                        StoredColumn.of(columns++, element, definition, repetition, calendar, unit);
                 column = unknownGroups > 0 ? column.withForm(StoredForms.UNKNOWN) : column;
                 return new Node(element, definition, repetition, List.of(), List.of(column));
             }
