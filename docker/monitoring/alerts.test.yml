@@ -25,6 +25,28 @@ tests:
     promql_expr_test:
       - {eval_time: 10m, expr: &MasterDown 'count(ALERTS{alertname="JangadaMasterDown",alertstate="firing"})', exp_samples: []}
       - {eval_time: 20m, expr: *MasterDown, exp_samples: [{labels: '{}', value: 1}]}
+  - name: JangadaMasterMissing # m3 has no target. A follower hears only from the leader.
+    interval: 1m
+    input_series:
+      - {series: 'up{job="jangada",instance="m1"}', values: 1+0x21}
+      - {series: 'up{job="jangada",instance="m2"}', values: 1+0x21}
+      - {series: 'up{job="jangada",instance="m3"}', values: 1+0x10 stale}
+      - {series: 'jangada_raft_is_leader{job="jangada",instance="m1"}', values: 1+0x21}
+      - {series: 'jangada_raft_is_leader{job="jangada",instance="m2"}', values: 0+0x21}
+      - {series: 'jangada_masters_silent{job="jangada",instance="m1"}', values: 0+0x10 1+0x10}
+      - {series: 'jangada_masters_silent{job="jangada",instance="m2"}', values: 1+0x21}
+    promql_expr_test:
+      - {eval_time: 10m, expr: &MasterMissing 'count(ALERTS{alertname="JangadaMasterMissing",alertstate="firing"})', exp_samples: []}
+      - {eval_time: 20m, expr: *MasterMissing, exp_samples: [{labels: '{}', value: 1}]}
+  - name: JangadaMasterMissing leaves a master with a target to JangadaMasterDown
+    interval: 1m
+    input_series:
+      - {series: 'up{job="jangada",instance="m3"}', values: 0+0x10 stale}
+      - {series: 'jangada_raft_is_leader{job="jangada",instance="m1"}', values: 1+0x21}
+      - {series: 'jangada_masters_silent{job="jangada",instance="m1"}', values: 1+0x21}
+    promql_expr_test:
+      - {eval_time: 10m, expr: *MasterMissing, exp_samples: []}
+      - {eval_time: 20m, expr: *MasterMissing, exp_samples: [{labels: '{}', value: 1}]}
   - name: JangadaMasterBehind
     interval: 1m
     input_series:
@@ -133,6 +155,15 @@ tests:
       - {series: 'jangada_refused_calls_total{job="jangada",instance="m1",reason="limit"}', values: 1+0x10 1+30x10}
     promql_expr_test:
       - {eval_time: 10m, expr: &CallsRefused 'count(ALERTS{alertname="JangadaCallsRefused",alertstate="firing"})', exp_samples: []}
+      - {eval_time: 20m, expr: *CallsRefused, exp_samples: [{labels: '{}', value: 1}]}
+  - name: JangadaCallsRefused for a series that begins with the burst # The first scrape of a master is no burst.
+    interval: 1m
+    input_series:
+      - {series: 'up{job="jangada",instance="m1"}', values: _x7 1+0x14}
+      - {series: 'jangada_refused_calls_total{job="jangada",instance="m1",reason="old"}', values: _x7 500+0x14}
+      - {series: 'jangada_refused_calls_total{job="jangada",instance="m1",reason="limit"}', values: _x17 50+0x4}
+    promql_expr_test:
+      - {eval_time: 10m, expr: *CallsRefused, exp_samples: []}
       - {eval_time: 20m, expr: *CallsRefused, exp_samples: [{labels: '{}', value: 1}]}
   - name: JangadaClockWrong
     interval: 1m

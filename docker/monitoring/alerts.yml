@@ -18,6 +18,12 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations: {summary: "Prometheus cannot scrape master {{ $labels.instance }}."}
+      - alert: JangadaMasterMissing
+        # A master without an address, such as a pod that cannot be scheduled, has no target and so no series "up".
+        expr: max(jangada_masters_silent and jangada_raft_is_leader == 1) > (count(up{job="jangada"} == 0) or vector(0))
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "The leader does not hear from a master, and Prometheus reports no failed scrape of it."}
       - alert: JangadaMasterBehind
         expr: scalar(max(jangada_raft_commit_index offset 1m)) - jangada_raft_applied_index > 1000
         for: 1m
@@ -89,7 +95,12 @@ groups:
         labels: {severity: info}
         annotations: {summary: "A job is delayed by a hot key (data skew)."}
       - alert: JangadaCallsRefused
-        expr: sum by (reason) (increase(jangada_refused_calls_total[5m])) > 20
+        # A series begins with the first refusal for its reason, and increase() does not count its first value.
+        expr: >-
+          sum by (reason) (
+          ((jangada_refused_calls_total unless jangada_refused_calls_total offset 5m)
+          and on (instance) up{job="jangada"} offset 5m == 1)
+          or increase(jangada_refused_calls_total[5m])) > 20
         for: 1m
         labels: {severity: info}
         annotations: {summary: "More than 20 calls were refused in 5 minutes: {{ $labels.reason }}."}

@@ -9,34 +9,64 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Kills a command that uses more memory than its task has reserved, and recognizes one that the kernel has killed for
  * memory. It polls {@code /proc}, because a limit on the address space would break CUDA. Thread-safe.
+ *
+ * <p>It also kills a command before its {@linkplain ContainerMemory container} is full, because the kernel would kill
+ * the worker with it. The margin grows with the command, so the largest one is killed first, whichever JVM runs it.
  */
 final class MemoryWatch {
     private static final long POLL_NANOS = 500_000_000;
+    private static final long MIN_POLL_NANOS = 10_000_000;
+
+    /** Several times the rate at which a process can fill new pages. The container is not full before the next poll. */
+    private static final long BYTES_PER_NANO = 8;
+
+    /** A command must leave one byte of its container free for this many that it uses, up to the maximum margin. */
+    private static final long USED_PER_FREE = 10;
+
+    private static final long MAX_MARGIN = 512L << 20;
 
     private final long killsBefore = number("vmstat", "oom_kill ").orElse(0L);
     private volatile String excess = "";
 
-    /** Watches the processes below {@code supervisor}, with the limit of the calling thread's scope. */
-    MemoryWatch(Process supervisor) {
-        String limit = CommandScope.current().variables().getOrDefault(CommandScope.MEMORY_VARIABLE, "0");
-        if (!limit.equals("0")) {
-            DaemonThreads.start("command-memory", () -> watch(supervisor, Long.parseLong(limit) >> 10));
+    /** Watches the processes below {@code supervisor}, with the reservation of the calling thread's scope. */
+    MemoryWatch(Process supervisor, Optional<ContainerMemory> container) {
+        long reserved = Long.parseLong(CommandScope.current().variables().getOrDefault(CommandScope.MEMORY_VARIABLE, "0"));
+        if (reserved > 0 || container.isPresent()) {
+            DaemonThreads.start(
+                    "command-memory", () -> watch(supervisor, reserved > 0 ? reserved : Long.MAX_VALUE, container));
         }
     }
 
-    private void watch(Process supervisor, long limitKibibytes) {
+    private void watch(Process supervisor, long reserved, Optional<ContainerMemory> container) {
+        long measuredAt = System.nanoTime() - POLL_NANOS;
+        long freeThen = 0;
         while (supervisor.isAlive()) {
-            List<Long> all = supervisor.descendants().map(ProcessHandle::pid).toList();
-            long used = all.stream().mapToLong(MemoryWatch::resident).sum();
-            used = used > limitKibibytes
-                    ? all.stream().mapToLong(MemoryWatch::own).sum()
-                    : used;
-            if (used > limitKibibytes) {
-                excess = "it used " + (used >> 10) + " MiB, but its task reserved " + (limitKibibytes >> 10) + " MiB";
-                StartedProcesses.killTree(supervisor.toHandle());
+            long free = container.map(ContainerMemory::freeBytes).orElse(Long.MAX_VALUE);
+            long ofContainer = free < MAX_MARGIN ? free * USED_PER_FREE : Long.MAX_VALUE;
+            long limit = Math.min(reserved, ofContainer);
+            // Finding a command's processes is costly, so it is repeated early only while the container is filling up.
+            if (limit < Long.MAX_VALUE
+                    && (System.nanoTime() - measuredAt >= POLL_NANOS || free < freeThen - freeThen / 8)) {
+                measuredAt = System.nanoTime();
+                freeThen = free;
+                long used = usedBytes(supervisor, limit);
+                if (used > limit) {
+                    excess = "it used " + (used >> 20) + " MiB, but its "
+                            + (used > reserved
+                                    ? "task reserved " + (reserved >> 20) + " MiB"
+                                    : "container has only " + (free >> 20) + " MiB left");
+                    StartedProcesses.killTree(supervisor.toHandle());
+                }
             }
-            LockSupport.parkNanos(POLL_NANOS);
+            LockSupport.parkNanos(Math.max(MIN_POLL_NANOS, Math.min(POLL_NANOS, free / BYTES_PER_NANO)));
         }
+    }
+
+    /** Returns the memory of a command. A result that is not above {@code limit} may be too high. */
+    private static long usedBytes(Process supervisor, long limit) {
+        List<Long> all = supervisor.descendants().map(ProcessHandle::pid).toList();
+        long used = all.stream().mapToLong(MemoryWatch::resident).sum() << 10;
+        return used > limit ? all.stream().mapToLong(MemoryWatch::own).sum() << 10 : used;
     }
 
     private static long resident(long process) {

@@ -111,7 +111,7 @@ final class ProcessTree {
             Process supervisor = supervising.start();
             guard.getOutputStream().write((supervisor.pid() + "\n").getBytes(StandardCharsets.US_ASCII));
             guard.getOutputStream().flush();
-            return new ProcessTree(mark, guard, supervisor, new MemoryWatch(supervisor));
+            return new ProcessTree(mark, guard, supervisor, new MemoryWatch(supervisor, ContainerMemory.OWN));
         } catch (IOException | RuntimeException e) {
             guard.getOutputStream().close();
             throw e;

@@ -27,7 +27,7 @@ class PortabilityTest {
         LINUX_FILE_SYSTEMS(
                 "\"/(proc|sys|dev)[/\"]",
                 "Path.of(\"/proc/uptime\")",
-                "FileVersion HostId HostMemory HostName HostUsage MemoryWatch MountNamespace StartedProcesses"
+                "ContainerMemory FileVersion HostId HostMemory HostName HostUsage MemoryWatch MountNamespace StartedProcesses"
                         + " Terminal Worker"),
         POSIX_ATTRIBUTES(
                 "PosixFile|\"(unix|posix):",
