@@ -76,7 +76,14 @@ public final class ManifestDirectory {
      * @throws StorageException if a piece is missing or changed, which the checksum of gzip reveals
      */
     public static byte[] read(Path directory) throws IOException {
-        String text = pieces(directory).stream()
+        return decode(pieces(directory), directory.toString());
+    }
+
+    /** Like {@link #read}, given the names of the entries of the directory. */
+    public static byte[] decode(List<String> names, String directory) throws StorageException {
+        String text = names.stream()
+                .filter(PIECE.asMatchPredicate())
+                .sorted()
                 .map(name -> name.substring(PREFIX_LENGTH))
                 .collect(Collectors.joining());
         try (InputStream in = new GZIPInputStream(

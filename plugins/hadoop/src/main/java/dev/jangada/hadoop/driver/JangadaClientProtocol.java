@@ -96,9 +96,13 @@ final class JangadaClientProtocol implements ClientProtocol {
         if (!isEmbedded) {
             SettingRules.removeSecrets(shipped);
         }
-        Message first = claim.existing().isPresent()
-                ? claim.existing().get()
-                : gateway.call(claim.addTo(new JobPacker(shipped, id, directory, output).pack(claim.inputVersion())));
+        Message first = claim.existing().orElse(null);
+        if (first == null) {
+            JobPacker packer = new JobPacker(shipped, id, directory, output);
+            Message request = claim.addTo(packer.pack(claim.inputVersion()));
+            new InputCheck(job, gateway).run(packer.inputFiles());
+            first = gateway.call(request);
+        }
         // Hadoop's client reads the configuration again to find a job by its id.
         for (File other : FileUtil.listFiles(directory)) {
             if (!other.equals(file)) {

@@ -66,12 +66,19 @@ final class JobPacker {
     private final JobID id;
     private final File directory;
     private final OutputPlan output;
+    private final Splits splits;
 
     JobPacker(JobConf job, JobID id, File directory, OutputPlan output) {
         this.job = job;
         this.id = id;
         this.directory = directory;
         this.output = output;
+        this.splits = new Splits(job, new Path(new Path(directory.toURI()), ShippedNames.SPLITS));
+    }
+
+    /** Returns the files of the job's splits, once the job is packed. */
+    List<Path> inputFiles() {
+        return splits.files();
     }
 
     Message pack(long inputVersion) throws IOException {
@@ -248,7 +255,6 @@ final class JobPacker {
         Message description = new Message(Message.Kind.JOB);
         long bytes = 0;
         Path folder = new Path(directory.toURI());
-        Splits splits = new Splits(job, new Path(folder, ShippedNames.SPLITS));
         for (JobSplit.TaskSplitMetaInfo split :
                 SplitMetaInfoReader.readSplitMetaInfo(id, FileSystem.getLocal(job), job, folder)) {
             description.add(Field.SPLIT, split.getStartOffset() + " " + splits.version(split.getStartOffset()));

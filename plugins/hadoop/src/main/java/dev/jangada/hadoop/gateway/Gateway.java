@@ -82,6 +82,7 @@ public final class Gateway implements AutoCloseable {
         Message done = new Message(Message.Kind.DONE);
         return switch (request.kind()) {
             case CLUSTER -> cluster();
+            case CHECK_INPUT -> InputRules.check(request);
             case SUBMIT -> describe(watch(Submission.submit(request, masters, isEmbedded)));
             case FIND -> findByToken(request);
             case STATUS -> find(request).map(Gateway::describe).orElse(done);

@@ -21,6 +21,9 @@ public final class Settings {
     /** The paths that tasks open themselves, and that the sandbox must therefore show. */
     public static final String SIDE_INPUTS = "jangada.job.side-inputs";
 
+    /** Whether the input is refused if it has the files of a table, of an unfinished copy or of a damaged output. */
+    public static final String CHECK_INPUT = "jangada.input.check";
+
     /** Whether Jangada publishes the output in place of {@code FileOutputCommitter}. */
     public static final String ATOMIC = "jangada.output.atomic";
     /** Whether the output keeps its manifest. */

@@ -2,7 +2,11 @@ package dev.jangada.hadoop.job;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.lang.reflect.Method;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +19,17 @@ import org.apache.hadoop.io.Text;
 import org.apache.hadoop.io.serializer.Deserializer;
 import org.apache.hadoop.io.serializer.SerializationFactory;
 import org.apache.hadoop.mapred.JobConf;
+import org.apache.hadoop.mapreduce.InputSplit;
 import org.apache.hadoop.mapreduce.lib.input.CombineFileSplit;
 import org.apache.hadoop.mapreduce.lib.input.FileSplit;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the splits of a job. A split is identified by its offset in {@code job.split}. Not thread-safe. */
 public final class Splits {
     private static final int MAX_LENGTH = 300;
+
+    /** A split may refer to itself. */
+    private static final int MAX_DEPTH = 8;
 
     private final JobConf job;
     private final Path file;
@@ -54,7 +63,7 @@ public final class Splits {
     public long version(long offset) throws IOException {
         try {
             long hash = 0;
-            for (Path path : files(read(offset))) {
+            for (Path path : files(read(offset), 0)) {
                 FileStatus status = statuses.containsKey(path)
                         ? statuses.get(path)
                         : path.getFileSystem(job).getFileStatus(path);
@@ -73,17 +82,49 @@ public final class Splits {
         }
     }
 
-    private static List<Path> files(Object split) throws ReflectiveOperationException {
-        if (split instanceof FileSplit one) {
+    /** Returns the existing files that {@link #version} has met. */
+    public List<Path> files() {
+        return statuses.entrySet().stream()
+                .filter(known -> known.getValue().isFile())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Finds the paths in a split. One of another class, as of a join or a user, may hold paths and other splits. */
+    private static List<Path> files(@Nullable Object value, int depth) throws IllegalAccessException {
+        if (value instanceof Path path) {
+            return List.of(path);
+        } else if (value instanceof FileSplit one) {
             return List.of(one.getPath());
-        } else if (split instanceof org.apache.hadoop.mapred.FileSplit one) {
+        } else if (value instanceof org.apache.hadoop.mapred.FileSplit one) {
             return List.of(one.getPath());
-        } else if (split instanceof CombineFileSplit several) {
+        } else if (value instanceof CombineFileSplit several) {
             return List.of(several.getPaths());
         }
-        Method wrapped = split.getClass().getMethod("getInputSplit"); // The splits of MultipleInputs are not public.
-        wrapped.setAccessible(true);
-        return files(wrapped.invoke(split));
+        List<Path> paths = new ArrayList<>();
+        for (Object part : depth < MAX_DEPTH ? parts(value) : List.of()) {
+            paths.addAll(files(part, depth + 1));
+        }
+        return paths;
+    }
+
+    private static Collection<?> parts(@Nullable Object value) throws IllegalAccessException {
+        if (value instanceof Object[] array) {
+            return Arrays.asList(array);
+        } else if (value instanceof Collection<?> all) {
+            return all;
+        }
+        List<@Nullable Object> parts = new ArrayList<>();
+        if (value instanceof InputSplit || value instanceof org.apache.hadoop.mapred.InputSplit) {
+            for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
+                for (Field field : type.getDeclaredFields()) {
+                    if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
+                        parts.add(field.get(value));
+                    }
+                }
+            }
+        }
+        return parts;
     }
 
     private Object read(long offset) throws IOException, ClassNotFoundException {

@@ -38,6 +38,22 @@ public enum Field {
     FILE,
     /** The input paths. */
     INPUT,
+    /** The path of a directory of the input, from the root of its file system, with a slash at each end. */
+    DIRECTORY,
+    /** The entries of a directory, as pairs of a name and a length. The name of a directory ends with a slash. */
+    ENTRY,
+    /** The names of the files in a directory that the job's splits have. */
+    FILE_NAME,
+    /** The pattern for the names of the files in a directory that belong to the input; empty for none. */
+    GLOB,
+    /** The text of the manifest in a directory. */
+    MANIFEST,
+    /** The name of one input file for each extension. Only the first directory of an input has this field. */
+    SAMPLE,
+    /** The directories whose entries the gateway needs, in the form of {@link #DIRECTORY}. */
+    PROBE,
+    /** Pairs of a {@link #PROBE} that exists, and the name of an entry or an empty string. A probe may be repeated. */
+    FOUND,
     /** Further paths that the tasks read. */
     SIDE_INPUT,
     /** The output of a job whose own committer writes it. */

@@ -24,6 +24,8 @@ public final class Message {
         JOB,
         /** From the driver to the gateway: describe the cluster. */
         CLUSTER,
+        /** From the driver to the gateway: check a directory of a job's input. */
+        CHECK_INPUT,
         /** From the driver to the gateway: submit a job. */
         SUBMIT,
         /** From the driver to the gateway: describe the latest job of a token. */
