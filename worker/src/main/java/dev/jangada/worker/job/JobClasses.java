@@ -8,6 +8,7 @@ import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.OperatorCode;
 import dev.jangada.planner.OperatorCode.Setting;
 import dev.jangada.planner.PlanIdentity;
+import dev.jangada.planner.check.RetryClasses;
 import dev.jangada.planner.check.code.CodeChecks;
 import dev.jangada.planner.graph.CallSiteCache;
 import dev.jangada.planner.graph.OutputOptions;
@@ -52,6 +53,7 @@ public final class JobClasses implements Closeable {
     /** The current class loader. Earlier ones are garbage collected after their attempts finish. */
     private @Nullable UserClassLoader loader;
 
+    private @Nullable RetryClasses retries;
     private int version;
     private volatile boolean isReloaded;
     /** The fingerprint of the last graph that the definition built, or 0 before the first. */
@@ -79,14 +81,29 @@ public final class JobClasses implements Closeable {
             version = step.getVersion();
             fingerprint = 0; // A CHECK task compares new code with the old, and explains a difference.
         }
-        if (known == null || (loader != null && seen.hasSeen(attempt, step))) {
+        if (known == null || seen.hasSeen(attempt, step)) {
             isReloaded = known != null;
             known = JobLoader.load(request, newLoader(request));
+            known = loader == null ? ofThisProgram(known, request) : known;
+            if (retries == null
+                    || known != definition) { // Otherwise the same classes remain, with what they have seen.
+                seen.clear();
+            }
             definition = known;
-            seen.clear();
         }
         seen.add(attempt, step);
         return known;
+    }
+
+    /** Returns the class for an attempt of a job that has no jar. A job with one attempt pays for no retry. */
+    private Class<?> ofThisProgram(Class<?> type, JobRequest request) {
+        if (retries != null && retries.job() == type) {
+            return retries.next();
+        } else if (request.getOptions().getFailureBudget() != 1
+                && !request.getProgram().hasBuiltIn()) {
+            retries = new RetryClasses(type);
+        }
+        return type;
     }
 
     private ClassLoader newLoader(JobRequest request) throws IOException {
@@ -167,7 +184,9 @@ public final class JobClasses implements Closeable {
 
     /** Records that the planner has passed sample records to user code. */
     public synchronized void sampled(String job) {
-        seen.addSample(job);
+        if (loader != null) { // A program may read the static fields of its own job, which has not failed.
+            seen.addSample(job);
+        }
     }
 
     /** Forgets a finished step. */

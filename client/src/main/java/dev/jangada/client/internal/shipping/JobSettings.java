@@ -479,7 +479,7 @@ public final class JobSettings implements Job, Cloneable {
 
     /**
      * Returns the attempt limit, or 0 for the masters' default. Embedded jobs on this JVM's class path default to one
-     * attempt: their classes cannot be reloaded, so static state from a failed attempt could corrupt a retry.
+     * attempt: a retry gets new classes, whose static fields the program does not see.
      */
     private int failureBudget(boolean embedded) {
         boolean isOfThisProgram = embedded && type != null && jar == null;

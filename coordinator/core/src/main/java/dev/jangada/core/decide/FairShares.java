@@ -105,7 +105,7 @@ public final class FairShares {
                 .isPresent()) {
             return Optional.of("it is the last attempt that its task may have");
         }
-        // An embedded cluster cannot reload a job's classes, so it allows one attempt: the static state of a first
+        // An embedded job with one attempt keeps its classes when a task runs again: the static state of a first
         // attempt could change the output of a second. Against other users this is no protection, or all would use it.
         boolean isSameUser =
                 Share.of(holder).submitter().equals(Share.of(waiting).submitter());

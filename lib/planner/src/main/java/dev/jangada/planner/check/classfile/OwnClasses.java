@@ -29,7 +29,8 @@ public record OwnClasses(Class<?> job) {
         return !type.getModule().isNamed() && contains(internalName(type));
     }
 
-    private boolean contains(String name) {
+    /** Tests a class that is given by its internal name. */
+    public boolean contains(String name) {
         if (name.startsWith("[") || UserClassLoader.isShared(name.replace('/', '.'))) {
             return false;
         } else if (organization(name).equals(organization(internalName(job)))) {

@@ -18,6 +18,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Runs the checks that read the bytecode of a job. Not thread-safe. */
 public final class CodeChecks {
+    static final String DEFINE = "define(Ldev/jangada/api/JobBuilder;)V";
+
     private final Class<?> job;
     private final ClassFiles classes;
     private final List<MethodInsnNode> roots;
@@ -40,7 +42,7 @@ public final class CodeChecks {
     }
 
     static void check(Class<?> definition, Charset charset) {
-        CodeChecks checks = new CodeChecks(definition, "<init>()V", "define(Ldev/jangada/api/JobBuilder;)V");
+        CodeChecks checks = new CodeChecks(definition, "<init>()V", DEFINE);
         if (Stream.of(definition.getDeclaredConstructors()).anyMatch(each -> each.getParameterCount() == 0)) {
             checks.run(Check.HOST, code -> new HostCheck(checks.classes, code, charset).first(definition));
         }

@@ -28,11 +28,12 @@ import org.objectweb.asm.tree.MethodInsnNode;
 public final class Effects {
     /** The classes of libraries that do nothing but compute and log. */
     private static final Pattern COMPUTING = Pattern.compile("\\[.*|dev/jangada/api/(?!WriteOnceStore).*|org/slf4j/.*"
-            + "|java/(lang/(?!Process|Runtime$|Thread$)\\w+|util/((stream|function|regex)/)?[\\w$]+"
+            + "|java/(lang/(?!Process|Runtime$|Thread$)\\w+|util/((stream|function|regex|logging)/)?[\\w$]+"
+            + "|util/concurrent/(atomic/|ConcurrentHashMap).*"
             + "|(math|time|text|nio/charset)/.*|io/PrintStream)|kotlin/(?!io/|concurrent/|reflect/).*");
 
     private static final Pattern CONTAINER =
-            Pattern.compile("\\[.*|Ljava/(util/\\w*(List|Set|Map|ue|Collection)|.*Builder);");
+            Pattern.compile("\\[.*|Ljava/(util/(\\w*(List|Set|Map|ue|Collection)|concurrent/.*)|.*Builder);");
 
     private Effects() {}
 
@@ -110,7 +111,7 @@ public final class Effects {
     }
 
     /** Returns an assignment itself, or the sources of the objects that an instruction modifies. */
-    private static Stream<Site> changedBy(ClassFiles classes, Site site, boolean followsCall) {
+    static Stream<Site> changedBy(ClassFiles classes, Site site, boolean followsCall) {
         if (site.opcode() == Opcodes.PUTFIELD || site.opcode() == Opcodes.PUTSTATIC) {
             return Stream.of(site);
         } else if (site.storesElement() || site.calls(StaticFields.MODIFIES)) {
@@ -144,8 +145,7 @@ public final class Effects {
                 .toArray(Type[]::new);
         String creation =
                 Type.getMethodDescriptor(Type.getType(lambda.getClass().getInterfaces()[0]), captured);
-        return classes.methods(Type.getInternalName(lambda.getClass()).replaceFirst("\\$\\$Lambda.*", ""))
-                .flatMap(Site::all)
+        return methodsAround(classes, lambda.getClass())
                 .filter(site -> site.instruction() instanceof InvokeDynamicInsnNode each && each.desc.equals(creation))
                 .filter(site -> site.callee()
                         .filter(body -> known == null || body.name.equals(known.getImplMethodName()))
@@ -153,7 +153,13 @@ public final class Effects {
                 .toList();
     }
 
-    private static boolean computes(ClassFiles classes, AbstractInsnNode instruction) {
+    /** Returns the instructions of the class in which a lambda is written. */
+    static Stream<Site> methodsAround(ClassFiles classes, Class<?> lambda) {
+        return classes.methods(Type.getInternalName(lambda).replaceFirst("\\$\\$Lambda.*", ""))
+                .flatMap(Site::all);
+    }
+
+    static boolean computes(ClassFiles classes, AbstractInsnNode instruction) {
         if (instruction instanceof MethodInsnNode call) {
             return classes.type(call.owner).isPresent()
                     || COMPUTING.matcher(call.owner).matches();
