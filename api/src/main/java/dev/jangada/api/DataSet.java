@@ -194,7 +194,7 @@ public interface DataSet<T> {
      *
      * <p>Only records that come from files without a shuffle are stored. After a shuffle or in a loop, the call has no
      * effect, and the job's summary says so. The operators before it start again for each piece of a file. The call
-     * implies {@link JobBuilder#expensiveFunctions}, except that later operators keep their checks.
+     * implies {@link JobBuilder#expensiveFunctions}, except that all operators keep their checks.
      *
      * <p>A job with {@code --cache} is refused if these operators may depend on something that it cannot identify,
      * such as a service, a command or the host. Call {@link #cache(String)} instead.

@@ -250,8 +250,9 @@ public interface JobBuilder {
      * }</pre>
      *
      * <p>Without faults, each record then passes through each function exactly once. A sort stores its input before it
-     * takes a sample, no task gets a speculative attempt, and the checks that call a function again are off. A combiner
-     * and a partitioner may still be called several times.
+     * takes a sample, and no task gets a speculative attempt. A check calls a function again only if that has changed
+     * its own variables, and is certain to do nothing but compute and log. A combiner and a partitioner may still be
+     * called several times.
      *
      * @return this builder
      */

@@ -13,8 +13,24 @@ public final class Checks {
 
     /** Returns the exception with which a check refuses a job. */
     public static JobDefinitionException refusal(Check check, String problem) {
-        return new JobDefinitionException(problem + ". If this is intended, annotate the method or the class with"
-                + " @SuppressCheck(Check." + check + ")");
+        JobDefinitionException refusal = new JobDefinitionException(problem
+                + ". If this is intended, annotate the method or the class with @SuppressCheck(Check." + check + ")");
+        refusal.addSuppressed(new Mark(check));
+        return refusal;
+    }
+
+    /** Returns whether an exception is a {@link #refusal}. It is about the job's code, and not about one record. */
+    public static boolean isRefusal(Throwable thrown) {
+        return Stream.of(thrown.getSuppressed()).anyMatch(Mark.class::isInstance);
+    }
+
+    /** Tells a refusal from the other exceptions of its class, which is final. */
+    private static final class Mark extends Exception {
+        private static final long serialVersionUID = 1;
+
+        Mark(Check check) {
+            super(check.name(), null, false, false);
+        }
     }
 
     /** Returns the checks that a method suppresses, or that a class and its enclosing classes do. */

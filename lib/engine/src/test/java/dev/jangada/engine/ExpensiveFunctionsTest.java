@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.Resources;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
@@ -154,30 +155,38 @@ class ExpensiveFunctionsTest {
     }
 
     @Test
-    void cacheSparesOnlyTheFunctionsBeforeIt() throws Exception {
-        ProgramRunner runner = ProgramRunner.MANY_TASKS;
-        assertThat(count(runner, job -> {
+    void resourcesSpareOnlyTheFunctionsBeforeThem() throws Exception {
+        Resources resources = Resources.NONE.memory(1 << 20);
+        assertThat(count(ProgramRunner.MANY_TASKS, job -> {
                     List<String> log = new ArrayList<>();
                     job.readText("in")
                             .filter(line -> paid(log.add(line)))
-                            .cache()
+                            .withResources(resources)
                             .writeText();
                 }))
                 .isEqualTo(RECORDS);
-        assertThatThrownBy(() -> count(
-                        runner,
-                        job -> job.readText("in")
-                                .map(Double::parseDouble)
-                                .cache()
-                                .keyBy(n -> 0L)
-                                .reduce((a, b) -> (a + b) / 2)
-                                .writeText()))
-                .hasMessageContaining("MERGE");
-        assertThatThrownBy(() -> count(runner, job -> {
-                    Set<String> seen = new HashSet<>();
-                    job.readText("in").cache().filter(seen::add).writeText();
-                }))
-                .hasMessageContaining("STATE");
+        assertRefused((job, seen) -> job.readText("in")
+                .map(String::trim)
+                .withResources(resources)
+                .filter(line -> paid(seen.add(line)))
+                .writeText());
+    }
+
+    @Test
+    void cacheSparesNoFunction() {
+        assertRefused((job, seen) ->
+                job.readText("in").filter(line -> paid(seen.add(line))).cache().writeText());
+    }
+
+    @Test
+    void expensiveFunctionWithoutEffectsIsChecked() {
+        assertRefused((job, seen) ->
+                job.expensiveFunctions().readText("in").filter(seen::add).writeText());
+    }
+
+    private void assertRefused(BiConsumer<JobBuilder, Set<String>> program) {
+        assertThatThrownBy(() -> count(ProgramRunner.MANY_TASKS, job -> program.accept(job, new HashSet<>())))
+                .hasMessageContaining("(Check.STATE)");
     }
 
     @Test

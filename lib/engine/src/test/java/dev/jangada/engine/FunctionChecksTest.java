@@ -289,6 +289,20 @@ class FunctionChecksTest {
                 .hasMessageContaining("remembers earlier records");
     }
 
+    /** The reduce tasks of the count also run the function and the join. */
+    @Test
+    void functionBetweenAGroupingAndAJoinIsChecked() {
+        JobDefinition program = job -> {
+            long[] id = {0};
+            words(job)
+                    .countByValue()
+                    .join(words(job).countByValue().mapValues(count -> ++id[0]))
+                    .map((count, number) -> count + number)
+                    .writeText();
+        };
+        assertThatThrownBy(() -> run(program, INPUT)).hasMessageContaining("remembers earlier records");
+    }
+
     @Test
     void functionThatOpensAResourceIsNotCalledAgain() throws Exception {
         String name = work.resolve("log").toString();

@@ -30,7 +30,8 @@ final class MemoryWatch {
 
     /** Watches the processes below {@code supervisor}, with the reservation of the calling thread's scope. */
     MemoryWatch(Process supervisor, Optional<ContainerMemory> container) {
-        long reserved = Long.parseLong(CommandScope.current().variables().getOrDefault(CommandScope.MEMORY_VARIABLE, "0"));
+        long reserved =
+                Long.parseLong(CommandScope.current().variables().getOrDefault(CommandScope.MEMORY_VARIABLE, "0"));
         if (reserved > 0 || container.isPresent()) {
             DaemonThreads.start(
                     "command-memory", () -> watch(supervisor, reserved > 0 ? reserved : Long.MAX_VALUE, container));

@@ -92,8 +92,8 @@ final class GraphBuilder implements JobBuilder {
     private boolean inMemory;
     private boolean expensiveFunctions;
 
-    /** The number of nodes, from the first, whose functions no check may call again. */
-    private int expensiveNodes;
+    /** Whether the job has called {@link #expensiveFunctions} itself. */
+    private boolean declaresExpensiveFunctions;
 
     private Optional<SaveTarget> saveTarget = Optional.empty();
     private final List<SinkNode> sinks = new ArrayList<>();
@@ -120,8 +120,7 @@ final class GraphBuilder implements JobBuilder {
         if (expensiveFunctions) {
             nodes.all().forEach(this::materializeSampledInput);
         }
-        JobTraits traits =
-                new JobTraits(deterministic, inMemory, expensiveFunctions, expensiveNodes, saveTarget, statedCode);
+        JobTraits traits = new JobTraits(deterministic, inMemory, expensiveFunctions, saveTarget, statedCode);
         JobGraph graph = new JobGraph(nodes, options.applyTo(sinks, nodes), values, traits);
         return saveTarget.isPresent() ? graph.intoDataSet() : graph;
     }
@@ -264,7 +263,8 @@ final class GraphBuilder implements JobBuilder {
     @Override
     public JobBuilder expensiveFunctions() {
         expensiveFunctions = true;
-        expensiveNodes = Integer.MAX_VALUE;
+        declaresExpensiveFunctions = true;
+        nodes.markExpensive(Integer.MAX_VALUE);
         return this;
     }
 
@@ -322,27 +322,24 @@ final class GraphBuilder implements JobBuilder {
 
     /** Returns whether checks may call the functions that merge or combine values again. */
     boolean allowsExtraCalls() {
-        return expensiveNodes < Integer.MAX_VALUE;
+        return !declaresExpensiveFunctions;
     }
 
-    /** Returns what tells, once the job is defined, whether a check may call the function of the next node again. */
-    BooleanSupplier checksNextNode() {
+    /** Returns what tells, once the job is defined, whether the function of the next node is expensive. */
+    BooleanSupplier isNextNodeExpensive() {
         int number = nodes.all().size();
-        return () -> number >= expensiveNodes;
+        return () -> nodes.isExpensive(number);
     }
 
-    /**
-     * Notes that the cost of the job is in a node, or in those before it. Later nodes keep their checks. Otherwise a
-     * job with a wrong function, which is refused, would succeed with a wrong output once it calls {@code cache}.
-     */
+    /** Notes that the cost of the job is in a node, or in those before it. */
     void markExpensive(Node node) {
         expensiveFunctions = true;
-        expensiveNodes = Math.max(expensiveNodes, nodes.number(node) + 1);
+        nodes.markExpensive(nodes.number(node) + 1);
     }
 
-    /** Records a call of {@code cache}. */
+    /** Records a call of {@code cache}. It spares no function from a check, or a wrong result could be stored. */
     void cache(Node node, String version) {
-        markExpensive(node);
+        expensiveFunctions = true;
         nodes.cached().put(node, new NodeTable.CacheCall(CallSite.current(), version));
     }
 

@@ -228,13 +228,9 @@ public final class JobGraph {
         return traits.deterministic();
     }
 
-    /** Adds a {@link StateCheck} to the new operator of a transform, unless its function is expensive. */
+    /** Adds a {@link StateCheck} to the new operator of a transform. */
     public Operator<Object, Object> checked(Operator<Object, Object> operator, Transform transform) {
-        boolean isCheap = traits.expensiveNodes() == 0
-                || nodes.all().stream()
-                        .skip(traits.expensiveNodes())
-                        .anyMatch(node -> node instanceof Node.Transformed each && each.transform() == transform);
-        return isCheap ? StateCheck.around(operator, transform, nodes) : operator;
+        return StateCheck.around(operator, transform, nodes);
     }
 
     /** Returns the options that the definition sets for the whole job. */

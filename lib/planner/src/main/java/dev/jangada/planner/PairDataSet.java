@@ -521,7 +521,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
                 checkedBy(Replay.of(erase(function), key, value)),
                 valueType.type(),
                 new Reduction.ByFunction(
-                        key, value, StateCheck.around(erase(function), key, value, job.checksNextNode()), false),
+                        key, value, StateCheck.around(erase(function), key, value, job.isNextNodeExpensive()), false),
                 key,
                 value);
     }
@@ -578,7 +578,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     /** Adds the check for remembered records to the function of a group or a join. */
     BiMapFunction<Object, Object, Object> checked(BiMapFunction<Object, Object, Object> function) {
-        return StateCheck.around(function, job.checksNextNode());
+        return StateCheck.around(function, job.isNextNodeExpensive());
     }
 
     GraphBuilder job() {

@@ -246,7 +246,7 @@ final class RecordDataSet<T> implements DataSet<T> {
             Type<K> keyType, Type<V> valueType, PairFlatMapFunction<? super T, K, V> function) {
         LazyType keys = LazyType.of(keyType);
         LazyType values = LazyType.of(valueType);
-        return pairs(StateCheck.aroundPairs(erase(function), keys, values, job.checksNextNode()), keys, values);
+        return pairs(StateCheck.aroundPairs(erase(function), keys, values, job.isNextNodeExpensive()), keys, values);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.testsupport.Tier;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -267,6 +268,7 @@ class UserCodeChecksTest {
             /*CAPTURE*/ ~ int[] n = {1}; for (; n[0] < 3; n[0]++) \
                 all = all.map(w -> w + n[0]).filter(w -> { LOG.fine("" + n[0]); return true; })
             /*CAPTURE*/ int n; ~ for (n = 1; n < 3; n++) all = all.map(w -> w + n)
+            /*STATE*/ long id; ~ all = all.map(w -> "" + ++id).filter(String::isEmpty)
             /*MERGE*/ ~ all = all.keyBy(w -> w).mapValues(w -> 1L).reduce((a, b) -> a - b).map((w, n) -> w)
             /*COMBINER*/ int n; ~ all = all.keyBy(w -> w).mapValues(w -> 2L).combine((w, v, out) -> out.emit(1L)) \
                 .mapGroups((w, v) -> { n++; return v.iterator().next(); }).map((w, x) -> w)
@@ -278,7 +280,40 @@ class UserCodeChecksTest {
                 ~ all = all.keyBy(K::new).count().map((k, n) -> k.w())
             """);
 
-    private static final List<String> ALL = Stream.of(CORRECT, STATEFUL, HOST_DEPENDENT, MISTAKES)
+    /** The operators and options that tell the engine how to run functions. Each follows the operators of a case. */
+    private static final List<String> OPTIONS = List.of(
+            "all.cache()",
+            "all.cache(\"1\")",
+            "all.withResources(Resources.NONE.memory(1 << 20))",
+            "all.named(\"all\")",
+            "job.expensiveFunctions()",
+            "job.nonDeterministic()",
+            "job.inMemory()");
+
+    /** Declares each state as a captured variable, a field and a static field, for each kind of function. */
+    private static final List<String> REMEMBERING =
+            jobs("""
+            VAR int[] id = {0}; ~ all = all.map(w -> w + ++id[0])
+            VAR Set<String> seen = new HashSet<>(); ~ all = all.filter(seen::add)
+            VAR int[] n = {0}; ~ all = all.keyBy(w -> w).mapGroups((w, group) -> w + n[0]++).values()
+            VAR int[] n = {0}; ~ all = all.join(all, w -> w, w -> w).map((a, b) -> a + n[0]++)
+            VAR int[] n = {0}; ~ all = all.flatMapToPairs(Type.STRING, Type.LONG, (w, out) -> out.emit(w, n[0]++)) \
+                .sum().map((w, sum) -> w + sum)
+            VAR AtomicLong id = new AtomicLong(); ~ all = all.map(w -> { LOG.fine(w); return w + id.incrementAndGet(); })
+            static long id; ~ all = all.map(w -> w + ++id)
+            """).stream().map(job -> "/*STATE*/ " + job).toList();
+
+    /**
+     * Each mistake with each option, and a fifth of them in the short form. Only a second call of an expensive function
+     * could show a wrong merge.
+     */
+    private static final List<String> WITH_OPTIONS = Stream.concat(MISTAKES.stream(), REMEMBERING.stream())
+            .flatMap(job -> OPTIONS.stream().map(option -> job + "; all = all.map(String::trim); " + option))
+            .filter(job -> !job.matches("/\\*(MERGE|COMBINER).*expensiveFunctions.*"))
+            .filter(job -> Tier.isLongForm() || job.hashCode() % 5 == 0)
+            .toList();
+
+    private static final List<String> ALL = Stream.of(CORRECT, STATEFUL, HOST_DEPENDENT, MISTAKES, WITH_OPTIONS)
             .flatMap(List::stream)
             .toList();
 
@@ -365,6 +400,12 @@ class UserCodeChecksTest {
     void messageNamesTheCheckAndTheAnnotationSuppressesIt(String job) throws Exception {
         assertThatThrownBy(() -> run(ALL.indexOf(job))).hasMessageContaining("@SuppressCheck(Check." + checkOf(job));
         run(ALL.size() + ALL.indexOf(job));
+    }
+
+    @ParameterizedTest
+    @FieldSource("WITH_OPTIONS")
+    void noOptionTurnsOffACheck(String job) {
+        assertThatThrownBy(() -> run(ALL.indexOf(job))).hasMessageContaining("@SuppressCheck(Check." + checkOf(job));
     }
 
     @Test

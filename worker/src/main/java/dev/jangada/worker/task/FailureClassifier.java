@@ -3,6 +3,7 @@ package dev.jangada.worker.task;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.internal.Causes;
+import dev.jangada.api.internal.Checks;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.pipe.CommandException;
@@ -59,7 +60,8 @@ final class FailureClassifier {
         if (thrown instanceof UserCodeException) {
             boolean isRepeatable = thrown.getCause() instanceof JobDefinitionException
                     || thrown.getCause() instanceof BadRecordException;
-            boolean isPermanent = isRepeatable && !maySkip;
+            // Skipping the records on which a check has run would drop good records, and hide the mistake.
+            boolean isPermanent = isRepeatable && (!maySkip || Checks.isRefusal(thrown.getCause()));
             return new FailureCause(
                     isPermanent ? FailureKind.PERMANENT : FailureKind.USER_CODE, message(thrown) + advice(thrown));
         }

@@ -2,7 +2,9 @@ package dev.jangada.worker.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.annotation.Check;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.Checks;
 import dev.jangada.engine.task.TaskIoException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.protocol.v1.FailureKind;
@@ -55,5 +57,13 @@ class FailureClassifierTest {
                 new JobDefinitionException("use another pattern"));
         assertThat(FailureClassifier.classify(thrown, SITE, false).kind()).isEqualTo(FailureKind.PERMANENT);
         assertThat(FailureClassifier.classify(thrown, SITE, true).kind()).isEqualTo(FailureKind.USER_CODE);
+    }
+
+    @Test
+    void refusalOfACheckIsNeverSkipped() {
+        Throwable thrown = UserCodeException.atRecord(
+                "the reduce function failed at", 0, "the key a", Checks.refusal(Check.MERGE, "it is not associative"));
+
+        assertThat(FailureClassifier.classify(thrown, SITE, true).kind()).isEqualTo(FailureKind.PERMANENT);
     }
 }

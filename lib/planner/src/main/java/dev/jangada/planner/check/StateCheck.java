@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * splits. If the task has changed a {@linkplain Copies variable or a field} of the function, copies of the function get
  * the arguments of a few calls again. With a cache, a buffer or a count for a log, they give the same result each time.
  * Owned by the task's thread.
+ *
+ * <p>A job that declares its functions expensive may rely on one call for each record. Such a function is checked with
+ * one record, and only if it is certain to do nothing but compute and log.
  */
 public final class StateCheck {
     /** The number of sampled calls at the start of a task. Afterwards, the distance between two of them doubles. */
@@ -39,7 +42,7 @@ public final class StateCheck {
 
     private final Replay function;
     private final CallSite site;
-    private final BooleanSupplier isChecked;
+    private final BooleanSupplier isExpensive;
     private final Copies copies;
     private final List<Sample> pending = new ArrayList<>();
     private Optional<Object> atStart = Optional.empty();
@@ -50,10 +53,10 @@ public final class StateCheck {
     /** Null until the task has changed the function. Most never do, and need no analysis of their code. */
     private @Nullable Boolean isRepeatable;
 
-    private StateCheck(Replay function, CallSite site, BooleanSupplier isChecked) {
+    private StateCheck(Replay function, CallSite site, BooleanSupplier isExpensive) {
         this.function = function;
         this.site = site;
-        this.isChecked = isChecked;
+        this.isExpensive = isExpensive;
         this.copies = newCopies(site);
     }
 
@@ -77,10 +80,10 @@ public final class StateCheck {
             return next;
         }
         // The planner adds transforms that have no node. They may hold a function of the job, too.
-        CallSite site = nodes.all().stream()
-                .filter(node -> node instanceof Node.Transformed each && each.transform() == transform)
-                .map(nodes::callSite)
-                .findFirst()
+        Optional<Node> node = nodes.all().stream()
+                .filter(each -> each instanceof Node.Transformed step && step.transform() == transform)
+                .findFirst();
+        CallSite site = node.map(nodes::callSite)
                 .orElseGet(() -> new CallSite(
                         "the job",
                         "",
@@ -96,20 +99,21 @@ public final class StateCheck {
             operator.accept(record);
         };
 
-        return StageClasses.create(SampledStage.class, new StateCheck(replay, site, () -> true), next);
+        boolean isExpensive = nodes.isExpensive(node.map(nodes::number).orElse(0));
+        return StageClasses.create(SampledStage.class, new StateCheck(replay, site, () -> isExpensive), next);
     }
 
     /**
-     * Adds the check to the function of a join or a group. {@code isChecked} is asked after {@code define} has
+     * Adds the check to the function of a join or a group. {@code isExpensive} is asked after {@code define} has
      * returned.
      */
     public static BiMapFunction<Object, Object, Object> around(
-            BiMapFunction<Object, Object, Object> function, BooleanSupplier isChecked) {
+            BiMapFunction<Object, Object, Object> function, BooleanSupplier isExpensive) {
         CallSite site = CallSite.current();
         if (!isNeeded(function, site)) {
             return function;
         }
-        StateCheck check = new StateCheck(Replay.of(function), site, isChecked);
+        StateCheck check = new StateCheck(Replay.of(function), site, isExpensive);
         return (a, b) -> {
             Object result = check.isDue() ? check.watch(a, b, function) : function.map(a, b);
             check.run();
@@ -122,12 +126,12 @@ public final class StateCheck {
             ReduceFunction<Object, Object, Object, Object> function,
             LazyType keys,
             LazyType values,
-            BooleanSupplier isChecked) {
+            BooleanSupplier isExpensive) {
         CallSite site = CallSite.current();
         if (!isNeeded(function, site)) {
             return function;
         }
-        StateCheck check = new StateCheck(Replay.of(function, keys, values), site, isChecked);
+        StateCheck check = new StateCheck(Replay.of(function, keys, values), site, isExpensive);
         return (key, group, out) -> {
             function.reduce(key, check.isDue() ? Erasure.erase(check.watch(key, group, (a, b) -> b)) : group, out);
             check.run();
@@ -139,13 +143,13 @@ public final class StateCheck {
             PairFlatMapFunction<Object, Object, Object> function,
             LazyType keys,
             LazyType values,
-            BooleanSupplier isChecked) {
+            BooleanSupplier isExpensive) {
         CallSite site = CallSite.current();
         if (!isNeeded(function, site)) {
             return function;
         }
         Replay replay = (record, unused, out) -> function.map(record, new PairObjectEmitter(out, keys, values));
-        StateCheck check = new StateCheck(replay, site, isChecked);
+        StateCheck check = new StateCheck(replay, site, isExpensive);
         return (record, out) -> {
             if (check.isDue()) {
                 check.remember(record, "", out.context());
@@ -161,7 +165,7 @@ public final class StateCheck {
 
     /** Copies the arguments of the call that follows. A {@link Sample.Group} is filled during that call. */
     void remember(Object a, Object b, @Nullable TaskContext context) {
-        if (samples == 0 && isChecked.getAsBoolean()) {
+        if (samples == 0) {
             atStart = copies.of(function);
         }
         untilSample = ++samples < FIRST_SAMPLES ? 0 : 1L << (samples - FIRST_SAMPLES);
@@ -187,11 +191,11 @@ public final class StateCheck {
         Copies now = newCopies(site);
         boolean isSuspect = atStart.isPresent() && hasChanged(function, now) && isRepeatable();
         // Each new copy would load a model or a large table again.
-        boolean hasLoaded = !Collections.disjoint(now.omitted, copies.unset);
+        boolean isCostly = isExpensive.getAsBoolean() || !Collections.disjoint(now.omitted, copies.unset);
         for (Sample sample : pending) {
             if (isSuspect
                     && isComplete(sample)
-                    && !(hasLoaded && trials++ > 0)
+                    && !(isCostly && trials++ > 0)
                     && Trial.disagreement(() -> results(sample), Object::equals).isPresent()) {
                 throw site.refusal(
                         Check.STATE,
@@ -216,8 +220,10 @@ public final class StateCheck {
                             new OwnClasses(at.type()),
                             classes -> classes.call(at.type().getName().replace('.', '/'), at.method(), at.offset()),
                             parts))
-                    .filter(code -> code.reads(copies.omittedFields) || code.usesOtherSystems())
-                    .isEmpty();
+                    .map(code -> !code.reads(copies.omittedFields)
+                            && !code.usesOtherSystems()
+                            && (!isExpensive.getAsBoolean() || code.onlyComputes()))
+                    .orElse(!isExpensive.getAsBoolean());
         }
         return isRepeatable;
     }

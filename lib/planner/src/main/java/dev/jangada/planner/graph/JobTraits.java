@@ -8,7 +8,6 @@ import java.util.Optional;
  * @param deterministic whether the functions produce the same output when they run again
  * @param inMemory whether intermediate data should stay in memory
  * @param expensiveFunctions whether the cost of the job is in its functions, which must then see each record only once
- * @param expensiveNodes the number of nodes, from the first, whose functions no check may call again
  * @param saveTarget the named data set that the definition writes, if there is one
  * @param statedCode the definition, if it states the code of its operators
  */
@@ -16,7 +15,6 @@ public record JobTraits(
         boolean deterministic,
         boolean inMemory,
         boolean expensiveFunctions,
-        int expensiveNodes,
         Optional<SaveTarget> saveTarget,
         Optional<StatedCode> statedCode) {
     /** Returns whether estimates may call the job's functions, and rely on the results. */

@@ -45,6 +45,9 @@ public final class NodeTable {
     private final IdentityHashMap<Node, CacheCall> cached = new IdentityHashMap<>();
     private Optional<CallSite.Instruction> definition = Optional.empty();
 
+    /** The number of nodes, from the first, whose functions are declared to be expensive. */
+    private int expensiveNodes;
+
     /**
      * A call of {@code cache}.
      *
@@ -229,5 +232,15 @@ public final class NodeTable {
     /** Returns the count that was passed to {@link #markLimit} for a node. */
     public Optional<Long> limit(Node node) {
         return Optional.ofNullable(limits.get(node));
+    }
+
+    /** Declares that the functions of the first {@code count} nodes are expensive. They need not exist yet. */
+    public void markExpensive(int count) {
+        expensiveNodes = Math.max(expensiveNodes, count);
+    }
+
+    /** Returns whether the function of the node with this number is declared to be expensive. */
+    public boolean isExpensive(int number) {
+        return number < expensiveNodes;
     }
 }

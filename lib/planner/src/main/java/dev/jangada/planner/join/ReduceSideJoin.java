@@ -8,6 +8,7 @@ import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.Values;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
+import dev.jangada.planner.check.StateCheck;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
 import dev.jangada.planner.shuffle.Reduction;
@@ -77,10 +78,7 @@ public record ReduceSideJoin(
      */
     public Reduction.ByFunction reduction(NodeTable nodes) {
         Reduction.ByFunction result = (Reduction.ByFunction) join.reduction();
-        return Reduction.ByFunction.keyPreserving(
-                result.keyType(),
-                result.valueType(),
-                new Reducer(this, nodes.types(side.of(join).pairs()).valueType()));
+        return Reduction.ByFunction.keyPreserving(result.keyType(), result.valueType(), new Reducer(this, nodes));
     }
 
     /** Owned by the task's thread. */
@@ -90,6 +88,7 @@ public record ReduceSideJoin(
         private final Reduction.ByFunction reduction;
         private final JoinMatcher matcher;
         private final Operator<Object, Object> chain;
+        private final List<Operator<Object, Object>> operators = new ArrayList<>();
         private final Type<Object> type;
         private final Type.Decoder<Object> decoder;
         private final ByteSink encoded = new ByteSink(64);
@@ -102,19 +101,20 @@ public record ReduceSideJoin(
         @SuppressWarnings("NullAway.Init")
         private Emitter<Object, Object> reduced;
 
-        Reducer(ReduceSideJoin plan, Type<Object> type) {
+        Reducer(ReduceSideJoin plan, NodeTable nodes) {
             this.join = Join.valueJoin(plan.join()).orElseThrow();
             this.side = plan.side();
             this.reduction =
                     plan.grouping().reduction().asFunction(plan.grouping().spec());
-            this.type = type;
+            this.type = nodes.types(side.of(plan.join()).pairs()).valueType();
             this.decoder = type.decoder();
             this.build = new BuildValues(Join.valueType(plan.join().spec(), JoinSide.RIGHT));
             this.matcher = join.stage(pair -> out.emit(((Pair) pair).key(), ((Pair) pair).value()));
             Operator<Object, Object> next = side == JoinSide.LEFT ? this::match : this::keep;
             for (int i = plan.between().size() - 1; i >= 0; i--) {
                 Transform transform = plan.between().get(i).transform();
-                next = transform.createOperator(next);
+                next = StateCheck.around(transform.createOperator(next), transform, nodes);
+                operators.add(next);
             }
             this.chain = next;
         }
@@ -131,6 +131,10 @@ public record ReduceSideJoin(
                 reduceAndJoin(key, sides);
             } finally {
                 build.reset();
+            }
+            // Nothing announces the last key. The operators hold no records, so this only runs their checks.
+            for (int i = 0; i < operators.size(); i++) {
+                operators.get(i).finish();
             }
         }
 

@@ -6,6 +6,7 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.planner.check.classfile.ClassFiles;
 import dev.jangada.planner.check.classfile.OwnClasses;
 import dev.jangada.planner.check.code.Site.Phase;
+import dev.jangada.planner.loader.UserClassLoader;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,6 +39,9 @@ public final class FunctionCode {
     private final List<MethodInsnNode> calls = new ArrayList<>();
     private final List<Site> sites;
 
+    /** Whether all parts are the user's, the JDK's or our own, and the code of the user's lambdas was found. */
+    private boolean isKnown = true;
+
     /**
      * Finds the code of a function.
      *
@@ -54,7 +58,13 @@ public final class FunctionCode {
                 .collect(Collectors.toSet());
         for (Object part : parts) {
             if (own.contains(part.getClass().getNestHost())) {
-                calls.addAll(part.getClass().isHidden() ? bodies(part, arguments) : List.of(rootOf(part)));
+                List<MethodInsnNode> roots =
+                        part.getClass().isHidden() ? bodies(part, arguments) : List.of(rootOf(part));
+                isKnown &= !roots.isEmpty();
+                calls.addAll(roots);
+            } else {
+                isKnown &= part.getClass().getClassLoader() == null
+                        || UserClassLoader.isShared(part.getClass().getName());
             }
         }
         this.sites = ReachableCode.of(classes, Check.STATE, Phase.FUNCTION, calls).stream()
@@ -109,6 +119,14 @@ public final class FunctionCode {
                         .flatMap(site -> classes.staticField(site.instruction()).stream())
                         .anyMatch(field ->
                                 mustBeClosed(Type.getType(field.node().desc).getClassName()));
+    }
+
+    /** Returns whether the function is certain to reach no other system and no static variable. */
+    public boolean onlyComputes() {
+        return isKnown
+                && Stream.<AbstractInsnNode>concat(
+                                calls.stream(), sites.stream().map(Site::instruction))
+                        .allMatch(instruction -> Effects.computes(classes, instruction));
     }
 
     private boolean leavesTheProcess(MethodInsnNode call) {
