@@ -125,6 +125,16 @@ public interface OutputArea {
     void publish(Manifest manifest) throws StorageException;
 
     /**
+     * Ends what another job has left unfinished at the output, as {@link #prepare} does before it replaces an output.
+     * Call it before {@link #prepare}.
+     *
+     * @return whether there was such a job
+     */
+    default boolean repair() throws StorageException {
+        return false;
+    }
+
+    /**
      * Deletes the old output without publishing a new one. A job that was prepared with {@code overwrite} calls this
      * instead of {@link #publish}, and can delete only an output that it could replace. Readers either see the whole
      * output or fail. May be repeated after a crash, and may be called by several processes at once.

@@ -5,26 +5,28 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A fault-injecting HTTP proxy for an S3 server on the loopback address. It also counts requests. Each connection
  * carries one request. Thread-safe.
+ *
+ * <p>Tests reach every server through its one {@linkplain #strict strict} gateway, and put others in front of that.
  */
 public final class S3Gateway implements Closeable {
 
-    private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *([0-9]+)");
-    private static final String CLOSE = "Connection: close\r\n\r\n";
-    private static final int LONGEST_HEAD = 64 << 10;
+    static final String CLOSE = "Connection: close\r\n\r\n";
+
+    private static final String CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n";
 
     /** Decides the response to each request. */
     @FunctionalInterface
@@ -41,16 +43,31 @@ public final class S3Gateway implements Closeable {
         byte[] answer(String request, Callable<byte[]> server) throws Exception;
     }
 
-    private final ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ServerSocket socket = new ServerSocket(0, 1_024, InetAddress.getLoopbackAddress());
+    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(work, "s3-gateway");
+        thread.setDaemon(true);
+        return thread;
+    });
     private final AtomicInteger requests = new AtomicInteger();
     private final int serverPort;
+    private final Optional<S3Rules> rules;
     private volatile Rule rule = Rule.PASS;
 
     /** Starts listening on a free port. */
     public S3Gateway(int serverPort) throws IOException {
+        this(serverPort, Optional.empty());
+    }
+
+    private S3Gateway(int serverPort, Optional<S3Rules> rules) throws IOException {
         this.serverPort = serverPort;
+        this.rules = rules;
         threads.execute(this::accept);
+    }
+
+    /** Starts a gateway that enforces the rules of Amazon S3. All requests to the server must pass through it. */
+    public static S3Gateway strict(int serverPort) throws IOException {
+        return new S3Gateway(serverPort, Optional.of(new S3Rules()));
     }
 
     /** Returns an S3 error response. Each header in {@code headers} must end with CR LF. */
@@ -89,41 +106,37 @@ public final class S3Gateway implements Closeable {
 
     private void serve(Socket client) {
         try (client) {
-            InputStream in = new BufferedInputStream(client.getInputStream());
-            String head = head(in);
-            Matcher length = LENGTH.matcher(head);
-            byte[] body = in.readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0);
+            client.setTcpNoDelay(true);
+            S3Request request =
+                    S3Request.read(new BufferedInputStream(client.getInputStream()), client.getOutputStream());
             requests.incrementAndGet();
-            client.getOutputStream().write(rule.answer(head.substring(0, head.indexOf('\r')), () -> pass(head, body)));
+            Callable<byte[]> server = () -> pass(request);
+            client.getOutputStream()
+                    .write(rule.answer(
+                            request.line(),
+                            rules.isEmpty() ? server : () -> rules.get().answer(request, server)));
         } catch (Exception broken) {
             // The client sees a broken connection.
         }
     }
 
-    /** Reads the request line and the headers, and returns them without the blank line. */
-    private static String head(InputStream in) throws IOException {
-        StringBuilder head = new StringBuilder();
-        while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
-            int next = in.read();
-            if (next < 0 || head.length() == LONGEST_HEAD) {
-                throw new IOException("not an HTTP request");
-            }
-            head.append((char) next);
-        }
-        return head.substring(0, head.length() - 2);
-    }
-
-    private byte[] pass(String head, byte[] body) throws IOException {
+    private byte[] pass(S3Request request) throws IOException {
         try (Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
             server.setTcpNoDelay(true);
-            server.getOutputStream().write((head.replaceAll("(?im)^connection:.*\r\n", "") + CLOSE).getBytes(UTF_8));
-            server.getOutputStream().write(body);
-            return server.getInputStream().readAllBytes();
+            request.write(server.getOutputStream());
+            byte[] response = server.getInputStream().readAllBytes();
+            boolean isInterim =
+                    new String(response, 0, Math.min(response.length, CONTINUE.length()), UTF_8).equals(CONTINUE);
+            return isInterim ? Arrays.copyOfRange(response, CONTINUE.length(), response.length) : response;
         }
     }
 
     @Override
-    public void close() throws IOException {
-        socket.close();
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** An S3-compatible server for tests. It runs S3Proxy in a child process and stores each bucket as a directory. */
+/**
+ * An S3-compatible server for tests. It runs S3Proxy in a child process and stores each bucket as a directory. Clients
+ * reach it only through a {@linkplain S3Gateway#strict strict gateway}.
+ */
 public final class S3Server implements Closeable {
 
     /** A bucket that exists from the start. */
@@ -25,11 +28,11 @@ public final class S3Server implements Closeable {
     private static final long PAUSE_MILLIS = 50;
 
     private final Process process;
-    private final int port;
+    private final S3Gateway gateway;
 
-    private S3Server(Process process, int port) {
+    private S3Server(Process process, S3Gateway gateway) {
         this.process = process;
-        this.port = port;
+        this.gateway = gateway;
     }
 
     /** Starts a server and waits until it accepts connections. */
@@ -68,8 +71,8 @@ public final class S3Server implements Closeable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("s3proxy.log").toFile())
                 .start();
-        S3Server server = new S3Server(process, port);
-        server.await();
+        S3Server server = new S3Server(process, S3Gateway.strict(port));
+        server.await(port);
         return server;
     }
 
@@ -91,7 +94,7 @@ public final class S3Server implements Closeable {
         }
     }
 
-    private void await() throws IOException {
+    private void await(int port) throws IOException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_SECONDS);
         while (true) {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -108,12 +111,12 @@ public final class S3Server implements Closeable {
 
     /** Returns the port that the server listens on. */
     public int port() {
-        return port;
+        return gateway.port();
     }
 
     /** Returns the environment variables that point an S3 client at this server. */
     public Map<String, String> environment() {
-        return environment(port);
+        return environment(port());
     }
 
     /** Returns the environment variables for a client that connects to another port, such as a proxy's. */
@@ -146,5 +149,6 @@ public final class S3Server implements Closeable {
     @Override
     public void close() {
         process.destroyForcibly();
+        gateway.close();
     }
 }

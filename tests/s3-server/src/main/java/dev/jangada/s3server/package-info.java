@@ -1,4 +1,4 @@
-/** An S3-compatible server and a fault-injecting proxy, for tests. */
+/** An S3-compatible server for tests, and a proxy that enforces Amazon's rules and injects faults. */
 @NullMarked
 package dev.jangada.s3server;
 

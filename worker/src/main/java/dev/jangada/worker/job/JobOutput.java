@@ -218,7 +218,8 @@ public final class JobOutput {
             return;
         }
         List<Ancestor> ancestors = Storages.byPath().ancestors(directory());
-        if (ancestors.get(0).publisher().isEmpty()) {
+        // A killed job or removal can leave parts without a manifest.
+        if (ancestors.get(0).publisher().isEmpty() && !area().repair()) {
             throw StorageException.permanent(ancestors.stream()
                     .filter(above -> above.publisher().isPresent())
                     .findFirst()

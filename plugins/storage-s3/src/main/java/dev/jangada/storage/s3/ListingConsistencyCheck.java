@@ -18,11 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Checks a listing against the manifests of the outputs in it. An S3 listing is not a snapshot, and it shows the parts
- * of two jobs while one replaces the other's output. {@code docs/internals/formats/output-s3.md} has the rules. One
- * thread uses an instance, for all listings of one input.
+ * Checks a listing against the manifests of the outputs in it. An S3 listing is not a snapshot, and it lacks parts
+ * while one job replaces the output of another. {@code docs/internals/formats/output-s3.md} has the rules. One thread
+ * uses an instance, for all listings of one input.
  */
 final class ListingConsistencyCheck {
 
@@ -43,16 +44,21 @@ final class ListingConsistencyCheck {
     /**
      * Returns the listed keys that belong to no published output, or empty if the input must be listed again.
      *
-     * @param claimed the directories in which the listing showed a claim
+     * @param top the directory that contains everything that the input can match
+     * @param claimed the directories whose claims the input matches
+     * @param reached the other directories in which the listing showed a claim, and the input could match parts
      * @param isIncluded tests whether the input includes a key
      */
-    Optional<Set<String>> surplus(Set<String> keys, Set<String> claimed, Predicate<String> isIncluded)
+    Optional<Set<String>> surplus(
+            String top, Set<String> keys, Set<String> claimed, Set<String> reached, Predicate<String> isIncluded)
             throws StorageException {
+        Map<String, Set<String>> outputs = byOutput(top, keys, claimed, reached);
         Set<String> surplus = new HashSet<>();
         for (Optional<Set<String>> ofOne : ParallelRequests.each(
-                byOutput(keys, claimed).entrySet(),
+                outputs.entrySet(),
                 ParallelRequests.DEFAULT_PARALLELISM,
-                output -> compare(output.getKey(), output.getValue(), keys, isIncluded))) {
+                output -> compare(
+                        output.getKey(), output.getValue(), claimed.contains(output.getKey()), keys, isIncluded))) {
             if (ofOne.isEmpty()) {
                 return Optional.empty();
             }
@@ -62,18 +68,23 @@ final class ListingConsistencyCheck {
     }
 
     /** Groups the listed parts by output. A part is directly in its output, or one directory below it. */
-    private Map<String, Set<String>> byOutput(Set<String> keys, Set<String> claimed) throws StorageException {
+    private Map<String, Set<String>> byOutput(String top, Set<String> keys, Set<String> claimed, Set<String> reached)
+            throws StorageException {
         List<String> parts = keys.stream()
                 .filter(key -> PART.matcher(key.substring(parent(key).length())).matches())
                 .toList();
+        Map<String, Set<String>> outputs = new TreeMap<>();
+        Stream.concat(claimed.stream(), reached.stream()).forEach(output -> outputs.put(output, new HashSet<>()));
         Set<String> candidates = new HashSet<>();
+        if (keys.isEmpty()) { // The input may be inside an output whose old parts are deleted.
+            candidates.addAll(possibleOutputs(top + "part"));
+        }
         for (String part : parts) {
-            if (!claimed.contains(parent(part))) {
+            if (!outputs.containsKey(parent(part))) {
                 candidates.addAll(possibleOutputs(part));
             }
         }
-        Map<String, Set<String>> outputs = new TreeMap<>();
-        claimed.forEach(output -> outputs.put(output, new HashSet<>()));
+        candidates.removeAll(outputs.keySet());
         for (Optional<String> found :
                 ParallelRequests.each(candidates, ParallelRequests.DEFAULT_PARALLELISM, this::ifClaimed)) {
             found.ifPresent(output -> outputs.put(output, new HashSet<>()));
@@ -122,12 +133,16 @@ final class ListingConsistencyCheck {
     }
 
     private Optional<Set<String>> compare(
-            String output, Set<String> parts, Set<String> keys, Predicate<String> isIncluded) throws StorageException {
+            String output, Set<String> parts, boolean isNamed, Set<String> keys, Predicate<String> isIncluded)
+            throws StorageException {
         S3Location manifest = input.with(output + OutputArea.MANIFEST);
-        byte[] bytes = objects.get(manifest)
-                .orElseThrow(() -> StorageException.permanent("The input " + displayAs
-                        + " holds parts of an output that no job has published yet, in " + input.with(output)
-                        + ": wait for the job that writes there to finish, or remove its files."));
+        Optional<byte[]> stored = objects.get(manifest);
+        if (stored.isEmpty() && parts.isEmpty() && !isNamed) {
+            return Optional.of(Set.of());
+        }
+        byte[] bytes = stored.orElseThrow(() -> StorageException.permanent("The input " + displayAs
+                + " holds parts of an output that no job has published yet, in " + input.with(output)
+                + ": wait for the job that writes there to finish, or run it again if it was killed."));
         Set<String> published = ManifestJson.decode(bytes, manifest.toString()).parts().stream()
                 .map(part -> output + part.name())
                 .filter(isIncluded)

@@ -50,8 +50,7 @@ final class S3CacheFiles implements CacheFiles {
                 if (whole.isPresent()) {
                     objects.replace(location(name), whole.get());
                 } else {
-                    objects.delete(location(name)); // An upload completes only if no object exists.
-                    uploads.complete(stream.finish(0), mark);
+                    uploads.replace(stream.finish(0), mark);
                 }
                 isComplete = true;
             }

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,9 @@ final class S3Listing {
 
     /** The maximum number of listings of an input whose outputs keep changing. */
     private static final int TRIES = 5;
+
+    /** The pause before the second listing. It doubles for each further one. */
+    private static final long FIRST_PAUSE_MILLIS = 100;
 
     /** The most keys that are read from one prefix in search of a marker. They fit into one response. */
     private static final int PROBED_KEYS = 1_000;
@@ -59,6 +64,8 @@ final class S3Listing {
     private boolean isDenied;
     /** The directories in which a job has started to publish. */
     private final Set<String> claimed = new HashSet<>();
+    /** The claimed directories in which a glob could match parts. A job that replaces one leaves it empty for a time. */
+    private final Set<String> reached = new HashSet<>();
 
     S3Listing(S3Objects objects, String pattern, String displayAs) throws StorageException {
         this.objects = objects;
@@ -150,8 +157,12 @@ final class S3Listing {
     private void takePublished() throws StorageException {
         ListingConsistencyCheck outputs = new ListingConsistencyCheck(objects, location, displayAs);
         for (int tries = 0; tries < TRIES; tries++) {
+            if (tries > 0) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FIRST_PAUSE_MILLIS << (tries - 1)));
+            }
             found.clear();
             claimed.clear();
+            reached.clear();
             matched = false;
             Predicate<String> isIncluded = takeAll(
                     location.directory(),
@@ -163,7 +174,7 @@ final class S3Listing {
                 isIncluded = takeAll(
                         literalStart(location.key()), glob.base(), glob.segments(), GlobPattern.base(displayAs));
             }
-            Optional<Set<String>> surplus = outputs.surplus(found.keySet(), claimed, isIncluded);
+            Optional<Set<String>> surplus = outputs.surplus(top, found.keySet(), claimed, reached, isIncluded);
             if (surplus.isPresent()) {
                 if (found.keySet().removeAll(surplus.get()) && found.isEmpty()) {
                     matched = !claimed.isEmpty();
@@ -175,8 +186,7 @@ final class S3Listing {
         throw StorageException.temporary(
                 "The input " + displayAs
                         + " holds an output whose parts do not match its manifest: wait until no job is replacing"
-                        + " it, or check it with"
-                        + " jangada output verify.",
+                        + " it. If that job was killed, run it again.",
                 null);
     }
 
@@ -251,6 +261,10 @@ final class S3Listing {
             markers.see(object.key(), base.length(), key -> isReached(glob, key));
             List<String> names = names(object.key(), base);
             checkUnambiguous(segments, names);
+            String directory = object.key().substring(0, object.key().lastIndexOf('/') + 1);
+            if (object.key().equals(directory + S3OutputLayout.CLAIM) && isReached(glob, directory)) {
+                reached.add(directory);
+            }
             int matching = matching(segments, 0, names, 0);
             if (matching >= 0) {
                 take(object, names, matching, displayBase, base);
@@ -297,7 +311,8 @@ final class S3Listing {
 
     /** Splits a key after its base. As in a file system, several slashes count as one. */
     private static List<String> names(String key, String base) {
-        List<String> names = new ArrayList<>(List.of(key.substring(base.length()).split("/", -1)));
+        List<String> names =
+                new ArrayList<>(List.of(key.substring(base.length()).split("/", -1)));
         names.subList(0, names.size() - 1).removeIf(String::isEmpty);
         return names;
     }

@@ -28,7 +28,9 @@ final class S3Metadata implements MetadataStore {
 
     @Override
     public void create(String path, byte[] content) throws StorageException {
-        objects.putOnce(S3Location.of(path), content);
+        S3Location location = S3Location.of(path);
+        location.checkWritable();
+        objects.putOnce(location, content);
     }
 
     @Override
@@ -37,7 +39,8 @@ final class S3Metadata implements MetadataStore {
         String prefix = location.directory();
         List<String> keys = new ArrayList<>();
         try {
-            for (var page : objects.pages(location, request -> request.prefix(prefix).delimiter("/"))) {
+            for (var page :
+                    objects.pages(location, request -> request.prefix(prefix).delimiter("/"))) {
                 page.contents().forEach(object -> keys.add(object.key()));
                 page.commonPrefixes().forEach(common -> keys.add(common.prefix()));
             }

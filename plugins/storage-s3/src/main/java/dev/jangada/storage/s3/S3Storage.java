@@ -107,7 +107,9 @@ public final class S3Storage implements Storage {
 
     @Override
     public CacheFiles cache(String directory, boolean creates) throws StorageException {
-        return new S3CacheFiles(objects, S3Location.of(directory));
+        S3Location location = S3Location.of(directory);
+        location.checkWritable();
+        return new S3CacheFiles(objects, location);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.cli.cluster.LocalCluster;
+import dev.jangada.s3server.S3Gateway;
 import dev.jangada.s3server.S3Server;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -129,6 +131,41 @@ class S3JobsIT {
         assertThat(theirs.run("run", "wordcount", "s3://bucket/in", "--output", "s3://bucket/more"))
                 .isEqualTo(FAILED);
         assertThat(theirs.said()).contains("this process has no credentials for S3");
+    }
+
+    @Test
+    void wordCountReplacesItsOutput() throws Exception {
+        String in = directory.resolve("in").toString();
+        Path expected = directory.resolve("twice");
+        commands.succeed("run", "wordcount", in, "--output", expected.toString());
+        commands.succeed("run", "wordcount", in + "/0", "--output", "s3://bucket/twice", "--overwrite");
+
+        commands.succeed("run", "wordcount", in, "--output", "s3://bucket/twice", "--overwrite");
+
+        assertThat(stored("twice").values())
+                .containsExactlyElementsOf(Commands.parts(expected).values());
+        assertThat(keys("twice/")).isEqualTo(3 + stored("twice").size());
+    }
+
+    /** The run loses the store for good when it is about to complete the manifest. */
+    @Test
+    @LongForm
+    void partsWithoutAManifestAreRemoved() throws Exception {
+        try (S3Gateway link = new S3Gateway(server.port())) {
+            AtomicBoolean isCut = new AtomicBoolean();
+            link.follow((request, store) -> {
+                isCut.compareAndSet(false, request.matches("POST .*/_manifest\\?uploadId.*"));
+                return isCut.get() ? S3Gateway.error(request, 403, "AccessDenied", "") : store.call();
+            });
+            assertThat(new Commands(directory, S3Server.environment(link.port()))
+                            .run("run", "wordcount", "s3://bucket/in", "--output", "s3://bucket/cut"))
+                    .isEqualTo(FAILED);
+        }
+        assertThat(keys("cut/part-")).isPositive();
+
+        commands.succeed("output", "remove", "s3://bucket/cut");
+
+        assertThat(keys("cut/")).isZero();
     }
 
     @Test

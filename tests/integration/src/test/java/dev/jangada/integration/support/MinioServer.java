@@ -3,6 +3,7 @@ package dev.jangada.integration.support;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.master.FreePorts;
+import dev.jangada.s3server.S3Gateway;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.testsupport.Tool;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** An S3 server that issues temporary credentials and enforces their policies, which S3Proxy does not. */
-public record MinioServer(Process process, URI endpoint) implements AutoCloseable {
+public record MinioServer(Process process, S3Gateway gateway) implements AutoCloseable {
     public static final String BUCKET = "bucket";
     public static final AwsBasicCredentials KEY = AwsBasicCredentials.create("worker", "key-of-the-worker");
 
@@ -26,7 +27,8 @@ public record MinioServer(Process process, URI endpoint) implements AutoCloseabl
     public static MinioServer start(Path directory) throws IOException {
         String program = Tool.MINIO.require().toString();
         Path data = Files.createDirectories(directory.resolve("minio"));
-        String address = "127.0.0.1:" + FreePorts.find(1, directory).get(0);
+        int port = FreePorts.find(1, directory).get(0);
+        String address = "127.0.0.1:" + port;
         ProcessBuilder command = new ProcessBuilder(program, "server", "--address", address, data.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("minio.log").toFile());
@@ -42,7 +44,7 @@ public record MinioServer(Process process, URI endpoint) implements AutoCloseabl
                         "off",
                         "MINIO_UPDATE",
                         "off"));
-        MinioServer server = new MinioServer(command.start(), URI.create("http://" + address));
+        MinioServer server = new MinioServer(command.start(), S3Gateway.strict(port));
         try (S3Client client = server.client(KEY)) {
             await().atMost(Timeouts.MEDIUM).ignoreExceptions().until(() -> client.listBuckets() != null);
             client.createBucket(request -> request.bucket(BUCKET));
@@ -50,9 +52,14 @@ public record MinioServer(Process process, URI endpoint) implements AutoCloseabl
         return server;
     }
 
+    /** Returns the address of the strict gateway in front of the server. */
+    public URI endpoint() {
+        return URI.create("http://127.0.0.1:" + gateway.port());
+    }
+
     public S3Client client(AwsCredentials credentials) {
         return S3Client.builder()
-                .endpointOverride(endpoint)
+                .endpointOverride(endpoint())
                 .region(Region.US_EAST_1)
                 .forcePathStyle(true)
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
@@ -63,5 +70,6 @@ public record MinioServer(Process process, URI endpoint) implements AutoCloseabl
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
+        gateway.close();
     }
 }

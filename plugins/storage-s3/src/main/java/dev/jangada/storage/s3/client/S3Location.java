@@ -23,6 +23,19 @@ public record S3Location(String bucket, String key) {
         return new S3Location(matcher.group(1), key == null ? "" : key);
     }
 
+    /**
+     * Refuses a directory bucket, or an access point of one. Amazon reserves these suffixes for them.
+     *
+     * @throws StorageException if Jangada cannot write here
+     */
+    public void checkWritable() throws StorageException {
+        if (bucket.endsWith("--x-s3") || bucket.endsWith("--xa-s3")) {
+            throw StorageException.permanent("Cannot write " + this + ": " + bucket
+                    + " is a directory bucket (S3 Express One Zone), which does not accept the MD5 checksums that"
+                    + " protect each upload; choose a general purpose bucket.");
+        }
+    }
+
     public S3Location with(String otherKey) {
         return new S3Location(bucket, otherKey);
     }

@@ -3,16 +3,22 @@ package dev.jangada.storage.s3.client;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
@@ -24,10 +30,40 @@ public final class S3Uploads {
 
     private static final long FIRST_PAUSE_MILLIS = 50;
 
+    /** The errors with which a store rejects the chunks of an upload. */
+    private static final Set<String> BAD_CHUNKS = Set.of("InvalidPart", "InvalidPartOrder", "EntityTooSmall");
+
+    /** The cause of a failure after which an upload can never be completed. */
+    private static final class Lost extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Lost(@Nullable Throwable cause) {
+            super("the upload is lost", cause);
+        }
+    }
+
     private final S3Objects objects;
 
     public S3Uploads(S3Objects objects) {
         this.objects = objects;
+    }
+
+    /** Returns whether a failure says that an upload can never be completed. */
+    public static boolean isLost(StorageException e) {
+        return e.getCause() instanceof Lost;
+    }
+
+    /** Returns whether a failure says that the store lacks an operation or a header. */
+    public static boolean isNotImplemented(StorageException e) {
+        return hasStatus(e.getCause(), HttpURLConnection.HTTP_NOT_IMPLEMENTED);
+    }
+
+    private static boolean hasStatus(@Nullable Throwable e, int status) {
+        return e instanceof AwsServiceException answer && answer.statusCode() == status;
+    }
+
+    ChunkSizes chunksOfStream() {
+        return ChunkSizes.ofStream(objects.client().serviceClientConfiguration().endpointOverride());
     }
 
     /** Starts an upload whose object will have the given mark. */
@@ -90,7 +126,27 @@ public final class S3Uploads {
                 () -> completeParts(upload, List.of(sendPart(upload, 1, content, content.length)), replaces));
     }
 
+    /** Completes an upload, whether or not an object exists. The mark must be unique to the upload. */
+    public void replace(OpenUpload upload, String mark) throws StorageException {
+        try {
+            objects.client()
+                    .completeMultipartUpload(completion(upload, upload.etags()).build());
+        } catch (SdkException e) {
+            if (!objects.mark(upload.location()).equals(Optional.of(mark))) { // Or only the response was lost.
+                throw failure(upload, e);
+            }
+        }
+    }
+
     private void completeParts(OpenUpload upload, List<String> etags, @Nullable String replaces) {
+        objects.client()
+                .completeMultipartUpload(completion(upload, etags)
+                        .ifNoneMatch(replaces == null ? "*" : null)
+                        .ifMatch(replaces)
+                        .build());
+    }
+
+    private static CompleteMultipartUploadRequest.Builder completion(OpenUpload upload, List<String> etags) {
         List<CompletedPart> parts = new ArrayList<>();
         for (String etag : etags) {
             parts.add(CompletedPart.builder()
@@ -98,14 +154,11 @@ public final class S3Uploads {
                     .eTag(etag)
                     .build());
         }
-        objects.client()
-                .completeMultipartUpload(
-                        request -> request.bucket(upload.location().bucket())
-                                .key(upload.location().key())
-                                .uploadId(upload.id())
-                                .ifNoneMatch(replaces == null ? "*" : null)
-                                .ifMatch(replaces)
-                                .multipartUpload(all -> all.parts(parts)));
+        return CompleteMultipartUploadRequest.builder()
+                .bucket(upload.location().bucket())
+                .key(upload.location().key())
+                .uploadId(upload.id())
+                .multipartUpload(all -> all.parts(parts));
     }
 
     /**
@@ -134,18 +187,86 @@ public final class S3Uploads {
                             + " has written there since this job began; choose another output, or remove the object and"
                             + " run the job again.");
                 }
-                if (tries == TRIES) {
-                    throw S3Errors.isAbsent(e)
-                            ? StorageException.temporary(
-                                    "Cannot write " + upload.location()
-                                            + ": its upload is gone; the job has ended, or a lifecycle rule of the"
-                                            + " bucket removes uploads"
-                                            + " too early.",
-                                    e)
-                            : S3Errors.failure("Cannot write " + upload.location(), upload.location(), e);
+                if (hasStatus(e, HttpURLConnection.HTTP_CONFLICT) && S3Errors.isTransient(e)) {
+                    // The client has outwaited concurrent requests. After a delete, S3 never accepts this upload.
+                    throw StorageException.permanent(
+                            "Cannot write " + upload.location() + ": another job or program has deleted that key"
+                                    + " since this job began; run the job again.",
+                            new Lost(e));
                 }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FIRST_PAUSE_MILLIS << (tries - 1)));
+                if (tries == TRIES) {
+                    throw failure(upload, e);
+                }
+                pause(tries);
             }
+        }
+    }
+
+    private static StorageException failure(OpenUpload upload, SdkException e) {
+        if (S3Errors.isAbsent(e)) {
+            return gone(upload, e);
+        }
+        StorageException failure = S3Errors.failure("Cannot write " + upload.location(), upload.location(), e);
+        return e instanceof AwsServiceException answer
+                        && answer.awsErrorDetails() != null
+                        && BAD_CHUNKS.contains(
+                                String.valueOf(answer.awsErrorDetails().errorCode()))
+                ? StorageException.permanent(String.valueOf(failure.getMessage()), new Lost(e))
+                : failure;
+    }
+
+    private static void pause(int tries) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FIRST_PAUSE_MILLIS << (tries - 1)));
+    }
+
+    private static StorageException gone(OpenUpload upload, @Nullable SdkException e) {
+        return StorageException.temporary(
+                "Cannot write " + upload.location() + ": its upload is gone; the job has ended, or a lifecycle rule of"
+                        + " the bucket removes uploads too early.",
+                new Lost(e));
+    }
+
+    /** Checks that an upload is open, by sending the content with which it will be completed. */
+    public void checkTakes(OpenUpload upload, byte[] content) throws StorageException {
+        try {
+            sendPart(upload, 1, content, content.length);
+        } catch (SdkException e) {
+            throw failure(upload, e);
+        }
+    }
+
+    /**
+     * Returns whether the store lists an upload as open, or false if it does not let this process list uploads. The
+     * prefix is the whole key, because MinIO accepts no other.
+     */
+    public boolean isListed(OpenUpload upload) throws StorageException {
+        S3Location location = upload.location();
+        try {
+            return objects
+                    .client()
+                    .listMultipartUploadsPaginator(request -> request.bucket(location.bucket())
+                            .prefix(location.key())
+                            .encodingType(EncodingType.URL))
+                    .uploads()
+                    .stream()
+                    .anyMatch(open -> open.uploadId().equals(upload.id()));
+        } catch (SdkException e) {
+            if (S3Errors.isForbidden(e) || hasStatus(e, HttpURLConnection.HTTP_NOT_IMPLEMENTED)) {
+                return false;
+            }
+            throw S3Errors.failure("Cannot list the uploads of " + location, location, e);
+        }
+    }
+
+    /** Checks that an upload is {@linkplain #isListed listed} or completed. Waits for a completion in progress. */
+    public void checkNotLost(OpenUpload upload, String mark) throws StorageException {
+        for (int tries = 1;
+                !isListed(upload) && !objects.mark(upload.location()).equals(Optional.of(mark));
+                tries++) {
+            if (tries == TRIES) {
+                throw gone(upload, null);
+            }
+            pause(tries);
         }
     }
 

@@ -11,26 +11,32 @@ import org.jspecify.annotations.Nullable;
 /** Streams bytes into a multipart upload, and leaves the upload open. Owned by one thread. */
 public final class UploadStream {
 
-    /**
-     * The initial chunk size. An upload has at most 10,000 chunks, so the size doubles periodically, for about 500 GB
-     * in total.
-     */
-    private static final int SMALLEST_PART = 8 << 20;
-
-    private static final int PARTS_OF_A_SIZE = 2_000;
     private static final int FIRST_BUFFER = 64 << 10;
 
     private final S3Uploads uploads;
     private final S3Location location;
     private final String mark;
+    private final ChunkSizes chunks;
     private final CRC32C crc = new CRC32C();
     private final List<String> etags = new ArrayList<>();
     private @Nullable OpenUpload upload;
-    private byte[] buffer = new byte[FIRST_BUFFER];
+    private byte[] buffer;
     private int buffered;
     private long bytes;
 
+    /** Starts a stream of unknown length. */
     public UploadStream(S3Uploads uploads, S3Location location, String mark) {
+        this(uploads, location, mark, uploads.chunksOfStream());
+    }
+
+    /** Starts a stream that will have the given length. */
+    public static UploadStream ofFile(S3Uploads uploads, S3Location location, String mark, long bytes) {
+        return new UploadStream(uploads, location, mark, ChunkSizes.ofFile(bytes));
+    }
+
+    UploadStream(S3Uploads uploads, S3Location location, String mark, ChunkSizes chunks) {
+        this.chunks = chunks;
+        this.buffer = new byte[Math.min(FIRST_BUFFER, chunks.firstBytes())];
         this.uploads = uploads;
         this.location = location;
         this.mark = mark;
@@ -40,8 +46,9 @@ public final class UploadStream {
         crc.update(source, offset, length);
         bytes += length;
         for (int done = 0; done < length; ) {
-            int partBytes = SMALLEST_PART << (etags.size() / PARTS_OF_A_SIZE);
+            int partBytes = chunks.bytes(etags.size());
             if (buffered >= partBytes) {
+                checkRoom(bytes - length + done);
                 send();
             } else if (buffered == buffer.length) {
                 buffer = Arrays.copyOf(buffer, Math.min(partBytes, 2 * buffer.length));
@@ -50,6 +57,14 @@ public final class UploadStream {
             System.arraycopy(source, offset + done, buffer, buffered, count);
             buffered += count;
             done += count;
+        }
+    }
+
+    /** Checks that another chunk may follow the one in the buffer. */
+    private void checkRoom(long written) throws StorageException {
+        if (etags.size() + 1 == ChunkSizes.MOST) {
+            throw StorageException.permanent("Cannot write " + location + ": it is larger than " + (written >> 30)
+                    + " GiB, the limit of one file in this store; spread the data over more tasks.");
         }
     }
 

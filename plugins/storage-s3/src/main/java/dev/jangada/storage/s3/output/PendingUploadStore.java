@@ -9,6 +9,7 @@ import dev.jangada.storage.s3.client.S3Errors;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.client.S3Uploads;
+import dev.jangada.storage.s3.client.S3Versions;
 import dev.jangada.storage.support.ParallelRequests;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,7 +119,7 @@ final class PendingUploadStore {
                 for (OpenUpload upload :
                         read(pending).map(PendingUploads::uploads).orElse(List.of())) {
                     uploads.abort(upload);
-                    if (deletesObjects) {
+                    if (deletesObjects && !upload.location().equals(layout.success())) {
                         objects.delete(upload.location(), layout::isOurs);
                     }
                 }
@@ -126,6 +127,11 @@ final class PendingUploadStore {
             objects.delete(pending);
             return pending;
         });
+    }
+
+    /** Deletes the job's own record, which must be its last private object. */
+    void endJob() throws StorageException {
+        new S3Versions(objects).deleteLast(layout.jobRecord(), layout.privatePrefix());
     }
 
     private List<S3Location> attempts() throws StorageException {

@@ -14,6 +14,7 @@ import dev.jangada.storage.s3.client.S3Errors;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.client.S3Uploads;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,11 @@ public final class S3OutputArea implements OutputArea {
 
     /** An ETag that no object has. */
     private static final String WRONG_ETAG = "\"00000000000000000000000000000000\"";
+
+    private static final int LONGEST_KEY_BYTES = 1_024;
+
+    /** The length of the name of a write-once value, below the private prefix. */
+    private static final int LONGEST_PRIVATE_NAME = "write-once/".length() + 64;
 
     /** The keys that show an output, or a job that is writing one. */
     private static final Pattern NESTED = Pattern.compile("(?s).*/(_manifest|_claim|\\.jangada-[^/]+/job)");
@@ -64,7 +70,35 @@ public final class S3OutputArea implements OutputArea {
         if (overwrite && allowsOtherFiles) {
             throw new IllegalArgumentException("an output with other files cannot be overwritten");
         }
+        checkPlace();
         boolean exists = checkVacant(overwrite);
+        try {
+            start(exists);
+        } catch (StorageException e) {
+            throw S3Uploads.isNotImplemented(e)
+                    ? StorageException.permanent(
+                            "Cannot write " + layout.displayAs() + ": this store does not support conditional writes"
+                                    + " and deletes (it answers 501 Not Implemented), so two jobs could mix their"
+                                    + " outputs; choose an output elsewhere.",
+                            e)
+                    : e;
+        }
+    }
+
+    private void checkPlace() throws StorageException {
+        layout.output().checkWritable();
+        int excess = layout.privatePrefix().key().getBytes(StandardCharsets.UTF_8).length
+                + LONGEST_PRIVATE_NAME
+                - LONGEST_KEY_BYTES;
+        if (excess > 0) {
+            throw StorageException.permanent("Cannot write " + layout.displayAs() + ": a key in S3 has at most "
+                    + LONGEST_KEY_BYTES + " bytes, which leaves no room for the job's own objects; shorten the path by "
+                    + excess + " bytes.");
+        }
+    }
+
+    /** Starts the job, and tests that the store applies the conditions on which its publication relies. */
+    private void start(boolean exists) throws StorageException {
         Optional<byte[]> noted = objects.get(layout.jobRecord());
         byte[] pending =
                 noted.isPresent() ? noted.get() : begin(exists ? new S3ReplacedOutput(layout, objects).note() : null);
@@ -98,7 +132,7 @@ public final class S3OutputArea implements OutputArea {
     private StorageException refuseStore(JobUploads job, String header, String remedy) throws StorageException {
         end(job);
         pendingUploads.discard(Set.of(), false);
-        objects.delete(layout.jobRecord());
+        pendingUploads.endJob();
         return StorageException.permanent("Cannot write " + layout.displayAs()
                 + ": this store does not support conditional writes (it ignores " + header
                 + "), so two jobs could mix their outputs; " + remedy + ".");
@@ -109,7 +143,7 @@ public final class S3OutputArea implements OutputArea {
         JobUploads mine = new JobUploads(
                 uploads.begin(layout.claim(), layout.mark()),
                 uploads.begin(layout.manifest(), layout.mark()),
-                uploads.begin(layout.success(), layout.mark()),
+                old == null ? uploads.begin(layout.success(), layout.mark()) : null,
                 old);
         byte[] pending = mine.toPendingUploads().encode();
         byte[] there = objects.putOnce(layout.jobRecord(), pending);
@@ -134,6 +168,7 @@ public final class S3OutputArea implements OutputArea {
                     + " is an object, not a directory; remove it or choose another.");
         }
         if (allowsOtherFiles) {
+            new S3Repair(layout, objects, false).run();
             for (S3Location taken : List.of(layout.manifest(), layout.claim())) {
                 if (objects.head(taken).isPresent()) {
                     throw StorageException.permanent("The output " + layout.displayAs() + " holds the "
@@ -152,6 +187,9 @@ public final class S3OutputArea implements OutputArea {
             return false;
         }
         Optional<String> there = firstObject(directory, name -> true);
+        if (there.isPresent() && new S3Repair(layout, objects, overwrite).run()) {
+            there = firstObject(directory, name -> true);
+        }
         if (there.isPresent() && !overwrite) {
             throw StorageException.permanent("The output " + layout.displayAs() + " exists: it holds " + there.get()
                     + "; give --overwrite to replace it, or choose another.");
@@ -210,19 +248,26 @@ public final class S3OutputArea implements OutputArea {
 
     @Override
     public void publish(Manifest manifest) throws StorageException {
-        new S3Publication(layout, objects, manifest, observer, allowsOtherFiles).run();
+        publication().publish(manifest);
+    }
+
+    @Override
+    public boolean repair() throws StorageException {
+        return new S3Repair(layout, objects, true).run();
     }
 
     @Override
     public boolean remove() throws StorageException {
-        return new S3Publication(layout, objects, new Manifest(layout.job(), "", List.of()), observer, allowsOtherFiles)
-                .remove();
+        return publication().remove();
     }
 
     @Override
     public boolean abort() throws StorageException {
-        return new S3Publication(layout, objects, new Manifest(layout.job(), "", List.of()), observer, allowsOtherFiles)
-                .abort();
+        return publication().abort();
+    }
+
+    private S3Publication publication() {
+        return new S3Publication(layout, objects, observer, allowsOtherFiles);
     }
 
     @Override

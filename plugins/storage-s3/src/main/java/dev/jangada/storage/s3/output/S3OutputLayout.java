@@ -5,7 +5,11 @@ import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Version;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
@@ -21,6 +25,12 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
     /** The prefix of names that are private to a job and not part of the output. */
     private static final String PRIVATE = ".jangada-";
 
+    /** Splits a tag into an incarnation and a job id. Any split will do, because keys and marks have the whole tag. */
+    private static final Pattern TAG = Pattern.compile("(?=.{1,200}$)([A-Za-z0-9][A-Za-z0-9._-]*)-([A-Za-z0-9._-]+)");
+
+    /** The directory of the private objects that the credentials of attempts cannot write. */
+    private static final String TRUSTED = "/replaced/";
+
     public static S3OutputLayout of(String outputPath, JobIdentity job) throws StorageException {
         S3Location location = S3Location.of(outputPath);
         if (location.key().replace("/", "").isEmpty()) {
@@ -28,6 +38,15 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
                     + " itself: choose a name below it, such as s3://" + location.bucket() + "/out.");
         }
         return new S3OutputLayout(location.with(location.directory()), outputPath, job);
+    }
+
+    /** Returns the layout of another job at the same output, or empty if the text is not the tag of one. */
+    Optional<S3OutputLayout> ofOtherJob(String tag) {
+        Matcher parts = TAG.matcher(tag);
+        return parts.matches() && !tag.equals(mark())
+                ? Optional.of(
+                        new S3OutputLayout(output, displayAs, new JobIdentity("", parts.group(1), parts.group(2))))
+                : Optional.empty();
     }
 
     S3Location claim() {
@@ -65,7 +84,7 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
      * find different manifests.
      */
     S3Location oldManifest(String etag) {
-        return part(PRIVATE + job.tag() + "/replaced/" + Long.toHexString(S3Version.of(etag)));
+        return part(PRIVATE + job.tag() + TRUSTED + Long.toHexString(S3Version.of(etag)));
     }
 
     /** Returns the object that decides which job may replace the claim with this ETag. */
@@ -92,17 +111,34 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
         return part(PRIVATE + job.tag() + "/write-once/" + name);
     }
 
-    /** Returns the object that marks a removal in progress. An abort that finds it must finish the removal. */
+    /** Returns the object that marks the job as a removal, which an abort must finish if the job has the claim. */
     S3Location removal() {
-        return part(PRIVATE + job.tag() + "/replaced/removal");
+        return part(PRIVATE + job.tag() + TRUSTED + "removal");
     }
 
-    /**
-     * Returns whether a private object of this job is an upload record. All other private objects are in
-     * subdirectories.
-     */
+    /** Returns the object that holds the {@link PublishPlan}. */
+    S3Location plan() {
+        return part(PRIVATE + job.tag() + TRUSTED + "plan");
+    }
+
+    /** Returns the record of an upload of {@code _SUCCESS} that a publisher has started. */
+    S3Location successRecord(int number) {
+        return part(successRecords() + number);
+    }
+
+    private String successRecords() {
+        return PRIVATE + job.tag() + TRUSTED + "success.";
+    }
+
+    /** Returns whether a private object of this job is an upload record. */
     boolean isUploadRecord(S3Location location) {
-        return location.key().indexOf('/', privatePrefix().key().length()) < 0;
+        return location.key().indexOf('/', privatePrefix().key().length()) < 0
+                || location.key().startsWith(output.key() + successRecords());
+    }
+
+    /** Returns content that no other job writes, so that an object's ETag is unique. */
+    byte[] uniqueContent() {
+        return mark().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns whether a key is private to this or another job, and so is not part of the output. */

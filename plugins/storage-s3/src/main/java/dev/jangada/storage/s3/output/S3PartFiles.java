@@ -32,7 +32,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class S3PartFiles {
 
-    /** The number of concurrent uploads. Each uses a buffer of up to 8 MiB. */
+    /** The number of concurrent uploads. Each uses a buffer of up to 8 MiB, or more for a file above 78 GiB. */
     private static final int AT_ONCE = 8;
 
     private static final int READ_BYTES = 256 << 10;
@@ -154,8 +154,8 @@ final class S3PartFiles {
     }
 
     private OpenUpload upload(PartSummary file, String suffix) throws StorageException {
-        UploadStream stream =
-                new UploadStream(uploads, layout.part(PartNames.tagged(file.name(), suffix)), layout.mark(attempt));
+        UploadStream stream = UploadStream.ofFile(
+                uploads, layout.part(PartNames.tagged(file.name(), suffix)), layout.mark(attempt), file.bytes());
         byte[] buffer = new byte[(int) Math.min(READ_BYTES, file.bytes() + 1)];
         try (InputStream in = Files.newInputStream(output().resolve(file.name()))) {
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {

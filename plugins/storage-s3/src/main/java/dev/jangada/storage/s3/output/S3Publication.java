@@ -1,36 +1,32 @@
 package dev.jangada.storage.s3.output;
 
 import dev.jangada.storage.Manifest;
-import dev.jangada.storage.PartFiles;
-import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.s3.client.OpenUpload;
 import dev.jangada.storage.s3.client.S3Errors;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.client.S3Uploads;
-import dev.jangada.storage.support.DistinctFiles;
 import dev.jangada.storage.support.ManifestJson;
 import dev.jangada.storage.support.ParallelRequests;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
  * One attempt to publish, remove or abort a job's output in S3. Owned by one thread. Other publishers of the same job
- * may run concurrently in other processes, including ones that the masters have given up on.
+ * may run concurrently in other processes, including ones that the masters have given up on, and later jobs.
  *
- * <p>No lock is needed. A publisher makes data visible only by completing uploads that were started earlier. Each
+ * <p>No lock is needed. A publisher makes data visible only by completing uploads that all publishers share. Each
  * upload completes at most once, and replaces only the object that the job found when it prepared. A publisher that
  * resumes after a long pause therefore has no upload left with which it could change the output.
+ *
+ * <p>Deletes cannot be stopped in that way. A job therefore deletes an old output only after it has the claim, and from
+ * then on every publisher and every abort goes forward.
  */
 final class S3Publication {
 
@@ -39,257 +35,140 @@ final class S3Publication {
     private final S3Uploads uploads;
     private final PendingUploadStore pendingUploads;
     private final S3ReplacedOutput oldOutput;
-    private final Manifest committed;
     private final S3PublishStep.Observer observer;
     private final boolean allowsOtherFiles;
 
-    S3Publication(
-            S3OutputLayout layout,
-            S3Objects objects,
-            Manifest committed,
-            S3PublishStep.Observer observer,
-            boolean allowsOtherFiles) {
+    S3Publication(S3OutputLayout layout, S3Objects objects, S3PublishStep.Observer observer, boolean allowsOtherFiles) {
         this.allowsOtherFiles = allowsOtherFiles;
         this.layout = layout;
         this.objects = objects;
         this.uploads = new S3Uploads(objects);
         this.pendingUploads = new PendingUploadStore(layout, objects);
         this.oldOutput = new S3ReplacedOutput(layout, objects);
-        this.committed = committed;
         this.observer = observer;
     }
 
-    void run() throws StorageException {
-        Optional<JobUploads> job = pendingUploads.job();
-        if (!isPublished()) {
-            if (job.isEmpty()) {
-                throw layout.gone();
-            }
-            try {
-                publish(job.get());
-            } catch (StorageException e) {
-                if (!isPublished()) { // Otherwise another publisher of this job finished first.
-                    throw e;
-                }
-            }
-        }
-        if (job.isPresent()) {
-            settle(job.get(), true);
-            observer.after(S3PublishStep.SUCCESS_COMPLETED);
-            clean(job.get());
-        }
-    }
-
-    /** Implements {@link dev.jangada.storage.OutputArea#remove}. Deleting the old manifest is the commit point. */
-    boolean remove() throws StorageException {
+    /** Implements {@link dev.jangada.storage.OutputArea#publish}. */
+    void publish(Manifest committed) throws StorageException {
         JobUploads job = pendingUploads.job().orElse(null);
-        if (job == null) {
-            return false;
-        }
-        JobUploads.Replaced old = job.replaces();
-        if (old != null && isRemoving()) {
-            deleteOld(old);
-        } else if (old != null && objects.head(layout.manifest()).isPresent()) {
-            claim(job);
-            unsettle(old);
-            objects.putOnce(layout.removal(), tag());
-            deleteOld(old);
-        }
-        endRemoval(job);
-        return true;
-    }
-
-    private boolean isRemoving() throws StorageException {
-        return objects.head(layout.removal()).isPresent();
-    }
-
-    /** Deletes the old output. The claim goes last, because it makes readers reject an output without a manifest. */
-    private void deleteOld(JobUploads.Replaced old) throws StorageException {
-        objects.deleteVersion(layout.manifest(), old.manifest());
-        oldOutput.deleteParts(old, observer);
-        objects.delete(layout.success(), layout::isOurs); // An abort may have written it meanwhile.
-        objects.delete(layout.claim(), layout::isOurs);
-        objects.delete(layout.removal()); // This must go before the copy of the old manifest, which a retry would need.
-    }
-
-    private void endRemoval(JobUploads job) throws StorageException {
-        for (OpenUpload upload : job.all()) {
-            uploads.abort(upload);
-        }
-        clean(job);
-    }
-
-    private void claim(JobUploads job) throws StorageException {
-        JobUploads.Replaced old = job.replaces();
-        if (old != null) { // Some stores do not apply If-Match atomically, so two jobs could both claim.
-            uploads.complete(old.successor(), layout.mark(), tag(), null);
-        }
-        uploads.complete(job.claim(), layout.mark(), tag(), old == null ? null : old.claim());
-        observer.after(S3PublishStep.CLAIMED);
-    }
-
-    /**
-     * Undoes the work of all publishers, or finishes it if the output is already published. Returns whether it is
-     * published.
-     */
-    boolean abort() throws StorageException {
-        JobUploads job = pendingUploads.job().orElse(null);
-        if (job == null) {
-            pendingUploads.discard(Set.of(), false);
-            return isPublished();
-        }
-        uploads.abort(job.manifest()); // From here on, no publisher can publish.
-        uploads.abort(job.claim());
         if (isPublished()) {
-            run();
-            return true;
-        }
-        if (job.replaces() != null && isRemoving()) {
-            remove();
-            return false;
-        }
-        if (allowsOtherFiles && objects.head(layout.jobRecord()).isEmpty()) {
-            return false; // The job has ended meanwhile. It may have succeeded, and its client deleted the manifest.
-        }
-        boolean isClaimed = isOurs(layout.claim());
-        pendingUploads.discard(Set.of(), isClaimed);
-        JobUploads.Replaced old = job.replaces();
-        if (old == null) {
-            objects.delete(layout.claim(), layout::isOurs);
-        } else if (isClaimed) {
-            objects.deleteVersion(layout.success(), old.success()); // A delayed publisher could delete it later.
-            if (objects.head(layout.success()).isEmpty()) {
-                settle(job, false);
+            if (job != null) {
+                finishPublished(job);
             }
+            return;
+        } else if (job == null) {
+            throw layout.gone();
         }
-        uploads.abort(job.success());
-        removeSuccessor(job);
-        objects.delete(layout.jobRecord());
-        return false;
-    }
-
-    /**
-     * Deletes the successor object. This is safe once the claim is replaced, or once this job can no longer replace it.
-     */
-    private void removeSuccessor(JobUploads job) throws StorageException {
-        JobUploads.Replaced old = job.replaces();
-        if (old != null) {
-            uploads.abort(old.successor());
-            objects.delete(old.successor().location(), layout::isOurs);
-        }
-    }
-
-    /** Deletes the replaced parts and writes {@code _SUCCESS}. After that, another job may claim the output. */
-    private void settle(JobUploads job, boolean isPublished) throws StorageException {
-        JobUploads.Replaced old = job.replaces();
         try {
-            if (old != null && isPublished) {
-                oldOutput.deleteParts(old, observer);
-            }
-            uploads.complete(job.success(), layout.mark(), old == null ? new byte[0] : tag(), null);
+            makeVisible(job, committed);
         } catch (StorageException e) {
-            if (allowsOtherFiles && objects.head(layout.success()).isPresent()) {
-                uploads.abort(job.success()); // The existing marker stays, and no delayed publisher can write one.
-                return;
-            }
-            boolean wasSettled = isOurs(layout.success())
-                    || objects.mark(layout.claim())
-                            .filter(mark -> !layout.isOurs(mark))
-                            .isPresent();
-            if (!wasSettled) {
+            if (!isPublished()) { // Otherwise another publisher of this job finished first.
+                discardIfEnded();
                 throw e;
             }
         }
+        settle(
+                job,
+                committed.parts().stream()
+                        .map(part -> layout.attemptRecord(part.name(), part.attempt()))
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
-    /** Returns content that no other job writes, so that the object's ETag is unique. */
-    private byte[] tag() {
-        return layout.mark().getBytes(StandardCharsets.UTF_8);
-    }
-
-    private boolean isPublished() throws StorageException {
-        return isOurs(layout.manifest());
-    }
-
-    private boolean isOurs(S3Location location) throws StorageException {
-        return objects.mark(location).equals(Optional.of(layout.mark()));
-    }
-
-    private void publish(JobUploads job) throws StorageException {
-        List<PendingUploadStore.CommittedUpload> winners = new ArrayList<>();
-        List<OpenUpload> copies = new ArrayList<>();
-        DistinctFiles distinct = new DistinctFiles(layout.displayAs());
-        List<List<PendingUploadStore.CommittedUpload>> byPart =
-                ParallelRequests.each(committed.parts(), ParallelRequests.DEFAULT_PARALLELISM, pendingUploads::winners);
-        for (int part = 0; part < byPart.size(); part++) {
-            for (PendingUploadStore.CommittedUpload winner : byPart.get(part)) {
-                if (distinct.add(committed.parts().get(part).name(), winner.file())) {
-                    winners.add(winner);
-                } else {
-                    copies.add(winner.upload());
-                }
-            }
+    /** Publishes what an earlier publisher has planned. Returns false if there is no plan. */
+    boolean resume() throws StorageException {
+        Optional<PublishPlan> plan = PublishPlan.read(layout, objects);
+        if (plan.isPresent()) {
+            new S3Publication(layout, objects, observer, plan.get().allowsOtherFiles())
+                    .publish(plan.get().committed());
         }
-        if (winners.size() > Math.max(PartFiles.MOST, committed.parts().size())) {
-            throw layout.failed("it has more than " + PartFiles.MOST
-                    + " files, one for each name in each part; use fewer names, or group the records by output name.");
-        }
-        Manifest manifest = distinct.manifest(committed);
-        Set<String> published = manifest.parts().stream().map(PartSummary::name).collect(Collectors.toSet());
-        Predicate<PendingUploadStore.CommittedUpload> isOmitted =
-                winner -> !published.contains(winner.file().name());
-        winners.stream().filter(isOmitted).forEach(winner -> copies.add(winner.upload()));
-        winners.removeIf(isOmitted);
-        ParallelRequests.each(copies, ParallelRequests.DEFAULT_PARALLELISM, copy -> {
-            uploads.abort(copy);
-            return copy;
+        return plan.isPresent();
+    }
+
+    private void makeVisible(JobUploads job, Manifest committed) throws StorageException {
+        OutputObjects files = OutputObjects.of(committed, layout, pendingUploads);
+        byte[] manifest = ManifestJson.encode(files.manifest());
+        ParallelRequests.each(files.omitted(), ParallelRequests.DEFAULT_PARALLELISM, upload -> {
+            uploads.abort(upload);
+            return upload;
         });
         if (allowsOtherFiles && objects.head(layout.manifest()).isPresent()) {
             throw layout.failed(
                     layout.manifest() + " is the manifest of another job; move it away and run the job again.");
         }
-
         JobUploads.Replaced old = job.replaces();
+        if (old != null) {
+            checkReplaceable(old);
+            checkCompletable(job, files, manifest);
+        }
+        PublishPlan.of(committed, allowsOtherFiles).store(layout, objects);
         claim(job);
-        Set<String> oldKeys = old == null ? Set.of() : unsettle(old);
-        ParallelRequests.each(winners, ParallelRequests.DEFAULT_PARALLELISM, winner -> {
+        if (old != null) { // A reader that lists the output would count the rows of old and new parts.
+            deleteOldSuccess(old);
+            oldOutput.deleteParts(old, observer);
+        }
+        ParallelRequests.each(files.published(), ParallelRequests.DEFAULT_PARALLELISM, winner -> {
             uploads.complete(winner.upload(), layout.mark(winner.file().attempt()));
             observer.after(S3PublishStep.PART_COMPLETED);
             return winner;
         });
-        inspect(manifest, oldKeys);
+        inspect(files.manifest(), allowsOtherFiles || old != null);
         observer.after(S3PublishStep.PARTS_COMPLETED);
-        uploads.complete(
-                job.manifest(), layout.mark(), ManifestJson.encode(manifest), old == null ? null : old.manifest());
+        uploads.complete(job.manifest(), layout.mark(), manifest, old == null ? null : old.manifest());
         observer.after(S3PublishStep.MANIFEST_COMPLETED);
     }
 
+    /** Checks that the old output is as the job found it, unless a publisher of the job has begun to delete it. */
+    private void checkReplaceable(JobUploads.Replaced old) throws StorageException {
+        try {
+            oldOutput.checkAsNoted(old);
+        } catch (StorageException e) {
+            if (!isClaimed()) {
+                throw e;
+            }
+        }
+    }
+
     /**
-     * Deletes the old {@code _SUCCESS}, because a listing will soon show new parts too. Returns the keys of the old
-     * parts.
+     * Checks that the store still has every upload, before the old parts are deleted. The upload of the manifest is
+     * open if it takes its content. A store that then omits it from a listing cannot tell us about the others.
      */
-    private Set<String> unsettle(JobUploads.Replaced old) throws StorageException {
-        Manifest manifest = oldOutput.manifest(old);
-        oldOutput.checkUnchanged(manifest);
-        objects.deleteVersion(layout.success(), old.success());
+    private void checkCompletable(JobUploads job, OutputObjects files, byte[] manifest) throws StorageException {
+        uploads.checkTakes(job.manifest(), manifest);
+        if (uploads.isListed(job.manifest())) {
+            ParallelRequests.each(files.published(), ParallelRequests.DEFAULT_PARALLELISM, winner -> {
+                uploads.checkNotLost(winner.upload(), layout.mark(winner.file().attempt()));
+                return winner;
+            });
+        }
+    }
+
+    private void claim(JobUploads job) throws StorageException {
+        JobUploads.Replaced old = job.replaces();
+        if (old != null) { // Some stores do not apply If-Match atomically, so two jobs could both claim.
+            uploads.complete(old.successor(), layout.mark(), layout.uniqueContent(), null);
+        }
+        uploads.complete(job.claim(), layout.mark(), layout.uniqueContent(), old == null ? null : old.claim());
+        observer.after(S3PublishStep.CLAIMED);
+    }
+
+    private void deleteOldSuccess(JobUploads.Replaced old) throws StorageException {
+        if (!old.success().isEmpty()) {
+            objects.deleteVersion(layout.success(), old.success());
+        }
         observer.after(S3PublishStep.OLD_SUCCESS_DELETED);
-        return manifest.parts().stream()
-                .map(part -> layout.part(part.name()).key())
-                .collect(Collectors.toSet());
     }
 
     /**
      * Checks that the output has exactly the expected objects, because readers treat every object as a part. The store
      * has already verified their checksums.
      */
-    private void inspect(Manifest manifest, Set<String> oldKeys) throws StorageException {
+    private void inspect(Manifest manifest, boolean ignoresOthers) throws StorageException {
         Map<String, Long> expected = new HashMap<>();
         manifest.parts().forEach(part -> expected.put(layout.part(part.name()).key(), part.bytes()));
         try {
             for (S3Object object : objects.list(layout.output(), layout.output().key())) {
                 Long bytes = expected.remove(object.key());
-                boolean isOther = allowsOtherFiles
-                        || oldKeys.contains(object.key())
+                boolean isOther = ignoresOthers
                         || (layout.isAuxiliary(object)
                                 && !object.key().equals(layout.success().key()));
                 if (bytes == null ? !isOther : !bytes.equals(object.size())) {
@@ -307,26 +186,163 @@ final class S3Publication {
         }
     }
 
+    /** Ends a job whose manifest exists. If it has published without a plan, old parts can still be there. */
+    private void finishPublished(JobUploads job) throws StorageException {
+        JobUploads.Replaced old = job.replaces();
+        if (old != null && objects.head(layout.plan()).isEmpty()) {
+            oldOutput.deleteParts(old, observer);
+        }
+        settle(job, Set.of());
+    }
+
     /**
-     * Deletes the job's private objects. The output stays published even if this fails. A job whose output may contain
-     * other files must not succeed before they are gone: its client may delete the manifest, and a delayed abort that
-     * found the upload records would then delete the parts.
+     * Writes {@code _SUCCESS}, and deletes the job's private objects. The output stays published even if the latter
+     * fails. A job whose output may contain other files must not succeed before they are gone: its client may delete
+     * the manifest, and a delayed abort that found the upload records would then delete the parts.
+     *
+     * @param winners upload records whose uploads are known to be closed
      */
-    private void clean(JobUploads job) throws StorageException {
-        Set<S3Location> winners = committed.parts().stream()
-                .map(part -> layout.attemptRecord(part.name(), part.attempt()))
-                .collect(Collectors.toUnmodifiableSet());
+    private void settle(JobUploads job, Set<S3Location> winners) throws StorageException {
+        new SuccessMarker(layout, objects).write(job);
+        observer.after(S3PublishStep.SUCCESS_COMPLETED);
         try {
-            removeSuccessor(job);
-            pendingUploads.discard(winners, false);
-            observer.after(S3PublishStep.ATTEMPTS_CLEANED);
-            objects.delete(layout.jobRecord());
-            observer.after(S3PublishStep.CLEANED);
+            clean(job, winners);
         } catch (StorageException leavesRecords) {
             if (allowsOtherFiles) {
                 throw leavesRecords;
             }
-            // The remaining objects are hidden, and their names identify the job.
+            // The remaining objects are hidden, and the next job that writes here deletes them.
         }
+    }
+
+    /** Deletes the private objects. The job must have replaced the claim, or be unable to do so. */
+    private void clean(JobUploads job, Set<S3Location> winners) throws StorageException {
+        JobUploads.Replaced old = job.replaces();
+        if (old != null) {
+            uploads.abort(old.successor());
+            objects.delete(old.successor().location(), layout::isOurs);
+        }
+        pendingUploads.discard(winners, false);
+        observer.after(S3PublishStep.ATTEMPTS_CLEANED);
+        pendingUploads.endJob();
+        observer.after(S3PublishStep.CLEANED);
+    }
+
+    /** Deletes what a delayed publisher has written after the cleanup of its job. */
+    private void discardIfEnded() throws StorageException {
+        if (objects.head(layout.jobRecord()).isEmpty()) {
+            pendingUploads.discard(Set.of(), false);
+        }
+    }
+
+    /** Implements {@link dev.jangada.storage.OutputArea#remove}. */
+    boolean remove() throws StorageException {
+        JobUploads job = pendingUploads.job().orElse(null);
+        if (job == null) {
+            return false;
+        }
+        JobUploads.Replaced old = job.replaces();
+        try {
+            if (old != null && isLeftToRemove()) {
+                checkReplaceable(old);
+                objects.putOnce(layout.removal(), layout.uniqueContent());
+                claim(job);
+                deleteOld(job, old);
+            }
+        } catch (StorageException e) {
+            if (isLeftToRemove()) { // Otherwise another attempt finished first.
+                discardIfEnded();
+                throw e;
+            }
+        }
+        abortUploads(job);
+        clean(job, Set.of());
+        return true;
+    }
+
+    private boolean isLeftToRemove() throws StorageException {
+        return objects.head(layout.manifest()).isPresent() || isClaimed();
+    }
+
+    /** Deletes the old output. The claim goes last, because it makes readers reject an output without a manifest. */
+    private void deleteOld(JobUploads job, JobUploads.Replaced old) throws StorageException {
+        abortUploads(job);
+        deleteOldSuccess(old);
+        objects.delete(layout.success(), layout::isOurs);
+        objects.deleteVersion(layout.manifest(), old.manifest());
+        oldOutput.deleteParts(old, observer);
+        objects.delete(layout.claim(), layout::isOurs);
+    }
+
+    private void abortUploads(JobUploads job) throws StorageException {
+        for (OpenUpload upload : job.all()) {
+            uploads.abort(upload);
+        }
+    }
+
+    /**
+     * Undoes the work of all publishers, or finishes it if it cannot be undone. Returns whether the output is
+     * published.
+     */
+    boolean abort() throws StorageException {
+        JobUploads job = pendingUploads.job().orElse(null);
+        if (job == null) {
+            pendingUploads.discard(Set.of(), false);
+            return isPublished();
+        }
+        if (job.replaces() != null) {
+            uploads.abort(job.claim()); // From here on, the job has the claim for good, or never gets it.
+            if (isClaimed()) {
+                if (objects.head(layout.removal()).isPresent()) {
+                    remove();
+                    return false;
+                } else if (resume()) {
+                    return true;
+                }
+            }
+        }
+        return withdraw(job);
+    }
+
+    /**
+     * Ends the job without its output, unless that is published. Returns whether it is. Parts of an old output that
+     * the job has deleted stay deleted.
+     */
+    boolean withdraw(JobUploads job) throws StorageException {
+        uploads.abort(job.manifest()); // From here on, no publisher can publish.
+        uploads.abort(job.claim());
+        if (isPublished()) {
+            finishPublished(job);
+            return true;
+        } else if (objects.head(layout.jobRecord()).isEmpty()) {
+            return false; // The job has ended meanwhile. It may have succeeded, and its client deleted the manifest.
+        }
+        boolean isClaimed = isClaimed();
+        JobUploads.Replaced old = job.replaces();
+        // With a plan, a delayed publisher may yet delete old parts.
+        boolean keepsOld =
+                old != null && isClaimed && objects.head(layout.plan()).isEmpty() && oldOutput.isWhole();
+        pendingUploads.discard(Set.of(), isClaimed);
+        if (old == null) {
+            objects.delete(layout.claim(), layout::isOurs);
+        } else if (keepsOld) {
+            deleteOldSuccess(old);
+            new SuccessMarker(layout, objects).write(job);
+        }
+        abortUploads(job);
+        clean(job, Set.of());
+        return false;
+    }
+
+    private boolean isPublished() throws StorageException {
+        return isOurs(layout.manifest());
+    }
+
+    private boolean isClaimed() throws StorageException {
+        return isOurs(layout.claim());
+    }
+
+    private boolean isOurs(S3Location location) throws StorageException {
+        return objects.mark(location).equals(Optional.of(layout.mark()));
     }
 }

@@ -2,18 +2,18 @@ package dev.jangada.storage.s3.output;
 
 /** The steps of publishing to S3. A crash after each one leaves a different state. */
 public enum S3PublishStep {
-    /** The output is claimed, so no other job can publish here. */
+    /** The output is claimed, so no other job can publish here. An old output is certain to be deleted. */
     CLAIMED,
     /** The {@code _SUCCESS} of the replaced output is deleted. */
     OLD_SUCCESS_DELETED,
+    /** One part of the replaced output is deleted. */
+    OLD_PART_DELETED,
     /** One committed upload has become an object. */
     PART_COMPLETED,
     /** All committed uploads are objects, and the output has no unexpected objects. */
     PARTS_COMPLETED,
     /** The output is published. */
     MANIFEST_COMPLETED,
-    /** One part of the replaced output is deleted. */
-    OLD_PART_DELETED,
     /** {@code _SUCCESS} exists, so readers that ignore manifests see a complete output. */
     SUCCESS_COMPLETED,
     /** The attempts' upload records are deleted, and the uncommitted uploads are aborted. */

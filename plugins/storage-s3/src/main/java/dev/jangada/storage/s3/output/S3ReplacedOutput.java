@@ -1,7 +1,7 @@
 package dev.jangada.storage.s3.output;
 
+import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
-import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.s3.client.OpenUpload;
@@ -11,6 +11,7 @@ import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.client.S3Uploads;
 import dev.jangada.storage.support.ManifestJson;
 import dev.jangada.storage.support.ParallelRequests;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -39,23 +40,68 @@ final class S3ReplacedOutput {
     JobUploads.Replaced note() throws StorageException {
         HeadObjectResponse claim =
                 objects.head(layout.claim()).orElseThrow(() -> refused("it is not itself the output of a job"));
-        HeadObjectResponse success = objects.head(layout.success())
-                .filter(head -> S3Objects.mark(head).equals(S3Objects.mark(claim)))
-                .orElseThrow(this::unsettled);
+        Optional<S3OutputLayout> claimant = layout.ofOtherJob(S3Objects.mark(claim));
+        if (claimant.isPresent() && objects.head(claimant.get().jobRecord()).isPresent()) {
+            throw unsettled();
+        }
+        String success = etag(layout.success());
         String etag =
                 objects.head(layout.manifest()).orElseThrow(this::unsettled).eTag();
         byte[] bytes = objects.get(layout.manifest()).orElseThrow(this::unsettled);
         Manifest manifest = ManifestJson.decode(bytes, layout.manifest().toString());
-        layout.job()
-                .principal()
-                .checkMayChange(
-                        "The output " + layout.displayAs(),
-                        manifest.owner().principal().name());
+        checkMayChange(manifest.owner());
         checkNothingElse(manifest);
         checkUnchanged(manifest);
         objects.putOnce(layout.oldManifest(etag), bytes);
         OpenUpload successor = new S3Uploads(objects).begin(layout.successor(claim.eTag()), layout.mark());
-        return new JobUploads.Replaced(claim.eTag(), etag, success.eTag(), successor);
+        return new JobUploads.Replaced(claim.eTag(), etag, success, successor);
+    }
+
+    /** Returns the ETag of an object, or an empty string if there is no object. */
+    private String etag(S3Location location) throws StorageException {
+        return objects.head(location).map(HeadObjectResponse::eTag).orElse("");
+    }
+
+    /** Checks that the job's user may change the output, if one is published. */
+    void checkOwner() throws StorageException {
+        Optional<JobIdentity> owner = objects.get(layout.manifest()).flatMap(ManifestJson::ownerOf);
+        if (owner.isPresent()) {
+            checkMayChange(owner.get());
+        }
+    }
+
+    private void checkMayChange(JobIdentity owner) throws StorageException {
+        layout.job()
+                .principal()
+                .checkMayChange(
+                        "The output " + layout.displayAs(), owner.principal().name());
+    }
+
+    /** Checks that nothing has changed since {@link #note}. */
+    void checkAsNoted(JobUploads.Replaced old) throws StorageException {
+        if (!etag(layout.claim()).equals(old.claim())
+                || !etag(layout.manifest()).equals(old.manifest())
+                || !List.of("", old.success()).contains(etag(layout.success()))) {
+            throw layout.failed("another job or program has replaced or removed it since this job began;"
+                    + " choose another output, or run the job again.");
+        }
+        Manifest manifest = copy(old)
+                .orElseThrow(() -> layout.failed(layout.oldManifest(old.manifest())
+                        + " is lost; find out what removed it, and run the job again."));
+        checkNothingElse(manifest);
+        checkUnchanged(manifest);
+    }
+
+    /** Returns whether the output has a manifest and all its parts. */
+    boolean isWhole() throws StorageException {
+        Optional<Manifest> manifest = read(layout.manifest());
+        return manifest.isPresent()
+                && ParallelRequests.each(
+                                manifest.get().parts(),
+                                ParallelRequests.DEFAULT_PARALLELISM,
+                                part -> objects.head(layout.part(part.name())))
+                        .stream()
+                        .allMatch(Optional::isPresent);
     }
 
     private void checkNothingElse(Manifest manifest) throws StorageException {
@@ -74,7 +120,7 @@ final class S3ReplacedOutput {
     }
 
     /** Checks that no part has changed. A rewritten object loses its mark, even if its length is the same. */
-    void checkUnchanged(Manifest manifest) throws StorageException {
+    private void checkUnchanged(Manifest manifest) throws StorageException {
         ParallelRequests.each(manifest.parts(), ParallelRequests.DEFAULT_PARALLELISM, part -> {
             Optional<HeadObjectResponse> head = objects.head(layout.part(part.name()));
             if (head.isPresent()
@@ -90,17 +136,21 @@ final class S3ReplacedOutput {
     }
 
     /** Returns the copy of the old manifest that {@link #note} stored. */
-    Manifest manifest(JobUploads.Replaced old) throws StorageException {
-        S3Location copy = layout.oldManifest(old.manifest());
-        return ManifestJson.decode(
-                objects.get(copy)
-                        .orElseThrow(() ->
-                                layout.failed(copy + " is lost; find out what removed it, and run the job again.")),
-                copy.toString());
+    private Optional<Manifest> copy(JobUploads.Replaced old) throws StorageException {
+        return read(layout.oldManifest(old.manifest()));
     }
 
+    private Optional<Manifest> read(S3Location location) throws StorageException {
+        Optional<byte[]> bytes = objects.get(location);
+        return bytes.isEmpty() ? Optional.empty() : Optional.of(ManifestJson.decode(bytes.get(), location.toString()));
+    }
+
+    /** Deletes the old parts. Does nothing once the job's cleanup has deleted the copy of their manifest. */
     void deleteParts(JobUploads.Replaced old, S3PublishStep.Observer observer) throws StorageException {
-        Manifest manifest = manifest(old);
+        Manifest manifest = copy(old).orElse(null);
+        if (manifest == null) {
+            return;
+        }
         ParallelRequests.each(manifest.parts(), ParallelRequests.DEFAULT_PARALLELISM, part -> {
             objects.delete(layout.part(part.name()), mark -> isOf(manifest, mark));
             observer.after(S3PublishStep.OLD_PART_DELETED);
@@ -115,9 +165,8 @@ final class S3ReplacedOutput {
 
     private StorageException unsettled() {
         return StorageException.permanent("The output " + layout.displayAs()
-                + " is not complete: wait for the publishing job, which " + layout.claim()
-                + " names. If that job was killed, choose another output, or delete this one when you no longer"
-                + " need it. If it has a "
-                + OutputArea.MANIFEST + ", jobs can still read it.");
+                + " is not complete: if the job that " + layout.claim()
+                + " names is publishing there, run this job again. Otherwise choose another output, or delete this"
+                + " one when you no longer need it.");
     }
 }

@@ -3,6 +3,7 @@ package dev.jangada.storage.s3.output;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StoredFiles;
+import dev.jangada.storage.s3.client.OpenUpload;
 import dev.jangada.storage.s3.client.S3Errors;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Objects;
@@ -47,7 +48,7 @@ final class S3StoredFiles implements StoredFiles {
                 if (whole.isPresent()) {
                     objects.putOnce(location(name), whole.get()); // A multipart upload takes four requests.
                 } else {
-                    uploads.complete(stream.finish(0), layout.mark());
+                    complete(uploads, stream.finish(0));
                 }
                 if (objects.head(layout.jobRecord()).isEmpty()) { // The job's cleanup missed this object.
                     objects.delete(location(name));
@@ -61,6 +62,18 @@ final class S3StoredFiles implements StoredFiles {
                 stream.abort();
             }
         };
+    }
+
+    /** Another attempt may have written the file, and a third deleted it as superseded. That must not fail the job. */
+    private void complete(S3Uploads uploads, OpenUpload upload) throws StorageException {
+        try {
+            uploads.complete(upload, layout.mark());
+        } catch (StorageException e) {
+            throw S3Uploads.isLost(e)
+                    ? StorageException.temporary(
+                            "Cannot write " + upload.location() + ": it was deleted while this attempt wrote it.", e)
+                    : e;
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.SdkResponse;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
@@ -16,6 +17,7 @@ import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -40,12 +42,23 @@ public final class TestStore {
         return client(SERVER.port(), password, between);
     }
 
-    static S3Client client(int port, String password, ExecutionInterceptor... between) {
+    /** Returns a client that sends each request once. */
+    static S3Client clientWithoutRetries() {
+        return builder(SERVER.port(), "secret")
+                .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry()))
+                .build();
+    }
+
+    private static S3ClientBuilder builder(int port, String password) {
         return S3Clients.builder()
                 .endpointOverride(URI.create("http://127.0.0.1:" + port))
                 .region(Region.US_EAST_1)
                 .forcePathStyle(true)
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("test", password)))
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("test", password)));
+    }
+
+    static S3Client client(int port, String password, ExecutionInterceptor... between) {
+        return builder(port, password)
                 .overrideConfiguration(settings -> {
                     S3Clients.tryAgain(settings);
                     settings.addExecutionInterceptor(new WithoutUnfinished());
@@ -105,6 +118,18 @@ public final class TestStore {
                 .map(S3Object::key)
                 .map(key -> key.substring(prefix.length()))
                 .toList();
+    }
+
+    /** Aborts the open uploads with a key prefix, as a lifecycle rule does. */
+    public static void abortUploads(S3Client client, String prefix) {
+        client
+                .listMultipartUploadsPaginator(
+                        request -> request.bucket(S3Server.BUCKET).prefix(prefix))
+                .uploads()
+                .stream()
+                .filter(upload -> upload.key().startsWith(prefix))
+                .forEach(upload -> client.abortMultipartUpload(request ->
+                        request.bucket(S3Server.BUCKET).key(upload.key()).uploadId(upload.uploadId())));
     }
 
     /** Deletes all objects with a key prefix. */

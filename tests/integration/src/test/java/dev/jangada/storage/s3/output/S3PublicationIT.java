@@ -127,6 +127,27 @@ class S3PublicationIT {
         }
     }
 
+    @Test
+    void nextJobFinishesAPublicationThatNobodyAborts() throws IOException {
+        for (int n : new int[] {1, 3, 6}) {
+            crashAfter(n, EnumSet.noneOf(S3PublishStep.class));
+            assertThatThrownBy(() -> area(RIVAL).prepare(false)).hasMessageContaining("give --overwrite");
+            assertPublished(JOB, manifest());
+            TestStore.clear(CLIENT, out);
+        }
+    }
+
+    @Test
+    void nextJobClearsAPublicationWhoseUploadsHaveExpired() throws IOException {
+        crashAfter(2, EnumSet.noneOf(S3PublishStep.class));
+        TestStore.abortUploads(CLIENT, out);
+
+        Manifest next = prepareJob(RIVAL);
+        area(RIVAL).publish(next);
+
+        assertPublished(RIVAL, next);
+    }
+
     /** Prepares a job and publishes it up to the n-th step. Returns false if publishing has fewer steps. */
     private boolean crashAfter(int n, Set<S3PublishStep> crashed) throws IOException {
         prepareJob(JOB);
