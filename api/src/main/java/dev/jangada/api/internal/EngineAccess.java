@@ -45,7 +45,8 @@ public final class EngineAccess {
     private static final MethodHandle DESCRIBER = find(TYPES, "describer");
     private static final MethodHandle DESCRIPTION = find(TYPES, "description", Type.class);
     private static final MethodHandle CODEC_OF_TYPE = find(TYPES, "codecOf", Type.class);
-    private static final MethodHandle SCHEMA_CODEC = find(TYPES, "schemaCodec", Schema.class, boolean.class);
+    private static final MethodHandle SCHEMA_CODEC =
+            find(TYPES, "schemaCodec", Schema.class, boolean.class, boolean.class);
     private static final MethodHandle CODEC =
             find(TYPES, "codec", Describer.class, Description.class, boolean.class, List.class, ClassInspector.class);
 
@@ -198,9 +199,9 @@ public final class EngineAccess {
         }
     }
 
-    static FieldCodec codecOf(Schema schema, boolean isKey) {
+    static FieldCodec codecOf(Schema schema, boolean isKey, boolean isLast) {
         try {
-            return (FieldCodec) SCHEMA_CODEC.invokeExact(schema, isKey);
+            return (FieldCodec) SCHEMA_CODEC.invokeExact(schema, isKey, isLast);
         } catch (Throwable e) {
             throw unchecked(e);
         }

@@ -31,7 +31,7 @@ public final class SchemaCodec {
     private SchemaCodec(Schema schema) {
         this.schema = schema;
         this.text = schema.toString();
-        this.codec = EngineAccess.codecOf(schema, true);
+        this.codec = EngineAccess.codecOf(schema, true, true);
     }
 
     /**
@@ -54,6 +54,19 @@ public final class SchemaCodec {
      */
     public static SchemaCodec parse(String text) {
         return new SchemaCodec(Schema.parse(text));
+    }
+
+    /**
+     * Returns the codec of a component of a record, without its marker.
+     *
+     * @param isLast whether nothing follows it, so that it needs no terminator
+     */
+    public static FieldCodec componentCodec(Schema schema, boolean isLast) {
+        return EngineAccess.codecOf(schema, false, isLast);
+    }
+
+    public Schema schema() {
+        return schema;
     }
 
     /** Returns whether each of the two codecs can decode the encodings of the other. */

@@ -22,7 +22,7 @@ public final class SchemaType implements Type<Object> {
 
     private SchemaType(Schema schema, boolean isKey) {
         this.schema = schema;
-        this.codec = EngineAccess.codecOf(schema, isKey);
+        this.codec = EngineAccess.codecOf(schema, isKey, true);
         this.keyType = isKey ? this : new SchemaType(schema, true);
     }
 

@@ -88,8 +88,8 @@ final class Types {
     }
 
     /** Called through {@code EngineAccess}. */
-    static FieldCodec schemaCodec(Schema schema, boolean isKey) {
-        return Codecs.of(schema, isKey, true);
+    static FieldCodec schemaCodec(Schema schema, boolean isKey, boolean isLast) {
+        return Codecs.of(schema, isKey, isLast);
     }
 
     /** Returns the description of a built-in type, or null. Called through {@code EngineAccess}. */

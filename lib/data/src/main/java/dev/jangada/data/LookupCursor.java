@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class LookupCursor implements ObjectCursor {
     private final Snapshot snapshot;
     private final Iterator<Utf8> keys;
+    private final List<Optional<EarlierRun.Conversion>> conversions;
     private final Map<Table, TableReader> tables = new HashMap<>();
 
     private record Table(int run, HashPartition partition) {}
@@ -20,6 +21,7 @@ final class LookupCursor implements ObjectCursor {
     LookupCursor(Snapshot snapshot, Iterator<Utf8> keys) {
         this.snapshot = snapshot;
         this.keys = keys;
+        this.conversions = snapshot.version().runs().stream().map(snapshot::conversion).toList();
     }
 
     @Override
@@ -28,17 +30,22 @@ final class LookupCursor implements ObjectCursor {
         while (keys.hasNext()) {
             Utf8 key = keys.next();
             for (int i = runs.size() - 1; i >= 0; i--) {
-                Run run = runs.get(i);
-                Optional<Utf8> value = tables.computeIfAbsent(
-                                new Table(i, HashPartition.of(key, run.parts().size())),
-                                table -> snapshot.table(run, table.partition(), PartCache.NONE))
-                        .find(key);
+                Optional<Utf8> stored = conversions.get(i).map(to -> to.keys().downgrade(key)).orElse(Optional.of(key));
+                Optional<Utf8> value = stored.isEmpty() ? Optional.empty() : find(i, stored.get());
                 if (value.isPresent()) {
                     return new StoredObject(key, value.get());
                 }
             }
         }
         return null;
+    }
+
+    private Optional<Utf8> find(int number, Utf8 key) throws StorageException {
+        Run run = snapshot.version().runs().get(number);
+        return tables.computeIfAbsent(
+                        new Table(number, HashPartition.of(key, run.parts().size())),
+                        table -> snapshot.table(run, table.partition(), PartCache.NONE))
+                .find(key);
     }
 
     @Override

@@ -120,7 +120,7 @@ public final class Maintenance {
     }
 
     private void merge(Version base, List<Run> runs) throws StorageException {
-        if (runs.size() < 2) {
+        if (runs.size() < 2 && runs.stream().noneMatch(run -> base.conversion(run, base.schemas()).isPresent())) {
             return;
         }
         JobIdentity writer = Transaction.writer("merge");
@@ -131,14 +131,14 @@ public final class Maintenance {
             transaction.commit(
                     transaction.intent(),
                     new Manifest(writer, "merge", parts),
-                    latest -> replaced(latest, runs, new Run(writer.tag(), parts)));
+                    latest -> replaced(latest, base.schemas(), runs, new Run(writer.tag(), parts)));
         });
     }
 
     private List<PartSummary> write(Version base, List<Run> runs, OutputArea area) throws StorageException {
         int count = (int) (runs.stream().mapToLong(Run::bytes).sum() / PART_BYTES) + 1;
         for (Run run : runs) {
-            count = Math.max(count, run.parts().size());
+            count = Math.max(count, base.partitions(run));
         }
         Snapshot snapshot = new Snapshot(log, base, PartCache.NONE);
         List<PartSummary> parts = new ArrayList<>();
@@ -154,10 +154,11 @@ public final class Maintenance {
         return parts;
     }
 
-    private Version.Content replaced(Version latest, List<Run> old, Run merged) throws StorageException {
+    private Version.Content replaced(Version latest, Schemas schemas, List<Run> old, Run merged) throws StorageException {
         List<Run> runs = new ArrayList<>(latest.runs());
         int first = Collections.indexOfSubList(runs, old);
-        if (first < 0) {
+        // An append to runs of the earlier layout can change the schemas, to which the merged run would not conform.
+        if (first < 0 || !latest.schemas().equals(schemas)) {
             throw StorageException.temporary(
                     "Another writer has merged or replaced the data set '" + log.name() + "' meanwhile: try again.",
                     null);

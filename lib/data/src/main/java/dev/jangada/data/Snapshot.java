@@ -18,12 +18,19 @@ public final class Snapshot {
     private final VersionLog log;
     private final Version version;
     private final PartCache cache;
-    private final AtomicLong fetched = new AtomicLong();
+    private final Schemas schemas;
+    private final AtomicLong fetched;
 
     Snapshot(VersionLog log, Version version, PartCache cache) {
+        this(log, version, cache, version.schemas(), new AtomicLong());
+    }
+
+    private Snapshot(VersionLog log, Version version, PartCache cache, Schemas schemas, AtomicLong fetched) {
         this.log = log;
         this.version = version;
         this.cache = cache;
+        this.schemas = schemas;
+        this.fetched = fetched;
     }
 
     /** Receives the objects of a snapshot. */
@@ -45,7 +52,7 @@ public final class Snapshot {
 
     /** Returns the schemas of the objects. */
     public Schemas schemas() {
-        return version.schemas();
+        return schemas;
     }
 
     VersionLog log() {
@@ -61,14 +68,19 @@ public final class Snapshot {
         fetched.addAndGet(bytes);
     }
 
-    /** Checks that the objects can be decoded with the given schemas, and returns this snapshot. */
+    /**
+     * Returns a view whose objects can be decoded with the given schemas.
+     *
+     * @throws StorageException if the data set has other objects
+     */
     public Snapshot as(Schemas wanted) throws StorageException {
-        if (!wanted.keys().matches(schemas().keys())
-                || !wanted.values().matches(schemas().values())) {
-            throw StorageException.permanent("The data set '" + name() + "' has " + schemas() + ", not " + wanted
-                    + ": load it with the classes that it was saved with (String for text).");
+        if (wanted.keys().matches(schemas.keys()) && wanted.values().matches(schemas.values())) {
+            return this;
+        } else if (version.convertsTo(wanted)) {
+            return new Snapshot(log, version, cache, wanted, fetched);
         }
-        return this;
+        throw StorageException.permanent("The data set '" + name() + "' has " + schemas + ", not " + wanted
+                + ": load it with the classes that it was saved with (String for text).");
     }
 
     /** Returns the encoded value of an encoded key. Makes two storage requests for each run that it searches. */
@@ -107,7 +119,7 @@ public final class Snapshot {
                 + ": jangada data get " + name() + " --keys-only lists its keys.");
     }
 
-    /** Returns partitions that together cover all objects. Each overlaps at most two tables of any run. */
+    /** Returns partitions that together cover all objects. Each overlaps at most two partitions of any run. */
     public List<HashPartition> partitions() {
         return HashPartition.all(version.partitions());
     }
@@ -118,18 +130,28 @@ public final class Snapshot {
     }
 
     ObjectCursor scan(List<Run> runs, HashPartition partition) {
-        if (runs.size() == 1 && runs.get(0).parts().size() == partition.count()) {
+        if (runs.size() == 1 && runs.get(0).parts().size() == partition.count() && !movesKeys(runs.get(0))) {
             return table(runs.get(0), partition, cache);
         }
         List<TableReader> tables = new ArrayList<>();
         for (Run run : runs) {
-            partition.overlapping(run.parts().size()).forEach(part -> tables.add(table(run, part, cache)));
+            (movesKeys(run) ? HashPartition.WHOLE : partition)
+                    .overlapping(run.parts().size())
+                    .forEach(part -> tables.add(table(run, part, cache)));
         }
         return new MergingCursor(tables, partition);
     }
 
+    private boolean movesKeys(Run run) {
+        return conversion(run).filter(EarlierRun.Conversion::movesKeys).isPresent();
+    }
+
+    Optional<EarlierRun.Conversion> conversion(Run run) {
+        return version.conversion(run, schemas);
+    }
+
     TableReader table(Run run, HashPartition partition, PartCache through) {
-        return new TableReader(new TableFile(this, run, run.parts().get(partition.index()), through));
+        return new TableReader(new TableFile(this, run, run.parts().get(partition.index()), through), conversion(run));
     }
 
     /** Visits all objects, partition by partition. */

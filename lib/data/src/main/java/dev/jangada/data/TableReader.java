@@ -14,13 +14,15 @@ final class TableReader implements ObjectCursor {
     private static final int TAIL_BYTES = 32 << 10;
 
     private final TableFile file;
+    private final Optional<EarlierRun.Conversion> conversion;
 
     private @Nullable TableIndex index;
     private ByteBuffer block = ByteBuffer.allocate(0);
     private int blockNumber = -1;
 
-    TableReader(TableFile file) {
+    TableReader(TableFile file, Optional<EarlierRun.Conversion> conversion) {
         this.file = file;
+        this.conversion = conversion;
     }
 
     private TableIndex index() throws StorageException {
@@ -62,7 +64,11 @@ final class TableReader implements ObjectCursor {
         if (!block.hasRemaining() && blockNumber + 1 < index().blocks().size()) {
             load(blockNumber + 1, true);
         }
-        return block.hasRemaining() ? take() : null;
+        if (!block.hasRemaining()) {
+            return null;
+        }
+        StoredObject object = take();
+        return conversion.isEmpty() ? object : conversion.get().upgrade(object);
     }
 
     private StoredObject take() {
@@ -71,14 +77,18 @@ final class TableReader implements ObjectCursor {
         return new StoredObject(TableIndex.take(block, keyLength), TableIndex.take(block, valueLength));
     }
 
-    /** Returns the value of a key. Lookups in key order reuse the block that was last read. */
+    /**
+     * Returns the value of a key, which has the encoding of this table. Lookups in key order reuse the block that was
+     * last read.
+     */
     Optional<Utf8> find(Utf8 key) throws StorageException {
         int number = index().find(key);
         if (number >= 0) {
             for (load(number, false); block.hasRemaining(); ) {
                 StoredObject object = take();
                 if (object.key().equals(key)) {
-                    return Optional.of(object.value().copy());
+                    Utf8 value = object.value().copy();
+                    return Optional.of(conversion.map(to -> to.values().upgrade(value)).orElse(value));
                 }
             }
         }

@@ -139,7 +139,7 @@ public final class Transaction {
     }
 
     private void checkAppend(Version to, Schemas schemas) throws StorageException {
-        if (to.exists() && !to.schemas().equals(schemas)) {
+        if (to.exists() && !to.schemas().equals(schemas) && !to.convertsTo(schemas)) {
             throw StorageException.permanent("The data set '" + log.name() + "' has " + to.schemas() + ", so " + schemas
                     + " can't be added to it: replace it, or choose another name.");
         }

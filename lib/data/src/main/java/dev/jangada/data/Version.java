@@ -4,6 +4,7 @@ import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.storage.JobIdentity;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The state of a data set after one change. The components are the fields of its file.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param changed the number of the last version that changed the objects
  * @param lastJob the tag of the last submitted job that has changed the objects; empty if there is none
  * @param content the schemas, runs and owner
+ * @param earlierRuns the runs that hold records in the earlier layout
  */
 public record Version(
         long number,
@@ -25,10 +27,16 @@ public record Version(
         String parent,
         long changed,
         String lastJob,
-        Content content) {
+        Content content,
+        List<EarlierRun> earlierRuns) {
     private static final int HASH_BITS = 30;
 
-    static final Version NONE = new Version(0, Instant.EPOCH, Operation.REMOVE, "", "", 0, "", Content.NONE);
+    static final Version NONE = new Version(0, Instant.EPOCH, Operation.REMOVE, "", "", 0, "", Content.NONE, List.of());
+
+    /** Copies the list. */
+    public Version {
+        earlierRuns = List.copyOf(earlierRuns);
+    }
 
     /** A kind of change. */
     public enum Operation {
@@ -108,9 +116,30 @@ public record Version(
         return runs().stream().mapToInt(run -> run.parts().size()).sum();
     }
 
-    /** Returns the largest number of parts in any run. */
+    /** Returns the largest number of partitions that can be read separately in any run. */
     public int partitions() {
-        return runs().stream().mapToInt(run -> run.parts().size()).max().orElse(1);
+        return runs().stream().mapToInt(this::partitions).max().orElse(1);
+    }
+
+    int partitions(Run run) {
+        boolean movesKeys = conversion(run, schemas())
+                .filter(EarlierRun.Conversion::movesKeys)
+                .isPresent();
+        return movesKeys ? 1 : run.parts().size();
+    }
+
+    /** Returns how the objects of a run become those of the given schemas, or empty if they need no conversion. */
+    Optional<EarlierRun.Conversion> conversion(Run run, Schemas wanted) {
+        return earlierRuns.stream()
+                .filter(earlier -> earlier.tag().equals(run.tag()))
+                .findFirst()
+                .map(earlier -> earlier.to(wanted).orElseThrow());
+    }
+
+    /** Returns whether all runs are of the earlier layout, and can be converted to the given schemas. */
+    boolean convertsTo(Schemas wanted) {
+        return earlierRuns.size() == runs().size()
+                && earlierRuns.stream().allMatch(run -> run.to(wanted).isPresent());
     }
 
     boolean hasRun(String tag) {
@@ -119,8 +148,10 @@ public record Version(
 
     Version next(Instant now, Operation how, String by, Content made) {
         boolean isSame = how == Operation.MERGE || how == Operation.ABANDON;
-        return isSame
-                ? new Version(number + 1, now, how, by, writer, changed, lastJob, made)
-                : new Version(number + 1, now, how, by, writer, number + 1, JobIdentity.laterJobTag(lastJob, by), made);
+        List<EarlierRun> kept = earlierRuns.stream()
+                .filter(earlier -> made.runs().stream().map(Run::tag).anyMatch(earlier.tag()::equals))
+                .toList();
+        String last = isSame ? lastJob : JobIdentity.laterJobTag(lastJob, by);
+        return new Version(number + 1, now, how, by, writer, isSame ? changed : number + 1, last, made, kept);
     }
 }

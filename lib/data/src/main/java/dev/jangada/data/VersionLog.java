@@ -22,11 +22,8 @@ public final class VersionLog {
     static final List<String> DIRECTORIES = List.of("versions", "writers", "runs");
 
     private static final String JSON = ".json";
-    private static final String REMEDY =
-            "restore the file, or delete the whole directory of this data set and save it again";
-    private static final JsonFile<Version> VERSION = new JsonFile<>(Version.class, JsonFile.Style.CHECKSUMMED, REMEDY);
     private static final JsonFile<WriteIntent> INTENT =
-            new JsonFile<>(WriteIntent.class, JsonFile.Style.CHECKSUMMED, REMEDY);
+            new JsonFile<>(WriteIntent.class, JsonFile.Style.CHECKSUMMED, VersionFile.REMEDY);
 
     /** The suffix of an empty file that records that a version was created. It makes a lost version file detectable. */
     private static final String RECEIPT = ".made";
@@ -119,7 +116,9 @@ public final class VersionLog {
     }
 
     Optional<Version> read(long number) throws StorageException {
-        return decode(versionFile(number, JSON), VERSION);
+        String file = versionFile(number, JSON);
+        Optional<byte[]> bytes = files.read(file);
+        return bytes.isEmpty() ? Optional.empty() : Optional.of(VersionFile.decode(bytes.get(), file));
     }
 
     StorageException superseded(long number) {
@@ -146,7 +145,7 @@ public final class VersionLog {
                 return own.get();
             }
             Version next = latest.next(warehouse.now(), operation, writer, change.after(latest));
-            files.create(versionFile(next.number(), JSON), VERSION.encode(next));
+            files.create(versionFile(next.number(), JSON), VersionFile.encode(next));
             checked = latest.number();
         }
         throw StorageException.temporary(
@@ -203,7 +202,8 @@ public final class VersionLog {
     }
 
     Optional<WriteIntent> intent(String writer) throws StorageException {
-        return decode(intentFile(writer), INTENT);
+        Optional<byte[]> bytes = files.read(intentFile(writer));
+        return bytes.isEmpty() ? Optional.empty() : Optional.of(INTENT.decode(bytes.get(), intentFile(writer)));
     }
 
     /** Returns the tags of all writers that have a run or may still create one. */
@@ -266,11 +266,6 @@ public final class VersionLog {
     void deleteVersion(long number) throws StorageException {
         files.delete(versionFile(number, RECEIPT));
         files.delete(versionFile(number, JSON));
-    }
-
-    private <T extends Record> Optional<T> decode(String file, JsonFile<T> kind) throws StorageException {
-        Optional<byte[]> bytes = files.read(file);
-        return bytes.isEmpty() ? Optional.empty() : Optional.of(kind.decode(bytes.get(), file));
     }
 
     private String versionFile(long number, String ending) {

@@ -3,7 +3,7 @@ package dev.jangada.master.ratis;
 import dev.jangada.api.internal.Causes;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.storage.DataDirectory;
-import dev.jangada.master.ratis.storage.SnapshotDamagedException;
+import dev.jangada.master.ratis.storage.SnapshotRefusedException;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.security.FileErrors;
@@ -29,10 +29,10 @@ final class StartFailures {
                             + "machine; stop that process or choose another address",
                     failure);
         }
-        Optional<SnapshotDamagedException> damaged = Causes.find(failure, SnapshotDamagedException.class);
-        if (damaged.isPresent()) {
+        Optional<SnapshotRefusedException> refused = Causes.find(failure, SnapshotRefusedException.class);
+        if (refused.isPresent()) {
             return new MasterStartException(
-                    Reason.STORAGE_DAMAGED, String.valueOf(damaged.get().getMessage()), failure);
+                    refused.get().reason(), String.valueOf(refused.get().getMessage()), failure);
         }
         return DataDirectory.unusableLog(configuration, rootMessage(failure), failure);
     }

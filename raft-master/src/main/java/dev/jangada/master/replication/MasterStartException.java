@@ -8,6 +8,10 @@ public final class MasterStartException extends Exception {
     public static final String REPLACE =
             "replace this master: start it with --join on an empty directory, and run 'jangada masters replace'";
 
+    /** The advice for a directory that a development version has written. */
+    public static final String NEW_CLUSTER =
+            "let its jobs finish with that version, and then create a new cluster in empty directories";
+
     private final Reason reason;
 
     public MasterStartException(Reason reason, String message) {

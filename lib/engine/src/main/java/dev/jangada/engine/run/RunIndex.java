@@ -67,8 +67,10 @@ public final class RunIndex {
      */
     public static Header header(Source file, String name) throws IOException, CorruptSegmentException {
         ByteBuffer bytes = readEntries(file, name, HEADER, 1);
-        if (!isIntact(bytes, HEADER, LOCAL) || bytes.getLong() != MAGIC) {
-            throw corrupt(name, "its header is damaged, or another release wrote it");
+        if (!isIntact(bytes, HEADER, LOCAL)) {
+            throw corrupt(name, "its header is damaged");
+        } else if (bytes.getLong() != MAGIC) {
+            throw corrupt(name, "another version of Jangada wrote it");
         }
         return new Header(bytes.getLong(), bytes.getInt());
     }

@@ -37,8 +37,7 @@ final class StoredSource implements RecordSource {
                             + "' on the worker but did not when it was submitted:"
                             + " define must depend only on its arguments"));
             DataSetInput.Found found = DataSetInput.Found.of(input, environment);
-            found.snapshot().as(Schemas.of(kind.types()));
-            dataSets.add(found);
+            dataSets.add(new DataSetInput.Found(found.address(), found.snapshot().as(Schemas.of(kind.types()))));
         }
         return List.of(new DataSetInput(number, dataSets, kinds.get(0).keys()));
     }
@@ -47,10 +46,11 @@ final class StoredSource implements RecordSource {
     public RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch) throws IOException {
         List<ObjectReader> readers = new ArrayList<>();
         for (DataRange range : split.data()) {
+            SourceKind.Stored kind = kinds.get(readers.size());
             readers.add(ObjectReader.pairs(
-                    range.open(environment.storage(), environment.cache()),
+                    range.open(environment.storage(), environment.cache()).as(Schemas.of(kind.types())),
                     range.partition(),
-                    kinds.get(readers.size())));
+                    kind));
         }
         return readers.size() == 1 ? readers.get(0) : new JoinedObjects(readers.get(0), readers.get(1));
     }

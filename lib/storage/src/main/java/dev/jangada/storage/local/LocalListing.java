@@ -338,7 +338,7 @@ final class LocalListing {
         } catch (AccessDeniedException e) {
             return;
         } catch (StorageException e) {
-            if (ManifestDirectory.exists(manifest)) {
+            if (e.isOfOtherVersion() || ManifestDirectory.exists(manifest)) {
                 throw e;
             }
             return; // The file is not a Jangada manifest.

@@ -94,12 +94,15 @@ final class OverwriteCheck {
             parts = manifest.parts();
             parts.forEach(part -> written.put(part.name(), part.bytes()));
             parts.forEach(part -> summaries.put(part.name(), part));
-            written.put(OutputArea.MANIFEST, (long) ManifestJson.encode(manifest).length);
+            written.put(OutputArea.MANIFEST, Files.size(directory.resolve(OutputArea.MANIFEST)));
             written.put(OutputArea.SUCCESS, 0L);
         } catch (NoSuchFileException e) {
             // Without a manifest, every entry is unexpected.
         } catch (StorageException e) {
-            return Optional.of("its " + OutputArea.MANIFEST + " is damaged, or has another format");
+            if (e.isOfOtherVersion()) {
+                return Optional.of("its " + OutputArea.MANIFEST + " was written by another version of Jangada");
+            }
+            return Optional.of("its " + OutputArea.MANIFEST + " is damaged, or is not that of a job");
         }
         FileTime completed = completed(directory);
         return OutputTree.firstProblem(directory, parts, (name, child) -> {

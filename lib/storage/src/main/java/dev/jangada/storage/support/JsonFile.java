@@ -1,5 +1,7 @@
 package dev.jangada.storage.support;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -12,8 +14,11 @@ import dev.jangada.storage.StorageException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.DateTimeException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonFile<T extends Record> {
 
     static final JsonFactory JSON = new JsonFactory();
-    private static final int FORMAT = 1;
+    private static final String CHECKSUM = "crc32c";
 
     /** The class of the record. */
     private final Class<T> type;
@@ -34,10 +39,42 @@ public final class JsonFile<T extends Record> {
     /** What a user should do about a file that cannot be read, as in "run the job again". */
     private final String remedy;
 
+    /** The number that a writer puts into the file. */
+    private final int format;
+
+    /** The layouts that a reader accepts, starting with the one that a writer produces. */
+    private final List<Layout<?, T>> layouts = new ArrayList<>();
+
+    private record Layout<S extends Record, T>(JsonFile<S> file, Function<S, T> migration) {
+        T read(byte[] bytes) throws IOException {
+            return migration.apply(file.read(bytes));
+        }
+    }
+
+    /** Describes files of format 1. */
     public JsonFile(Class<T> type, Style style, String remedy) {
+        this(type, style, remedy, 1, List.of());
+    }
+
+    private JsonFile(Class<T> type, Style style, String remedy, int format, List<Layout<?, T>> older) {
         this.type = type;
         this.style = style;
         this.remedy = remedy;
+        this.format = format;
+        layouts.add(new Layout<>(this, Function.identity()));
+        layouts.addAll(older);
+    }
+
+    /** Returns this kind with another format number. A change of the record needs one. */
+    public JsonFile<T> withFormat(int number) {
+        return new JsonFile<>(type, style, remedy, number, layouts.subList(1, layouts.size()));
+    }
+
+    /** Returns a kind that also reads the files of an older kind, and migrates their records. */
+    public <S extends Record> JsonFile<T> alsoReading(JsonFile<S> older, Function<S, T> migration) {
+        List<Layout<?, T>> all = new ArrayList<>(layouts.subList(1, layouts.size()));
+        all.add(new Layout<>(older, migration));
+        return new JsonFile<>(type, style, remedy, format, all);
     }
 
     /** The layout of a file. Unless it is {@link #EDITABLE}, a reader accepts only the bytes that a writer produces. */
@@ -62,11 +99,11 @@ public final class JsonFile<T extends Record> {
                         new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter));
             }
             json.writeStartObject();
-            json.writeNumberField("format", FORMAT);
+            json.writeNumberField("format", format);
             JsonMapper.of(type).writeFields(content, json);
             if (style == Style.CHECKSUMMED) {
                 json.flush();
-                json.writeStringField("crc32c", HexFormat.of().toHexDigits(Checksums.crc32c(bytes.toByteArray())));
+                json.writeStringField(CHECKSUM, HexFormat.of().toHexDigits(Checksums.crc32c(bytes.toByteArray())));
             }
             json.writeEndObject();
             json.writeRaw('\n');
@@ -77,35 +114,100 @@ public final class JsonFile<T extends Record> {
     }
 
     /**
-     * Decodes the bytes of a file.
+     * Decodes the bytes of a file in any layout that this kind reads.
      *
      * @param file the name of the file, for messages
-     * @throws StorageException if the file is damaged or has another format
+     * @throws StorageException if the file is damaged, or {@linkplain StorageException#isOfOtherVersion another
+     *     version} wrote it
      */
     public T decode(byte[] bytes, String file) throws StorageException {
-        int format;
-        try (JsonParser json = JSON.createParser(bytes)) {
-            if (json.nextToken() != JsonToken.START_OBJECT
-                    || !"format".equals(json.nextFieldName())
-                    || json.nextToken() != JsonToken.VALUE_NUMBER_INT) {
-                throw new IllegalArgumentException("it does not start with a format number");
-            }
-            format = json.getIntValue();
-            if (format == FORMAT) {
-                T content = type.cast(JsonMapper.of(type).readFields(json));
-                if (style != Style.EDITABLE && !Arrays.equals(encode(content), bytes)) {
-                    throw new IllegalArgumentException("it was changed after it had been written");
+        try {
+            int found = format(bytes);
+            Exception mismatch = null;
+            for (Layout<?, T> layout : layouts) {
+                try {
+                    if (layout.file().format == found) {
+                        return layout.read(bytes);
+                    }
+                } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
+                    // A layout that has the file's fields knows best what is wrong with it.
+                    boolean isCloser = hasOtherFields(mismatch) && !hasOtherFields(e);
+                    mismatch = mismatch == null || isCloser ? e : mismatch;
                 }
-                return content;
             }
-        } catch (JsonProcessingException e) {
-            throw damaged(file, "it is not the expected JSON", e);
-        } catch (IOException | IllegalArgumentException | DateTimeException e) {
-            throw damaged(file, e.getMessage(), e);
+            // Only format 1 is known to keep its checksum if it has other fields.
+            throw mismatch == null || (found > 1 && hasOtherFields(mismatch))
+                    ? StorageException.otherVersion(file, "it has format " + found + ", in a layout that this version cannot read")
+                    : refusal(bytes, file, mismatch);
+        } catch (StorageException e) {
+            throw e;
+        } catch (IOException | IllegalArgumentException e) {
+            throw refusal(bytes, file, e);
         }
-        throw StorageException.permanent(
-                file + " is damaged, or was written by another version of Jangada (it has format " + format
-                        + ", and this version reads only format " + FORMAT + "): " + remedy + ".");
+    }
+
+    /**
+     * Tells damage from another version's layout under a known number. A right checksum proves that the file is as it
+     * was written. Without checksums, valid JSON with other fields is the sign.
+     */
+    private StorageException refusal(byte[] bytes, String file, Exception mismatch) {
+        String reason = mismatch instanceof JsonProcessingException ? "it is not the expected JSON" : mismatch.getMessage();
+        boolean isIntact = switch (style) {
+            case CHECKSUMMED -> hasRightChecksum(bytes);
+            case COMPACT, INDENTED -> hasOtherFields(mismatch);
+            case EDITABLE -> false;
+        };
+        return isIntact ? StorageException.otherVersion(file, String.valueOf(reason)) : damaged(file, reason, mismatch);
+    }
+
+    private static boolean hasOtherFields(@Nullable Exception mismatch) {
+        return mismatch instanceof JsonMapper.OtherFieldsException;
+    }
+
+    private static boolean hasRightChecksum(byte[] bytes) {
+        int end = bytes.length - checksumField(0).length;
+        if (end <= 0) {
+            return false;
+        }
+        byte[] expected = checksumField(Checksums.crc32c(bytes, 0, end));
+        return Arrays.equals(bytes, end, bytes.length, expected, 0, expected.length);
+    }
+
+    private static byte[] checksumField(int checksum) {
+        return (",\"" + CHECKSUM + "\":\"" + HexFormat.of().toHexDigits(checksum) + "\"}\n").getBytes(US_ASCII);
+    }
+
+    private static int format(byte[] bytes) throws IOException {
+        try (JsonParser json = JSON.createParser(bytes)) {
+            return format(json);
+        }
+    }
+
+    private static int format(JsonParser json) throws IOException {
+        if (json.nextToken() != JsonToken.START_OBJECT
+                || !"format".equals(json.nextFieldName())
+                || json.nextToken() != JsonToken.VALUE_NUMBER_INT
+                || json.getIntValue() < 1) {
+            throw new IllegalArgumentException("it does not start with a format number");
+        }
+        return json.getIntValue();
+    }
+
+    /** Reads a file that has this kind's own layout. */
+    private T read(byte[] bytes) throws IOException {
+        try (JsonParser json = JSON.createParser(bytes)) {
+            format(json);
+            // The reader skips the checksum, which the comparison covers.
+            boolean refusesUnknown = style == Style.COMPACT || style == Style.INDENTED;
+            T content = type.cast(JsonMapper.of(type).readFields(json, refusesUnknown));
+            if (style != Style.EDITABLE && !Arrays.equals(encode(content), bytes)) {
+                throw new IllegalArgumentException(
+                        style == Style.CHECKSUMMED && hasRightChecksum(bytes)
+                                ? "it has unknown fields"
+                                : "it was changed after it had been written");
+            }
+            return content;
+        }
     }
 
     /** Returns the failure for a file with invalid content. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.jangada.api.internal.SchemaCodec;
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.Principal;
@@ -109,25 +110,36 @@ final class JsonMapper {
         }
     }
 
+    /** An object is valid JSON, and has other fields than its record. */
+    static final class OtherFieldsException extends IllegalArgumentException {
+        private OtherFieldsException(String message) {
+            super(message);
+        }
+    }
+
     /**
-     * Reads the remaining fields of the current object. Unknown fields are skipped and not held in memory.
+     * Reads the remaining fields of the current object.
      *
+     * @param refusesUnknown whether an unknown field is an error. Otherwise it is skipped, and not held in memory
      * @throws IllegalArgumentException if a field is missing or invalid
      */
-    Object readFields(JsonParser json) throws IOException {
+    Object readFields(JsonParser json, boolean refusesUnknown) throws IOException {
         Object[] values = new Object[names.size()];
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             int index = names.indexOf(json.currentName());
+            if (index < 0 && refusesUnknown) {
+                throw new OtherFieldsException("it has the unknown field " + PrintableText.quoted(json.currentName()));
+            }
             json.nextToken();
             if (index < 0) {
                 json.skipChildren();
             } else {
-                values[index] = read(types.get(index), json);
+                values[index] = read(types.get(index), json, refusesUnknown);
             }
         }
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null) {
-                throw new IllegalArgumentException("the field " + names.get(i) + " is missing");
+                throw new OtherFieldsException("the field " + names.get(i) + " is missing");
             }
         }
         try {
@@ -141,12 +153,12 @@ final class JsonMapper {
     }
 
     /** Reads the value that starts at the current token. */
-    static Object read(Type type, JsonParser json) throws IOException {
+    static Object read(Type type, JsonParser json, boolean refusesUnknown) throws IOException {
         if (type instanceof ParameterizedType list) {
             expect(JsonToken.START_ARRAY, "a list", json);
             List<Object> elements = new ArrayList<>();
             while (json.nextToken() != JsonToken.END_ARRAY) {
-                elements.add(read(list.getActualTypeArguments()[0], json));
+                elements.add(read(list.getActualTypeArguments()[0], json, refusesUnknown));
             }
             return elements;
         } else if (type == long.class || type == int.class) {
@@ -155,15 +167,15 @@ final class JsonMapper {
         } else if (type == boolean.class) {
             return json.getBooleanValue();
         } else if (type == PartSummary.class) {
-            Part part = (Part) read(Part.class, json);
+            Part part = (Part) read(Part.class, json, refusesUnknown);
             return new PartSummary(
                     part.name(), 0, part.records(), part.bytes(), HexFormat.fromHexDigits(part.crc32c()));
         } else if (type == JobIdentity.class) {
-            Identity job = (Identity) read(Identity.class, json);
+            Identity job = (Identity) read(Identity.class, json, refusesUnknown);
             return new JobIdentity(job.cluster(), job.incarnation(), job.job(), new Principal(job.owner(), false));
         } else if (((Class<?>) type).isRecord()) {
             expect(JsonToken.START_OBJECT, "an object", json);
-            return of((Class<?>) type).readFields(json);
+            return of((Class<?>) type).readFields(json, refusesUnknown);
         }
         expect(JsonToken.VALUE_STRING, "a string", json);
         return type == String.class ? json.getText() : parse((Class<?>) type, json.getText());

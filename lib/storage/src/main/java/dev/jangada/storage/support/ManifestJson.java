@@ -21,8 +21,9 @@ import java.util.Optional;
 /** Encodes and decodes {@code _manifest}. The encoding is deterministic and contains no time or host name. */
 public final class ManifestJson {
 
-    private static final JsonFile<Fields> FILE =
-            new JsonFile<>(Fields.class, JsonFile.Style.INDENTED, "run the job again");
+    private static final String REMEDY = "run the job again";
+    private static final JsonFile<Fields> FILE = new JsonFile<>(Fields.class, JsonFile.Style.INDENTED, REMEDY)
+            .alsoReading(new JsonFile<>(Earlier.class, JsonFile.Style.INDENTED, REMEDY), Earlier::migrate);
 
     private record Fields(
             String cluster,
@@ -34,6 +35,21 @@ public final class ManifestJson {
             long bytes,
             List<Manifest.Table> tables,
             List<PartSummary> parts) {}
+
+    /** The earlier layout, which also has the number 1. */
+    private record Earlier(
+            String cluster,
+            String incarnation,
+            String job,
+            String owner,
+            String definition,
+            long records,
+            long bytes,
+            List<PartSummary> parts) {
+        Fields migrate() {
+            return new Fields(cluster, incarnation, job, owner, definition, records, bytes, List.of(), parts);
+        }
+    }
 
     private ManifestJson() {}
 
@@ -61,7 +77,7 @@ public final class ManifestJson {
     /**
      * Decodes a manifest. Attempt numbers are not stored, so they are 0 in the result.
      *
-     * @throws StorageException if the bytes are not exactly what {@link #encode} produces
+     * @throws StorageException if the bytes are not exactly what a publisher writes
      */
     public static Manifest decode(byte[] bytes, String file) throws StorageException {
         Fields fields = FILE.decode(bytes, file);
@@ -109,7 +125,7 @@ public final class ManifestJson {
         try (bytes;
                 JsonParser json = JsonFile.JSON.createParser(bytes)) {
             json.nextToken();
-            return Optional.of((JobIdentity) JsonMapper.read(JobIdentity.class, json));
+            return Optional.of((JobIdentity) JsonMapper.read(JobIdentity.class, json, false));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class JsonFileTest {
     private record Sample(int slots, boolean isOpen, DayOfWeek day, Instant time, List<PartSummary> parts) {}
 
+    private record Older(int slots) {}
+
     private static final PartSummary PART = new PartSummary("part-r-00000", 0, 7, 1L << 40, -1);
     private static final Sample SAMPLE = new Sample(2, true, DayOfWeek.MONDAY, Instant.EPOCH, List.of(PART));
 
@@ -65,8 +67,30 @@ class JsonFileTest {
     @Test
     void refusesAnotherFormat() {
         assertThatThrownBy(() -> file(Style.COMPACT).decode("{\"format\":2}".getBytes(UTF_8), "a.json"))
-                .hasMessage("a.json is damaged, or was written by another version of Jangada"
-                        + " (it has format 2, and this version reads only format 1): write it again.");
+                .hasMessage("a.json was written by another version of Jangada (it has format 2, in a layout that"
+                        + " this version cannot read): keep it, and use the version that wrote it.");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "EDITABLE", mode = EnumSource.Mode.EXCLUDE)
+    void otherFieldsUnderTheSameNumberAreNotCalledDamage(Style style) {
+        JsonFile<Older> older = new JsonFile<>(Older.class, style, "write it again");
+        assertThatThrownBy(() -> file(style).decode(older.encode(new Older(2)), "a.json"))
+                .hasMessageStartingWith("a.json was written by another version");
+        assertThatThrownBy(() -> older.decode(file(style).encode(SAMPLE), "a.json"))
+                .hasMessageStartingWith("a.json was written by another version");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "EDITABLE", mode = EnumSource.Mode.EXCLUDE)
+    void olderLayoutIsMigratedAndStillChecked(Style style) throws StorageException {
+        JsonFile<Older> older = new JsonFile<>(Older.class, style, "write it again");
+        JsonFile<Sample> both = file(style)
+                .alsoReading(older, old -> new Sample(old.slots(), true, DayOfWeek.MONDAY, Instant.EPOCH, List.of(PART)));
+        byte[] bytes = older.encode(new Older(2));
+        assertThat(both.decode(bytes, "a.json")).isEqualTo(SAMPLE);
+        assertThatThrownBy(() -> both.decode(changed(bytes, "\"slots\"", " \"slots\""), "a.json"))
+                .hasMessageStartingWith("a.json is damaged");
     }
 
     @Test

@@ -104,7 +104,7 @@ public final class Backup implements AutoCloseable {
     /**
      * Reads and checks a whole backup.
      *
-     * @throws BackupException if it is damaged, incomplete or of a newer version
+     * @throws BackupException if it is damaged, incomplete or of another version
      */
     public static Backup open(Path file) throws IOException {
         ZipFile archive;
@@ -135,7 +135,12 @@ public final class Backup implements AutoCloseable {
                     .decode(file, place(snapshot), snapshot)
                     .state();
         } catch (IOException e) {
-            throw damaged(file, "its state is invalid, or a newer version has written it", e);
+            if (e instanceof SnapshotRefusedException refused && refused.isOfOtherVersion()) {
+                throw new BackupException(
+                        file + " was written by another version of Jangada: keep it, and restore it with that version",
+                        e);
+            }
+            throw damaged(file, "its state is invalid", e);
         }
     }
 

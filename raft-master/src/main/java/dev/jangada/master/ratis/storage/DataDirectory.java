@@ -117,6 +117,7 @@ public final class DataDirectory {
             OfflineLog log = new OfflineLog(group);
             log.repair();
             log.refuseShortLog();
+            LogVersionCheck.check(log, configuration.directory());
         } catch (IOException | RuntimeException e) {
             throw unusableLog(configuration, String.valueOf(e.getMessage()), e);
         }

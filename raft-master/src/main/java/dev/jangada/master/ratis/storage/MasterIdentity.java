@@ -115,8 +115,8 @@ public record MasterIdentity(
         if (value(file, values, "format").equals("1")) {
             throw new MasterStartException(
                     Reason.OLDER_FORMAT,
-                    file + " was written by a development version, whose log this version cannot read: let its jobs"
-                            + " finish with that version, and then create a new cluster in empty directories");
+                    file + " was written by a development version, whose log this version cannot read: "
+                            + MasterStartException.NEW_CLUSTER);
         }
         if (!value(file, values, "format").equals(Integer.toString(FORMAT))) {
             throw new MasterStartException(

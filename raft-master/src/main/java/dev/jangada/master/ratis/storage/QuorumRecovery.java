@@ -83,6 +83,7 @@ public final class QuorumRecovery implements AutoCloseable {
             LogEntryProto[] configuration = {configurationFile(log)};
             OfflineLog stopped = new OfflineLog(log);
             stopped.repair();
+            LogVersionCheck.check(stopped, directory);
             stopped.read(entry -> {
                 LogEntryProto before = configuration[0];
                 if (entry.hasConfigurationEntry() && (before == null || before.getIndex() <= entry.getIndex())) {
@@ -92,6 +93,9 @@ public final class QuorumRecovery implements AutoCloseable {
             return of(data, stopped.last(), configuration[0], replay(identity.clusterId(), stopped));
         } catch (IOException | RuntimeException e) {
             data.closeQuietly();
+            if (e instanceof SnapshotRefusedException refused && refused.isOfOtherVersion()) {
+                throw new MasterStartException(refused.reason(), String.valueOf(e.getMessage()), e);
+            }
             throw new MasterStartException(
                     Reason.STORAGE_DAMAGED,
                     "the log in " + directory + " cannot be read (" + e.getMessage()

@@ -11,6 +11,7 @@ import dev.jangada.master.ratis.workaround.OfflineLog;
 import dev.jangada.master.ratis.workaround.SynchronizedStorage;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.MasterStartException;
+import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SnapshotFile;
 import dev.jangada.storage.fs.DurableFiles;
@@ -109,7 +110,8 @@ public final class Snapshots {
         long next = latest == null ? 0 : latest.getIndex() + 1;
         long first = new OfflineLog(Objects.requireNonNull(directory().getParent())).firstIndex();
         if (first > next) {
-            throw new SnapshotDamagedException(
+            throw new SnapshotRefusedException(
+                    Reason.STORAGE_DAMAGED,
                     "the log begins at entry " + first + ", and the snapshot that should hold"
                             + " the entries from " + next + " on is missing from " + directory()
                             + "; " + MasterStartException.REPLACE);
@@ -148,16 +150,18 @@ public final class Snapshots {
     Restored decode(Path file, TermIndex place, SnapshotFile snapshot) throws IOException {
         check(file, place, snapshot);
         try {
-            ClusterState state = ClusterState.of(Codecs.STATE.decode(SavedState.parseFrom(snapshot.getBody())));
-            if (state.format() > knownLogFormat) {
-                throw tooNew(file, "log format", state.format(), knownLogFormat, remedy(state.format(), NEWER_VERSION));
+            SavedState saved = SavedState.parseFrom(snapshot.getBody());
+            int format = saved.getFormat();
+            if (format > knownLogFormat) {
+                throw tooNew(file, "log format", format, knownLogFormat, remedy(format, NEWER_VERSION));
             }
+            ClusterState state = ClusterState.of(Codecs.STATE.decode(saved));
             if (state.hash() != snapshot.getStateHash()) {
-                throw damaged(file, "its state does not match the recorded hash");
+                throw ofOtherVersion(file, "its state does not match the recorded hash");
             }
             return new Restored(place, state);
         } catch (InvalidProtocolBufferException | MalformedMessageException | RuntimeException e) {
-            throw damaged(file, String.valueOf(e.getMessage()));
+            throw ofOtherVersion(file, "its state cannot be decoded: " + e.getMessage());
         }
     }
 
@@ -178,8 +182,8 @@ public final class Snapshots {
         }
     }
 
-    private static SnapshotDamagedException tooNew(Path file, String what, int format, int known, String remedy) {
-        return new SnapshotDamagedException("the snapshot " + file + " has " + what + " " + format
+    private static SnapshotRefusedException tooNew(Path file, String what, int format, int known, String remedy) {
+        return new SnapshotRefusedException(Reason.NEWER_FORMAT, "the snapshot " + file + " has " + what + " " + format
                 + ", but this master supports only formats up to " + known + ": " + remedy);
     }
 
@@ -193,8 +197,17 @@ public final class Snapshots {
                 : otherwise;
     }
 
-    private static SnapshotDamagedException damaged(Path file, String how) {
-        return new SnapshotDamagedException(
+    /** The checksum of the state is right, so these are the bytes that its writer meant. */
+    private static SnapshotRefusedException ofOtherVersion(Path file, String evidence) {
+        return new SnapshotRefusedException(
+                Reason.OLDER_FORMAT,
+                "the snapshot " + file + " was written by another version of Jangada (" + evidence
+                        + "): " + MasterStartException.NEW_CLUSTER);
+    }
+
+    private static SnapshotRefusedException damaged(Path file, String how) {
+        return new SnapshotRefusedException(
+                Reason.STORAGE_DAMAGED,
                 "the snapshot " + file + " is damaged (" + how + "); " + MasterStartException.REPLACE);
     }
 

@@ -169,7 +169,7 @@ class RecordedLogTest {
                 SnapshotFile.newBuilder().setFormat(SnapshotCodec.FORMAT + 1).build();
         assertThatThrownBy(() -> new Snapshots("test", LogFormat.latest())
                         .check(Path.of("snapshot.1_2"), TermIndex.valueOf(1, 2), later))
-                .isInstanceOf(SnapshotDamagedException.class)
+                .isInstanceOf(SnapshotRefusedException.class)
                 .hasMessageContaining("snapshot.1_2 has format " + (SnapshotCodec.FORMAT + 1))
                 .hasMessageContaining("start a newer version on this directory");
     }

@@ -17,16 +17,17 @@ import java.util.stream.Stream;
 
 /**
  * The recorded surfaces and files of the releases, in {@code tests/baseline/VERSION}. Only
- * {@code tests/baseline/record} writes them.
+ * {@code tests/baseline/record} writes them, once for each release.
  *
  * <p>A surface is a set of <i>facts</i>, such as {@code jangada run: option --output}. A later build must keep every
  * fact, and may add others. A fact that {@link #REQUIRES requires} something of the user is the opposite: it may
- * disappear, and may not be added to a subject that was released.
+ * disappear, and may not be added to a subject that was released. {@code tests/baseline/breaks.txt} lists the
+ * exceptions, each of which has an upgrade step in the changelog.
  */
 final class Baseline {
     static final String REQUIRES = ": requires ";
 
-    private static final Path ROOT = ExternalCommand.PROJECT.resolve("tests/baseline");
+    static final Path ROOT = ExternalCommand.PROJECT.resolve("tests/baseline");
 
     private Baseline() {}
 
@@ -53,8 +54,11 @@ final class Baseline {
             Files.writeString(
                     recording.get().resolve(surface + ".txt"), String.join("\n", new TreeSet<>(facts)) + "\n");
         }
+        List<String> intended = Files.readAllLines(ROOT.resolve("breaks.txt"));
         for (Path release : releases()) {
-            assertThat(breaks(Files.readAllLines(release.resolve(surface + ".txt")), facts))
+            List<String> breaks = breaks(Files.readAllLines(release.resolve(surface + ".txt")), facts);
+            breaks.removeAll(intended);
+            assertThat(breaks)
                     .as(
                             "changes to %s that break release %s; see docs/reference/compatibility.md",
                             surface, release.getFileName())
