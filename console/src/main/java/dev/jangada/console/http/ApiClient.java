@@ -3,6 +3,7 @@ package dev.jangada.console.http;
 import com.google.protobuf.Message;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.InProcessTransport;
 import dev.jangada.protocol.MessageHeaders;
 import dev.jangada.protocol.Transport;
@@ -155,7 +156,7 @@ public final class ApiClient implements AutoCloseable {
                 target -> InProcessTransport.serves(target)
                         ? InProcessTransport.open(target, security)
                         : Transport.open(
-                                NettyChannelBuilder.forTarget("dns:///" + target)
+                                NettyChannelBuilder.forTarget(HostPort.target(target))
                                         .disableServiceConfigLookUp()
                                         .maxInboundMessageSize(ANSWER_BYTES),
                                 security));

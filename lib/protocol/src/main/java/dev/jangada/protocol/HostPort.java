@@ -1,5 +1,7 @@
 package dev.jangada.protocol;
 
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Optional;
 
 /**
@@ -75,6 +77,20 @@ public record HostPort(String host, int port) {
             return Optional.of(parse(text));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the gRPC target that resolves an address through DNS. The scheme keeps a host named like another
+     * resolver from being taken for it, and the path of a URI cannot hold the brackets of IPv6 as they are.
+     *
+     * @param address {@code host:port} or {@code [ipv6]:port}
+     */
+    public static String target(String address) {
+        try {
+            return new URI("dns", "", "/" + address, null).toString();
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("'" + address + "' is not an address", e);
         }
     }
 

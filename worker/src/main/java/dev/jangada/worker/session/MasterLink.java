@@ -1,6 +1,7 @@
 package dev.jangada.worker.session;
 
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.InProcessTransport;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.ErrorCode;
@@ -63,7 +64,7 @@ final class MasterLink implements MasterStream {
             return InProcessTransport.open(address, security);
         }
         return Transport.open(
-                NettyChannelBuilder.forTarget("dns:///" + address)
+                NettyChannelBuilder.forTarget(HostPort.target(address))
                         .directExecutor()
                         .disableRetry()
                         .keepAliveTime(Transport.KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)

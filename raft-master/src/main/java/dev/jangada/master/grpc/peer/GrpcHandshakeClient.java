@@ -3,6 +3,7 @@ package dev.jangada.master.grpc.peer;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.replication.HandshakeClient;
 import dev.jangada.master.replication.PeerHandshake;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.SingleResponse;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.HandshakeMessage;
@@ -74,7 +75,8 @@ public final class GrpcHandshakeClient implements HandshakeClient, AutoCloseable
         return channels.computeIfAbsent(
                 address,
                 target -> Transport.open(
-                        NettyChannelBuilder.forTarget(target).idleTimeout(5, TimeUnit.MINUTES), security));
+                        NettyChannelBuilder.forTarget(HostPort.target(target)).idleTimeout(5, TimeUnit.MINUTES),
+                        security));
     }
 
     @Override

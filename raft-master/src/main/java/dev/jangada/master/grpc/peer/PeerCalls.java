@@ -4,6 +4,7 @@ import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.AdaptiveTimeout;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.PortCheck;
 import dev.jangada.protocol.SingleResponse;
 import dev.jangada.protocol.StallTimeout;
@@ -308,7 +309,7 @@ public final class PeerCalls implements AutoCloseable {
      */
     public ManagedChannel newChannel(String address) {
         return Transport.open(
-                NettyChannelBuilder.forTarget("dns:///" + address)
+                NettyChannelBuilder.forTarget(HostPort.target(address))
                         .disableRetry()
                         .maxInboundMessageSize(Transport.MAX_LEADER_MESSAGE_BYTES),
                 security);
@@ -322,7 +323,8 @@ public final class PeerCalls implements AutoCloseable {
         return channels.computeIfAbsent(
                 master.apiAddress(),
                 address -> Transport.open(
-                        NettyChannelBuilder.forTarget(address).idleTimeout(5, TimeUnit.MINUTES), security));
+                        NettyChannelBuilder.forTarget(HostPort.target(address)).idleTimeout(5, TimeUnit.MINUTES),
+                        security));
     }
 
     @Override

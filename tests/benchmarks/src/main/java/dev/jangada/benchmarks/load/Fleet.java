@@ -1,6 +1,7 @@
 package dev.jangada.benchmarks.load;
 
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -75,7 +76,7 @@ final class Fleet implements AutoCloseable {
             ManagedChannel connection = connections.computeIfAbsent(
                     security.credentials().isPresent() ? worker : worker / SESSIONS_PER_CONNECTION,
                     absent -> Transport.open(
-                            NettyChannelBuilder.forTarget("dns:///" + address)
+                            NettyChannelBuilder.forTarget(HostPort.target(address))
                                     .directExecutor()
                                     .disableRetry()
                                     .localSocketPicker(sourceOf(worker))

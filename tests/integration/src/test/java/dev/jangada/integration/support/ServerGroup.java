@@ -55,6 +55,11 @@ public final class ServerGroup implements AutoCloseable {
      * @param later the number of further masters that the test may add
      */
     public ServerGroup(Path directory, int founders, int later) {
+        this(directory, founders, later, "127.0.0.1");
+    }
+
+    /** Like the other constructor, for masters on the given loopback host. */
+    public ServerGroup(Path directory, int founders, int later, String host) {
         this.directory = directory;
         this.founders = founders;
         List<Integer> range = FreePorts.find(1 + 3 * (founders + later), directory);
@@ -67,9 +72,9 @@ public final class ServerGroup implements AutoCloseable {
         for (int i = 0; i < founders + later; i++) {
             nodes.add(new MasterNode(
                     "m" + (i + 1),
-                    "127.0.0.1:" + ports.get(3 * i),
-                    "127.0.0.1:" + ports.get(3 * i + 1),
-                    "127.0.0.1:" + ports.get(3 * i + 2)));
+                    host + ":" + ports.get(3 * i),
+                    host + ":" + ports.get(3 * i + 1),
+                    host + ":" + ports.get(3 * i + 2)));
         }
     }
 
