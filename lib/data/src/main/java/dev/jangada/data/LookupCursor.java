@@ -21,7 +21,8 @@ final class LookupCursor implements ObjectCursor {
     LookupCursor(Snapshot snapshot, Iterator<Utf8> keys) {
         this.snapshot = snapshot;
         this.keys = keys;
-        this.conversions = snapshot.version().runs().stream().map(snapshot::conversion).toList();
+        this.conversions =
+                snapshot.version().runs().stream().map(snapshot::conversion).toList();
     }
 
     @Override
@@ -30,7 +31,8 @@ final class LookupCursor implements ObjectCursor {
         while (keys.hasNext()) {
             Utf8 key = keys.next();
             for (int i = runs.size() - 1; i >= 0; i--) {
-                Optional<Utf8> stored = conversions.get(i).map(to -> to.keys().downgrade(key)).orElse(Optional.of(key));
+                Optional<Utf8> stored =
+                        conversions.get(i).map(to -> to.keys().downgrade(key)).orElse(Optional.of(key));
                 Optional<Utf8> value = stored.isEmpty() ? Optional.empty() : find(i, stored.get());
                 if (value.isPresent()) {
                     return new StoredObject(key, value.get());

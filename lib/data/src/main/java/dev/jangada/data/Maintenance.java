@@ -120,7 +120,9 @@ public final class Maintenance {
     }
 
     private void merge(Version base, List<Run> runs) throws StorageException {
-        if (runs.size() < 2 && runs.stream().noneMatch(run -> base.conversion(run, base.schemas()).isPresent())) {
+        if (runs.size() < 2
+                && runs.stream()
+                        .noneMatch(run -> base.conversion(run, base.schemas()).isPresent())) {
             return;
         }
         JobIdentity writer = Transaction.writer("merge");
@@ -154,7 +156,8 @@ public final class Maintenance {
         return parts;
     }
 
-    private Version.Content replaced(Version latest, Schemas schemas, List<Run> old, Run merged) throws StorageException {
+    private Version.Content replaced(Version latest, Schemas schemas, List<Run> old, Run merged)
+            throws StorageException {
         List<Run> runs = new ArrayList<>(latest.runs());
         int first = Collections.indexOfSubList(runs, old);
         // An append to runs of the earlier layout can change the schemas, to which the merged run would not conform.

@@ -88,7 +88,8 @@ final class TableReader implements ObjectCursor {
                 StoredObject object = take();
                 if (object.key().equals(key)) {
                     Utf8 value = object.value().copy();
-                    return Optional.of(conversion.map(to -> to.values().upgrade(value)).orElse(value));
+                    return Optional.of(
+                            conversion.map(to -> to.values().upgrade(value)).orElse(value));
                 }
             }
         }

@@ -37,7 +37,8 @@ final class StoredSource implements RecordSource {
                             + "' on the worker but did not when it was submitted:"
                             + " define must depend only on its arguments"));
             DataSetInput.Found found = DataSetInput.Found.of(input, environment);
-            dataSets.add(new DataSetInput.Found(found.address(), found.snapshot().as(Schemas.of(kind.types()))));
+            dataSets.add(
+                    new DataSetInput.Found(found.address(), found.snapshot().as(Schemas.of(kind.types()))));
         }
         return List.of(new DataSetInput(number, dataSets, kinds.get(0).keys()));
     }

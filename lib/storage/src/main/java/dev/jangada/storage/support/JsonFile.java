@@ -137,7 +137,8 @@ public final class JsonFile<T extends Record> {
             }
             // Only format 1 is known to keep its checksum if it has other fields.
             throw mismatch == null || (found > 1 && hasOtherFields(mismatch))
-                    ? StorageException.otherVersion(file, "it has format " + found + ", in a layout that this version cannot read")
+                    ? StorageException.otherVersion(
+                            file, "it has format " + found + ", in a layout that this version cannot read")
                     : refusal(bytes, file, mismatch);
         } catch (StorageException e) {
             throw e;
@@ -151,7 +152,8 @@ public final class JsonFile<T extends Record> {
      * was written. Without checksums, valid JSON with other fields is the sign.
      */
     private StorageException refusal(byte[] bytes, String file, Exception mismatch) {
-        String reason = mismatch instanceof JsonProcessingException ? "it is not the expected JSON" : mismatch.getMessage();
+        String reason =
+                mismatch instanceof JsonProcessingException ? "it is not the expected JSON" : mismatch.getMessage();
         boolean isIntact = switch (style) {
             case CHECKSUMMED -> hasRightChecksum(bytes);
             case COMPACT, INDENTED -> hasOtherFields(mismatch);

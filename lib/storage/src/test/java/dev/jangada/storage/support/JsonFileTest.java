@@ -86,7 +86,8 @@ class JsonFileTest {
     void olderLayoutIsMigratedAndStillChecked(Style style) throws StorageException {
         JsonFile<Older> older = new JsonFile<>(Older.class, style, "write it again");
         JsonFile<Sample> both = file(style)
-                .alsoReading(older, old -> new Sample(old.slots(), true, DayOfWeek.MONDAY, Instant.EPOCH, List.of(PART)));
+                .alsoReading(
+                        older, old -> new Sample(old.slots(), true, DayOfWeek.MONDAY, Instant.EPOCH, List.of(PART)));
         byte[] bytes = older.encode(new Older(2));
         assertThat(both.decode(bytes, "a.json")).isEqualTo(SAMPLE);
         assertThatThrownBy(() -> both.decode(changed(bytes, "\"slots\"", " \"slots\""), "a.json"))

@@ -183,8 +183,10 @@ public final class Snapshots {
     }
 
     private static SnapshotRefusedException tooNew(Path file, String what, int format, int known, String remedy) {
-        return new SnapshotRefusedException(Reason.NEWER_FORMAT, "the snapshot " + file + " has " + what + " " + format
-                + ", but this master supports only formats up to " + known + ": " + remedy);
+        return new SnapshotRefusedException(
+                Reason.NEWER_FORMAT,
+                "the snapshot " + file + " has " + what + " " + format
+                        + ", but this master supports only formats up to " + known + ": " + remedy);
     }
 
     /**
@@ -201,8 +203,8 @@ public final class Snapshots {
     private static SnapshotRefusedException ofOtherVersion(Path file, String evidence) {
         return new SnapshotRefusedException(
                 Reason.OLDER_FORMAT,
-                "the snapshot " + file + " was written by another version of Jangada (" + evidence
-                        + "): " + MasterStartException.NEW_CLUSTER);
+                "the snapshot " + file + " was written by another version of Jangada (" + evidence + "): "
+                        + MasterStartException.NEW_CLUSTER);
     }
 
     private static SnapshotRefusedException damaged(Path file, String how) {

@@ -25,19 +25,28 @@ class FrozenBaselineTest {
 
     /** A release adds its entries. No entry is ever changed or removed. */
     private static final Map<String, String> DIGESTS = Map.of(
-            "tests/baseline/1.0.0-rc.1", "5d84e39f4d14690ec496b6e219886b25",
-            "tests/baseline/stored-57b0a4c6.zip", "ac26c6b9a50a48d5d580ebae9a81887d",
-            "tests/baseline/stored-8507a5f0.zip", "317168c81d360cdf08cab8e607e89580",
-            GOLDEN + "log/v1/entry.bin", "7c34375914c96df626536b188021e6af",
-            GOLDEN + "state/v1/state.bin", "c7138bb7a4b4a2479374ab2ef3139a8d",
-            GOLDEN + "recorded/v1-steps/log.bin", "28912055254f06930bb90e12d8d55449",
-            GOLDEN + "recorded/v1-steps/snapshot.bin", "38406b1e1316d52d76c203e09213a46f");
+            "tests/baseline/1.0.0-rc.1",
+            "5d84e39f4d14690ec496b6e219886b25",
+            "tests/baseline/stored-57b0a4c6.zip",
+            "ac26c6b9a50a48d5d580ebae9a81887d",
+            "tests/baseline/stored-8507a5f0.zip",
+            "317168c81d360cdf08cab8e607e89580",
+            GOLDEN + "log/v1/entry.bin",
+            "7c34375914c96df626536b188021e6af",
+            GOLDEN + "state/v1/state.bin",
+            "c7138bb7a4b4a2479374ab2ef3139a8d",
+            GOLDEN + "recorded/v1-steps/log.bin",
+            "28912055254f06930bb90e12d8d55449",
+            GOLDEN + "recorded/v1-steps/snapshot.bin",
+            "38406b1e1316d52d76c203e09213a46f");
 
     @Test
     void filesOfReleasesAreUnchanged() throws IOException {
         for (Map.Entry<String, String> frozen : DIGESTS.entrySet()) {
             assertThat(digest(PROJECT.resolve(frozen.getKey())))
-                    .as("%s is frozen: restore it, and give the changed format a number and a migration", frozen.getKey())
+                    .as(
+                            "%s is frozen: restore it, and give the changed format a number and a migration",
+                            frozen.getKey())
                     .isEqualTo(frozen.getValue());
         }
     }

@@ -3,6 +3,7 @@ package dev.jangada.integration.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.TestTerminal;
+import dev.jangada.integration.support.Parts;
 import dev.jangada.integration.support.SharedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,10 +55,9 @@ class StoredDataIT {
         Path output = directory.resolve("outputs/csv");
 
         jangada("run", Files.writeString(directory.resolve("Join.java"), JOIN), "--output", output, "--overwrite");
-        assertThat(jangada("cat", output))
-                .containsExactlyInAnyOrderElementsOf(IntStream.range(0, 40)
-                        .mapToObj(n -> n + " " + 2 * n)
-                        .toList());
+        assertThat(String.join("", Parts.of(output).values()).lines())
+                .containsExactlyInAnyOrderElementsOf(
+                        IntStream.range(0, 40).mapToObj(n -> n + "\t1\t" + n + " " + 2 * n).toList());
 
         Path samples = directory.resolve("Samples.java");
         jangada("run", samples, directory.resolve("second"), "--arg", "kind=points", "--arg", "round=second");

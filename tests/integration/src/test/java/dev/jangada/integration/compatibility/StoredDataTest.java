@@ -77,7 +77,9 @@ class StoredDataTest {
     }
 
     private static Path latestFile(VersionLog log) throws StorageException {
-        return Path.of(log.directory(), String.format(Locale.ROOT, "versions/%010d.json", log.latest().number()));
+        return Path.of(
+                log.directory(),
+                String.format(Locale.ROOT, "versions/%010d.json", log.latest().number()));
     }
 
     @ParameterizedTest
@@ -85,7 +87,10 @@ class StoredDataTest {
     void dataSetsOfScalarsLiveOn(String commit) throws IOException {
         Warehouse warehouse = warehouse(commit);
         assertThat(warehouse.list().keySet()).containsExactly("boxed", "counts", "files", "points", "records");
-        assertThat(warehouse.data("files", String.class, byte[].class).get("words").orElseThrow())
+        assertThat(warehouse
+                        .data("files", String.class, byte[].class)
+                        .get("words")
+                        .orElseThrow())
                 .asString()
                 .isEqualTo("a b b\n");
         assertLivesOn(
@@ -134,7 +139,8 @@ class StoredDataTest {
         for (int n = 0; n < 40; n++) {
             stored.put(new Boxed((long) n, 1), new Boxed(2L * n, n));
         }
-        assertThatThrownBy(() -> warehouse.data("boxed", Point.class, Boxed.class).get(new Point(1, 1)))
+        assertThatThrownBy(
+                        () -> warehouse.data("boxed", Point.class, Boxed.class).get(new Point(1, 1)))
                 .hasMessageContaining("load it with the classes that it was saved with");
         assertLivesOn(
                 warehouse.versions("boxed"),
@@ -179,7 +185,9 @@ class StoredDataTest {
         FORMAT_1 + ",parquet,40,2"
     })
     void outputIsVerifiedListedAndReplaced(String commit, String name, long records, int parts) throws IOException {
-        String output = StoredSamples.unpack(commit, directory).resolve("outputs/" + name).toString();
+        String output = StoredSamples.unpack(commit, directory)
+                .resolve("outputs/" + name)
+                .toString();
         assertThat(storage.verify(output).damages()).isEmpty();
         assertThat(storage.verify(output).records()).isEqualTo(records);
         assertThat(storage.list(output)).hasSize(parts);
