@@ -31,6 +31,8 @@ async function change(parameters, say) {
   throw new Error('the change did not finish within a minute; it is safe to try again');
 }
 
+const shellWord = (text) => (/^[\w./:=-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+
 function Replace({ old }) {
   const [text, setText] = useState('');
   const [, id, raft, api, http] = /^([\w.-]+)=([^/\s]+)\/([^/\s]+)(?:\/([^/\s]+))?$/.exec(text.trim()) ?? [];
@@ -47,7 +49,7 @@ function Replace({ old }) {
         <${Field} label="New master: ID=RAFT/API/HTTP" name="successor" size="56" change=${setText} />
         <${Action} label="Replace" question="Replace ${old}? Its directory cannot be used afterwards." act=${replace} />
       </div>
-      <${Command} text="jangada masters replace ${old} ${id ? text : 'NEW=RAFT/API/HTTP'}" />
+      <${Command} text="jangada masters replace ${old} ${id ? shellWord(text.trim()) : 'NEW=RAFT/API/HTTP'}" />
     <//>`;
 }
 

@@ -1,5 +1,6 @@
 package dev.jangada.cli.admin;
 
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.cluster.LocalSecurity;
@@ -150,8 +151,8 @@ public final class ClusterCommand {
                     ExitCode.FAILED, "the cluster is running with a different --security setting: stop it first");
         }
         if (host != null || cluster.layout().hasHost()) {
-            terminal.printMessage("to add a worker: jangada worker --config '" + cluster.writeWorkerSettings()
-                    + "' --id pool-NAME --directory DIR");
+            terminal.printMessage("to add a worker: jangada worker --config "
+                    + ShellWords.quote(cluster.writeWorkerSettings()) + " --id pool-NAME --directory DIR");
         }
         List<String> started = cluster.start();
         if (started.isEmpty()) {

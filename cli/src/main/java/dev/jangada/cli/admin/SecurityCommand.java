@@ -1,5 +1,6 @@
 package dev.jangada.cli.admin;
 
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.render.Format;
 import dev.jangada.cli.render.Table;
@@ -253,8 +254,8 @@ public final class SecurityCommand {
             throw new CommandException(
                     ExitCode.FAILED,
                     "nothing was revoked: " + ca + " has no certificate for " + kind + "/" + name + "; check the name"
-                            + " and the CA ('jangada security show " + ca
-                            + "'), or omit --ca if the certificate is stored elsewhere");
+                            + " and the CA (jangada security show " + ShellWords.quote(ca)
+                            + "), or omit --ca if the certificate is stored elsewhere");
         }
         try (MasterClient client = options.client(terminal)) {
             client.change(

@@ -1,6 +1,7 @@
 package dev.jangada.cli.cluster;
 
 import dev.jangada.api.internal.Platform;
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.JangadaException;
@@ -80,7 +81,7 @@ public final class LocalCluster {
                 absolute,
                 ClusterFile.read(absolute)
                         .orElseThrow(() -> CommandException.failed("there is no cluster in " + absolute
-                                + ": start one with jangada cluster start --dir " + absolute)),
+                                + ": start one with jangada cluster start --dir " + ShellWords.quote(absolute))),
                 progress);
     }
 
@@ -336,7 +337,9 @@ public final class LocalCluster {
                 .collect(Collectors.joining(","));
         arguments.addAll(List.of("master", "--id", name, "--directory", dataDirectory, "--group", group));
         arguments.addAll(List.of("--cluster-id", layout.clusterId()));
-        arguments.addAll(List.of("--restart-command", "jangada cluster restart {} --dir '" + directory + "'"));
+        // The console replaces each {} with an id, so a directory with these characters has them apart.
+        String word = ShellWords.quote(directory).replace("{}", "{''}");
+        arguments.addAll(List.of("--restart-command", "jangada cluster restart {} --dir " + word));
         if (!layout.warehouse().isEmpty()) {
             arguments.addAll(List.of("--warehouse", layout.warehouse()));
         }

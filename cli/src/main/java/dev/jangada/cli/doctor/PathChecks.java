@@ -1,5 +1,6 @@
 package dev.jangada.cli.doctor;
 
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.doctor.Finding.Check;
 import dev.jangada.client.RefusedException;
@@ -123,8 +124,8 @@ final class PathChecks {
                                     .findFirst()
                                     .map(error -> ": " + error)
                                     .orElse("."),
-                    "Check that the file system is mounted there and does not hang, for example with 'ls " + path
-                            + "'."));
+                    "Check that the file system is mounted there and does not hang, for example with: ls "
+                            + ShellWords.quote(path)));
         }
         if (!sample.views.isEmpty()) {
             findings.addAll(compare(path, sample));

@@ -1,5 +1,6 @@
 package dev.jangada.cli.init;
 
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
@@ -115,10 +116,10 @@ public final class InitCommand implements Callable<Integer> {
         if (isClone) {
             report.append(
                     template.equals("python")
-                            ? "  pip install " + quoted(home.resolve("plugins/scripts/python")) + "\n"
-                            : "  mvn -f " + quoted(home) + " -DskipTests install\n");
+                            ? "  pip install " + ShellWords.quote(home.resolve("plugins/scripts/python")) + "\n"
+                            : "  mvn -f " + ShellWords.quote(home) + " -DskipTests install\n");
         }
-        return report + (directory.toString().isEmpty() ? "" : "  cd " + quoted(directory) + "\n") + parts[0];
+        return report + (directory.toString().isEmpty() ? "" : "  cd " + ShellWords.quote(directory) + "\n") + parts[0];
     }
 
     /** Creates the directories of the files. If one of the files exists, it creates nothing. */
@@ -133,10 +134,5 @@ public final class InitCommand implements Callable<Integer> {
             Files.createDirectories(
                     Objects.requireNonNull(target.toAbsolutePath().getParent()));
         }
-    }
-
-    private static String quoted(Path path) {
-        String text = path.toString();
-        return text.matches("[\\w./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

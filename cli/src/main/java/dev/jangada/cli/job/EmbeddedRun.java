@@ -1,5 +1,6 @@
 package dev.jangada.cli.job;
 
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.terminal.CommandException;
@@ -171,7 +172,8 @@ public final class EmbeddedRun implements AutoCloseable {
                     directory == null
                             ? id + " ends with this process: " + e.getMessage()
                             : "some work of " + id + " may run again (" + e.getMessage()
-                                    + "). Resume it: jangada jobs resume " + id + " --state-dir " + directory);
+                                    + "). Resume it: jangada jobs resume " + id + " --state-dir "
+                                    + ShellWords.quote(directory));
         }
     }
 
@@ -186,7 +188,8 @@ public final class EmbeddedRun implements AutoCloseable {
                     id, within(STORE_TIMEOUT), now -> now.getSuspension().getUnstoredOutputs() < left);
         }
         if (!isRefused) {
-            JobWaiter.printResumeCommand(terminal, StatusDecoder.job(info), " --state-dir " + directory);
+            JobWaiter.printResumeCommand(
+                    terminal, StatusDecoder.job(info), " --state-dir " + ShellWords.quote(directory));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.jangada.cli.job;
 
 import dev.jangada.api.Priority;
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.ClusterReader;
@@ -161,7 +162,7 @@ public final class JobsCommand {
 
     private int follow(
             MasterClient client, String job, @Nullable Duration timeout, ClusterOptions options, OutputOption output) {
-        String suffix = " --masters " + client.masters();
+        String suffix = " --masters " + ShellWords.quote(client.masters());
         JobWaiter wait = new JobWaiter(terminal, client, job, Optional.of(suffix));
         try (InterruptHook hook = new InterruptHook(() -> {
             terminal.err().println();

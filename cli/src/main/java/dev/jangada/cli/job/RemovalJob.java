@@ -1,5 +1,6 @@
 package dev.jangada.cli.job;
 
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.terminal.Terminal;
@@ -31,7 +32,8 @@ final class RemovalJob {
             String id = tokens.submit(
                     terminal,
                     token -> token.submitRemoval(client, location, priority.encoded(), terminal::printMessage));
-            JobWaiter waiter = new JobWaiter(terminal, client, id, Optional.of(" --masters " + client.masters()))
+            JobWaiter waiter = new JobWaiter(
+                            terminal, client, id, Optional.of(" --masters " + ShellWords.quote(client.masters())))
                     .reportingSuccess(end -> terminal.printMessage("removed " + name));
             return tokens.token()
                     .awaiting(id, () -> waiter.await(Optional.empty(), new OutputOption(), cluster.verbose()));

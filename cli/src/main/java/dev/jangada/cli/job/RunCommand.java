@@ -3,6 +3,7 @@ package dev.jangada.cli.job;
 import static dev.jangada.cli.job.ResumeCommandLine.optional;
 
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.cli.options.ClusterOptions;
@@ -311,7 +312,8 @@ public class RunCommand implements Callable<Integer> {
             }
         }
         try (MasterClient client = cluster.client(terminal)) {
-            JobWaiter waiter = new JobWaiter(terminal, client, id, masters.map(all -> " --masters " + all));
+            JobWaiter waiter =
+                    new JobWaiter(terminal, client, id, masters.map(all -> " --masters " + ShellWords.quote(all)));
             waiter.resume(request, Optional.ofNullable(timeout), form);
             return isDryRun ? ExitCode.SUCCEEDED : follow(waiter, client, id);
         }
@@ -387,12 +389,13 @@ public class RunCommand implements Callable<Integer> {
                 return ExitCode.SUCCEEDED;
             }
             announce(id);
-            JobWaiter wait = new JobWaiter(terminal, client, id, Optional.of(" --masters " + masters))
+            JobWaiter wait = new JobWaiter(terminal, client, id, Optional.of(" --masters " + ShellWords.quote(masters)))
                     .requireConvergence(requireConvergence)
                     .onSuccess(end -> shared.verifyOutput());
             try (InterruptHook hook = new InterruptHook(() -> {
                 terminal.err().println();
-                terminal.printMessage(id + " is still running" + wait.resumeHint(" --masters " + masters));
+                terminal.printMessage(
+                        id + " is still running" + wait.resumeHint(" --masters " + ShellWords.quote(masters)));
             })) {
                 return await(showingResult(wait, client, submission), client, id, hook::close);
             } catch (NoLeaderException e) {

@@ -1,5 +1,6 @@
 package dev.jangada.cli.job;
 
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Job;
@@ -103,8 +104,9 @@ final class ScriptOptions {
                     checkLineEnding(name, file);
                 } else if (isLocalFile(name)
                         && shipped.keySet().stream().noneMatch(each -> (name + "/").startsWith(each + "/"))) {
-                    warnings.accept("warning: a command names the local file " + name
-                            + ", which it will not see: add --file " + name + (name.contains("/") ? "#" + name : ""));
+                    warnings.accept(
+                            "warning: a command names the local file " + name + ", which it will not see: add --file "
+                                    + ShellWords.quote(name + (name.contains("/") ? "#" + name : "")));
                 }
             }
         }

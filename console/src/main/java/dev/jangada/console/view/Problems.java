@@ -1,5 +1,6 @@
 package dev.jangada.console.view;
 
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.journal.EventKind;
 import dev.jangada.master.text.Phrases;
@@ -69,7 +70,13 @@ public final class Problems {
      * @param lead a clause that introduces the command
      */
     public static Problem drain(EventKind kind, WorkerId worker, String message, String advice, String lead) {
-        return of(kind, "worker/" + worker, message, advice + " " + lead, "jangada workers drain " + worker).toBuilder()
+        return of(
+                        kind,
+                        "worker/" + worker,
+                        message,
+                        advice + " " + lead,
+                        "jangada workers drain " + ShellWords.quote(worker))
+                .toBuilder()
                 .setAction(Problem.Action.DRAIN_WORKER)
                 .setAdvice(advice)
                 .build();
@@ -82,7 +89,7 @@ public final class Problems {
                 .filter(command -> !command.isEmpty())
                 .findFirst()
                 .orElse("")
-                .replace("{}", node);
+                .replace("{}", ShellWords.quote(node));
     }
 
     public static Problem healthy(String subject, String message) {

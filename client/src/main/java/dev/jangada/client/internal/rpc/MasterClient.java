@@ -2,6 +2,7 @@ package dev.jangada.client.internal.rpc;
 
 import com.google.protobuf.Message;
 import dev.jangada.api.Priority;
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.client.InterruptedCallException;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.NoLeaderException;
@@ -173,8 +174,8 @@ public final class MasterClient implements AutoCloseable {
 
     /** Tells the user how to find out whether a submission has created a job. */
     public static String mayBeAccepted(String token) {
-        return "The job may have been accepted, and may still run. To find out, submit it again with --token " + token
-                + " (or that token in a program), which attaches to the job if it exists";
+        return "The job may have been accepted, and may still run. To find out, submit it again with --token "
+                + ShellWords.quote(token) + " (or that token in a program), which attaches to the job if it exists";
     }
 
     /** Returns the latest job that the caller has submitted with a token. The id is empty if there is none. */

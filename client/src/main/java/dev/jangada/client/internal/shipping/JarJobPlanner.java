@@ -1,6 +1,7 @@
 package dev.jangada.client.internal.shipping;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.planner.loader.UserClassLoader;
@@ -130,7 +131,7 @@ final class JarJobPlanner {
                 throw new JobDefinitionException(jar + " has its classes under " + directory
                         + ", where a class path does not find them: pack the contents of that directory, with"
                         + " jar --create"
-                        + " --file job.jar -C " + directory + " .");
+                        + " --file job.jar -C " + ShellWords.quote(directory) + " .");
             }
         }
     }

@@ -5,6 +5,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.InvalidJobException.Fault;
 import dev.jangada.client.Job;
@@ -169,7 +170,8 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         if (Files.isDirectory(jar)) {
             throw new InvalidJobException(
                     Fault.REQUEST,
-                    jar + " is a directory, not a jar: pack it with jar --create --file job.jar -C " + jar + " .",
+                    jar + " is a directory, not a jar: pack it with jar --create --file job.jar -C "
+                            + ShellWords.quote(jar) + " .",
                     null);
         }
         if (!Files.isRegularFile(jar) || !Files.isReadable(jar)) {

@@ -1,5 +1,6 @@
 package dev.jangada.client.internal.shipping;
 
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.JobWatch;
@@ -149,7 +150,7 @@ public record Token(String text, boolean isGiven, boolean retriesFailed, boolean
         return new NoLeaderException(
                 cause,
                 job + " was accepted, and does not depend on this client. To get its result, run jangada jobs watch "
-                        + job + ", or submit it again with --token " + text,
+                        + job + ", or submit it again with --token " + ShellWords.quote(text),
                 text);
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.console.view.diagnosis;
 
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.cause.Unavailability;
@@ -152,7 +153,7 @@ final class WorkerProblems {
                 "worker",
                 "No worker can run tasks, so jobs are waiting.",
                 drained.isPresent() ? "Start one, or resume one that was drained:" : "Start one:",
-                drained.map(worker -> "jangada workers resume " + worker.id())
+                drained.map(worker -> "jangada workers resume " + ShellWords.quote(worker.id()))
                         .orElse("jangada worker --id ID --directory DIR"));
     }
 
@@ -187,8 +188,8 @@ final class WorkerProblems {
                         + "has stopped, start it again"
                         + (restart.isEmpty() ? ", with its other options as before:" : ":"),
                 restart.isEmpty()
-                        ? "jangada worker --id " + worker.id() + " --directory "
-                                + worker.profile().directory()
+                        ? "jangada worker --id " + ShellWords.quote(worker.id()) + " --directory "
+                                + ShellWords.quote(worker.profile().directory())
                         : restart);
         return Optional.of(
                 worker.state() != WorkerState.GONE
@@ -208,7 +209,7 @@ final class WorkerProblems {
                         .setMessage(lost.getMessage() + " Its certificate is revoked.")
                         .setRemedy("Its tasks run on the next free slots. To bring the worker back, issue a new"
                                 + " certificate:")
-                        .setCommand("jangada security issue worker " + worker.id() + " --ca DIR")
+                        .setCommand("jangada security issue worker " + ShellWords.quote(worker.id()) + " --ca DIR")
                         .build();
     }
 

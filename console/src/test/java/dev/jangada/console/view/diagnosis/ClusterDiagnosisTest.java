@@ -124,6 +124,19 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void commandForALostWorkerKeepsItsDirectoryAsOneWord() {
+        WorkerId id = new WorkerId("w3");
+        WorkerProfile profile =
+                new WorkerProfile("h:2", "h", "/my disk; id", 1, "0", false, dev.jangada.api.Resources.NONE);
+        cluster.apply(new Command.RegisterWorker(id, "process", profile, 0, List.of()));
+        WorkerRef worker = cluster.state().worker(id).orElseThrow().ref();
+
+        cluster.apply(new Command.FenceWorker(worker, WorkerLoss.silentFor(5_000)));
+
+        assertThat(status().getProblems(0).getCommand()).isEqualTo("jangada worker --id w3 --directory '/my disk; id'");
+    }
+
+    @Test
     void lostWorkerDegradesTheClusterUntilItIsRetired() {
         cluster.apply(new Command.FenceWorker(W1, WorkerLoss.silentFor(5_000)));
         assertThat(problems()).containsExactly("DEGRADED WORKER_LOST worker/w1");

@@ -2,6 +2,7 @@ package dev.jangada.hadoop.gateway;
 
 import dev.jangada.api.Priority;
 import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.NoLeaderException;
@@ -75,7 +76,7 @@ public final class Gateway implements AutoCloseable {
         }
         return (lost.getCause() == null ? lost : lost.getCause()).getMessage()
                 + ". Jobs of this driver may have been accepted, and may still run. To attach to them, run the driver"
-                + " again with jangada hadoop --token " + token.get();
+                + " again with jangada hadoop --token " + ShellWords.quote(token.get());
     }
 
     private Message answer(Message request) throws IOException {

@@ -1,6 +1,7 @@
 package dev.jangada.master.ratis.storage;
 
 import dev.jangada.api.internal.Platform;
+import dev.jangada.api.internal.ShellWords;
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.StartMode;
@@ -146,8 +147,9 @@ public final class DataDirectory {
         if (unfinishedRecovery(directory, identity).isPresent()) {
             throw new MasterStartException(
                     Reason.STORAGE_MISSING,
-                    "the recovery of master " + identity.masterId() + " was interrupted: run 'jangada masters recover"
-                            + " --directory " + directory + " --accept-data-loss' again");
+                    "the recovery of master " + identity.masterId()
+                            + " was interrupted: run this again: jangada masters recover" + " --directory "
+                            + ShellWords.quote(directory) + " --accept-data-loss");
         }
     }
 
