@@ -14,7 +14,7 @@ public final class AbsolutePaths {
 
     /** A URI with {@code USER:PASSWORD@}. A password may contain a slash. A port is no password, and S3 has none. */
     private static final Pattern PASSWORD =
-            Pattern.compile("((?i:s3a?)://|[A-Za-z][A-Za-z0-9+.-]+://(?![^/@]*:[0-9]+/))[^/:@\\[]+:[^@]*(@.*)");
+            Pattern.compile("((?i:s3a?)://|[A-Za-z][A-Za-z0-9+.-]+://(?![^/:]*:[0-9]+/))[^/:\\[]+:[^@]*(@.*)");
 
     private AbsolutePaths() {}
 

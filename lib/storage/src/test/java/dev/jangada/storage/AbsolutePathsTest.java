@@ -18,14 +18,26 @@ class AbsolutePathsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"hdfs://host:9000/a@b", "hdfs://[::1]:9000/a@b", "s3://bucket/a:b@c", "hdfs://olga@host/a"})
+    @ValueSource(
+            strings = {
+                "hdfs://host:9000/a@b",
+                "hdfs://[::1]:9000/a@b",
+                "s3://bucket/a:b@c",
+                "hdfs://olga@host/a",
+                "abfs://prod@account:443/a@b"
+            })
     void atSignAloneIsNotAPassword(String path) {
         assertThat(AbsolutePaths.of(path)).isEqualTo(path);
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"s3://key:secret@bucket/out", "s3a://key:/secret@bucket/out", "s3://key:7/secret@bucket/out"})
+            strings = {
+                "s3://key:secret@bucket/out",
+                "s3a://key:/secret@bucket/out",
+                "s3://key:7/secret@bucket/out",
+                "ftp://olga@example.org:secret@bucket/out"
+            })
     void passwordIsRefusedAndNotShown(String path) {
         assertThatThrownBy(() -> AbsolutePaths.of(path))
                 .hasMessageContaining("://...@bucket/out")

@@ -19,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,12 +29,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.hadoop.fs.FSDataOutputStream;
+import org.apache.hadoop.fs.FSDataOutputStreamBuilder;
 import org.apache.hadoop.fs.FileContext;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.RemoteIterator;
 import org.apache.hadoop.fs.permission.FsAction;
 import org.apache.hadoop.fs.permission.FsPermission;
+import org.apache.hadoop.hdfs.DistributedFileSystem.HdfsDataOutputStreamBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,11 +92,28 @@ final class HadoopFileSystemProvider extends FileSystemProvider {
             }
         }
         long length = status(path).getLen();
-        return new HadoopWriteChannel(length, () -> run(path, files.hadoop()::append));
+        return new HadoopWriteChannel(
+                length, () -> run(path, file -> build(files.hadoop().appendFile(file))));
     }
 
     private FSDataOutputStream create(org.apache.hadoop.fs.Path file, boolean replaces) throws IOException {
-        return files.hadoop().createFile(file).overwrite(replaces).build();
+        FSDataOutputStreamBuilder<?, ?> builder = files.hadoop().createFile(file);
+        if (builder instanceof HdfsDataOutputStreamBuilder hdfs) {
+            hdfs.replicate(); // With erasure coding, hsync does nothing.
+        }
+        return build(builder.overwrite(replaces));
+    }
+
+    /** Opens a stream that syncs each block when it is full, because hsync covers only the current block. */
+    private FSDataOutputStream build(FSDataOutputStreamBuilder<?, ?> builder) throws IOException {
+        if (builder instanceof HdfsDataOutputStreamBuilder hdfs) {
+            hdfs.syncBlock();
+        } else if (files.prefix().startsWith("hdfs:")) {
+            throw new IOException("fs.hdfs.impl maps this path to "
+                    + files.hadoop().getClass().getSimpleName()
+                    + ", which may not sync files or rename them atomically");
+        }
+        return builder.build();
     }
 
     @Override
@@ -137,7 +157,7 @@ final class HadoopFileSystemProvider extends FileSystemProvider {
         Path draft = directory.resolveSibling(".jangada-~new-" + UUID.randomUUID());
         FileContext context = files.context();
         run(draft, path -> {
-            context.mkdir(path, FsPermission.getDirDefault(), false);
+            context.mkdir(path, permission(attributes), false);
             return path;
         });
         try {
@@ -149,6 +169,19 @@ final class HadoopFileSystemProvider extends FileSystemProvider {
             run(draft, path -> files.hadoop().delete(path, true));
             throw e;
         }
+    }
+
+    private static FsPermission permission(FileAttribute<?>... attributes) {
+        for (FileAttribute<?> attribute : attributes) {
+            if (attribute.value() instanceof Set<?> granted) {
+                int mode = 0;
+                for (PosixFilePermission each : PosixFilePermission.values()) { // From the highest bit to the lowest.
+                    mode = mode << 1 | (granted.contains(each) ? 1 : 0);
+                }
+                return new FsPermission((short) mode);
+            }
+        }
+        return FsPermission.getDirDefault();
     }
 
     @Override

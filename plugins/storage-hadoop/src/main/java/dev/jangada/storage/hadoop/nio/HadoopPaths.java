@@ -2,9 +2,7 @@ package dev.jangada.storage.hadoop.nio;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.hdfs.DistributedFileSystem;
 import org.apache.hadoop.hdfs.HdfsConfiguration;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +52,7 @@ public final class HadoopPaths implements Function<String, Path> {
 
     private final Configuration configuration;
     /**
-     * File systems by the URI that the user wrote, such as {@code hdfs:///}. The next map is keyed by server address.
+     * File systems by the URI that the user wrote, such as {@code hdfs:///}. The next map is keyed by {@link #server}.
      */
     private final Map<URI, HadoopFileSystem> written = new ConcurrentHashMap<>();
 
@@ -91,23 +90,25 @@ public final class HadoopPaths implements Function<String, Path> {
         return withOwnClasses(() -> {
             try {
                 FileSystem files = FileSystem.get(place, configuration);
-                return fileSystems.computeIfAbsent(
-                        server(files.getUri()), uri -> new HadoopFileSystem(files, configuration));
+                return fileSystems.computeIfAbsent(server(files), uri -> new HadoopFileSystem(files, configuration));
             } catch (IOException e) {
                 throw new UncheckedIOException(HadoopErrors.reason(e), e);
             }
         });
     }
 
-    /** Returns a key that is equal for all names of a server, so that each file has one path. */
-    private static String server(URI uri) {
-        String host = uri.getHost() == null ? "" : uri.getHost();
-        try {
-            host = InetAddress.getByName(host).getHostAddress();
-        } catch (UnknownHostException e) {
-            // The host is a logical name service, which hdfs-site.xml defines.
-        }
-        return uri.getScheme() + "://" + host + ":" + uri.getPort();
+    /**
+     * Returns a key that differs between file systems, and is equal for all names of one HDFS, so that each file has one
+     * path. The host alone is not enough: {@code abfs://prod@account} has its container before the host, and
+     * {@code gs://my_bucket} has no host at all.
+     */
+    private static String server(FileSystem files) {
+        URI uri = files.getUri();
+        // A subclass can be a view of several clusters.
+        String name = files.getClass() == DistributedFileSystem.class
+                ? files.getCanonicalServiceName()
+                : uri.getRawAuthority();
+        return uri.getScheme() + "://" + name;
     }
 
     /**
