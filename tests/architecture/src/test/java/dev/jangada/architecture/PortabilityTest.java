@@ -27,13 +27,13 @@ class PortabilityTest {
         LINUX_FILE_SYSTEMS(
                 "\"/(proc|sys|dev)[/\"]",
                 "Path.of(\"/proc/uptime\")",
-                "ContainerMemory FileVersion HostId HostMemory HostName HostUsage MemoryWatch MountNamespace StartedProcesses"
-                        + " Terminal Worker"),
+                "ContainerMemory FileVersion HostId HostMemory HostName HostUsage MemoryWatch MountNamespace Mounts"
+                        + " StartedProcesses Terminal Worker"),
         POSIX_ATTRIBUTES(
                 "PosixFile|\"(unix|posix):",
                 "Files.getPosixFilePermissions(file)",
-                "DirectoryFingerprint FileStamp FileVersion HostId InputFingerprint LocalCacheFiles LocalOutputArea"
-                        + " LocalPublication PemFiles Platform ShippedFiles"),
+                "DirectoryFingerprint FileStamp FileVersion HadoopFileSystemProvider HostId InputFingerprint"
+                        + " LocalCacheFiles LocalOutputArea LocalPublication PemFiles Platform ShippedFiles"),
         // A channel that cannot write is synced only for a directory.
         SYNC_OF_A_DIRECTORY(
                 "(?s)\\.open\\(\\s*\\w+(,\\s*(StandardOpenOption\\.)?READ)?\\)\\) \\{\\s*\\w+\\.force\\(",

@@ -1,6 +1,7 @@
 package dev.jangada.worker.local;
 
 import dev.jangada.api.internal.Platform;
+import dev.jangada.storage.fs.Mounts;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -61,7 +63,7 @@ public final class ProcessDirectory implements Closeable {
     public static ProcessDirectory take(Path parent) throws IOException {
         deleteLeftovers(parent);
         for (int left = TRIES; left > 0; left--) {
-            Optional<ProcessDirectory> made = lock(parent, PREFIX + UUID.randomUUID());
+            Optional<ProcessDirectory> made = lock(parent, prefix(parent) + UUID.randomUUID());
             if (made.isPresent()) {
                 return made.get();
             }
@@ -79,7 +81,7 @@ public final class ProcessDirectory implements Closeable {
         StringBuilder uuid = new StringBuilder(UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
                 .toString());
         uuid.setCharAt(ANY_UUID.indexOf('4'), '4');
-        Optional<ProcessDirectory> again = lock(parent, PREFIX + uuid);
+        Optional<ProcessDirectory> again = lock(parent, prefix(parent) + uuid);
         if (again.isEmpty()) {
             return take(parent);
         }
@@ -89,6 +91,12 @@ public final class ProcessDirectory implements Closeable {
                 .write(StandardCharsets.UTF_8.encode(owner.map(Path::toString).orElse("")));
         deleteLeftovers(parent);
         return again.get();
+    }
+
+    /** Where each host has its own locks, it also has its own names, so that it deletes no live directory. */
+    private static String prefix(Path parent) throws IOException {
+        String scope = Mounts.lockScope(parent);
+        return scope.isEmpty() ? PREFIX : PREFIX + HexFormat.of().toHexDigits(scope.hashCode()) + "-";
     }
 
     private static Optional<ProcessDirectory> lock(Path parent, String name) throws IOException {
@@ -114,7 +122,7 @@ public final class ProcessDirectory implements Closeable {
 
     private static void deleteLeftovers(Path parent) throws IOException {
         synchronized (OWN_LOCKS) {
-            try (var locks = Files.newDirectoryStream(parent, PREFIX + ANY_UUID + LOCK)) {
+            try (var locks = Files.newDirectoryStream(parent, prefix(parent) + ANY_UUID + LOCK)) {
                 for (Path lock : locks) {
                     if (!OWN_LOCKS.contains(lock)) {
                         deleteIfLeft(lock);

@@ -126,7 +126,8 @@ public final class LocalPaths {
      */
     public static boolean present(Path path) throws IOException {
         if (path.getFileSystem() == FileSystems.getDefault()) {
-            return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+            return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
+                    || (Mounts.refresh(path) && Files.exists(path, LinkOption.NOFOLLOW_LINKS));
         }
         try {
             Files.readAttributes(path, BasicFileAttributes.class);
@@ -141,6 +142,7 @@ public final class LocalPaths {
      * false result could cause data to be deleted or replaced.
      */
     public static boolean isDirectory(Path path) throws IOException {
+        Mounts.refresh(path);
         try {
             return Files.readAttributes(path, BasicFileAttributes.class).isDirectory();
         } catch (NoSuchFileException e) {

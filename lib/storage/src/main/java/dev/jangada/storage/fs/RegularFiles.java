@@ -36,11 +36,20 @@ public final class RegularFiles {
     /** Like {@link FileChannel#open}, but rejects a special file. */
     public static FileChannel open(Path file, OpenOption... options) throws IOException {
         check(file);
-        return FileChannel.open(file, options);
+        try {
+            return FileChannel.open(file, options);
+        } catch (NoSuchFileException e) {
+            if (!Mounts.refresh(file)) {
+                throw e;
+            }
+            check(file);
+            return FileChannel.open(file, options);
+        }
     }
 
     /** Like {@link Files#readAllBytes}, but rejects a special file. */
     public static byte[] read(Path file) throws IOException {
+        Mounts.refresh(file);
         check(file);
         StorageRetries.reportProgress();
         return Files.readAllBytes(file);

@@ -4,16 +4,17 @@ import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.Mounts;
 import dev.jangada.storage.fs.RegularFiles;
 import dev.jangada.storage.fs.UnfollowedLinks;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Cleans up staging directories that dead jobs left next to an output, and restores old outputs that they had moved
@@ -32,9 +33,12 @@ final class AbandonedStaging {
         for (Path sibling : siblings(layout)) {
             if (OutputLayout.isLeftOver(sibling)) {
                 discardQuietly(sibling);
-            } else if (OutputLayout.isStaging(sibling)
-                    && !sibling.equals(layout.staging().directory())) {
-                decide(layout, new StagingLayout(sibling));
+            } else if (OutputLayout.isStaging(sibling) && !sibling.equals(layout.entry())) {
+                try {
+                    decide(layout, sibling);
+                } catch (AccessDeniedException e) {
+                    // Only another user can examine it.
+                }
             }
         }
     }
@@ -43,7 +47,7 @@ final class AbandonedStaging {
      * Deletes the draft and trash directories that this job's earlier publishers, aborts and plan attempts left behind.
      */
     static void discardLeftOvers(OutputLayout layout) throws IOException {
-        String mine = layout.staging().directory().getFileName().toString();
+        String mine = layout.entry().getFileName().toString();
         for (Path sibling : siblings(layout)) {
             if (OutputLayout.isLeftOver(sibling)
                     && sibling.getFileName().toString().startsWith(mine + "~")) {
@@ -53,10 +57,26 @@ final class AbandonedStaging {
     }
 
     private static List<Path> siblings(OutputLayout layout) throws IOException {
+        Mounts.refresh(layout.output());
         return Files.isDirectory(layout.parent()) ? LocalPaths.children(layout.parent()) : List.of();
     }
 
-    private static void decide(OutputLayout layout, StagingLayout staging) throws IOException {
+    /** Returns the staging directory of a job's entry, or of the draft or trash of one. */
+    private static StagingLayout staging(Path entry) throws IOException {
+        Optional<OuterDirectory> outer = OuterDirectory.of(entry);
+        if (outer.isEmpty()) {
+            return StagingLayout.found(entry);
+        }
+        StagingLayout ended = outer.get().ended();
+        return LocalPaths.present(ended.directory()) ? ended : outer.get().live();
+    }
+
+    private static void decide(OutputLayout layout, Path entry) throws IOException {
+        StagingLayout staging = staging(entry);
+        if (OuterDirectory.isEnded(staging)) {
+            discardQuietly(entry);
+            return;
+        }
         Optional<StagingOwner> owner = StagingOwner.read(staging.owner());
         if (owner.isEmpty()) {
             return;
@@ -64,27 +84,35 @@ final class AbandonedStaging {
         boolean isRival = owner.get().name().equals(StagingOwner.of(layout).name());
         Optional<Boolean> alive = ProcessLocks.isAlive(staging, owner.get().job());
         if (alive.isPresent() ? !alive.get() : isRival && hasEnded(owner.get(), layout)) {
-            discardQuietly(staging.directory());
+            discardQuietly(entry);
         } else if (isRival && (alive.isPresent() || owner.get().job().isSameIncarnation(layout.job()))) {
             throw StorageException.permanent("The output " + layout.displayAs() + " is being written by "
                     + owner.get().job() + ": wait for it to finish, or choose another output"
-                    + (alive.isPresent() ? "." : "; if that job has ended, " + remedy(staging, layout.output())));
+                    + (alive.isPresent()
+                            ? "."
+                            : "; if that job has ended, " + remedy(entry, staging, layout.output())));
         }
     }
 
     /** Returns instructions for clearing a staging directory by hand. It may hold the only copy of an old output. */
-    private static String remedy(StagingLayout staging, Path output) {
+    private static String remedy(Path entry, StagingLayout staging, Path output) {
         Optional<Path> old = old(staging);
-        return old.map(path -> "move " + path + ", the output that it was to replace, back to " + output + ", then ")
+        String directories = entry.equals(staging.directory())
+                ? entry.toString()
+                : entry + " and " + staging.directory().getParent();
+        return old.map(path -> "move " + path + ", the output that it was to replace, back to " + output
+                                + unmasking(path) + ", then ")
                         .orElse("")
-                + "remove " + staging.directory() + (old.isPresent() ? "." : " first.");
+                + "remove " + directories + (old.isPresent() ? "." : " first.");
+    }
+
+    /** Returns what a user who moves an old output back must also do, as a parenthesis, or an empty string. */
+    static String unmasking(Path old) {
+        return old.endsWith("masked") ? " (and replace each ~ in the names of its parts with a dot)" : "";
     }
 
     private static Optional<Path> old(StagingLayout staging) {
-        return Stream.of(staging.sealed(), staging.replaceable())
-                .map(StagingLayout::old)
-                .filter(Files::isDirectory)
-                .findFirst();
+        return staging.placesOfOld().stream().filter(Files::isDirectory).findFirst();
     }
 
     /** Returns where a killed or running job has moved the output that it was about to replace, if any job has. */
@@ -97,7 +125,7 @@ final class AbandonedStaging {
         try {
             for (Path sibling : LocalPaths.children(parent)) {
                 if (OutputLayout.isStaging(sibling) || OutputLayout.isLeftOver(sibling)) {
-                    StagingLayout staging = new StagingLayout(sibling);
+                    StagingLayout staging = staging(sibling);
                     Optional<Path> old = old(staging);
                     if (old.isPresent()
                             && StagingOwner.read(staging.owner())
@@ -137,13 +165,19 @@ final class AbandonedStaging {
     }
 
     /**
-     * Discards a staging directory. It is renamed first, so that any process still using it fails. An old output inside
-     * it is restored unless the new output was published. If the old output's path is occupied, the directory stays.
+     * Discards a job's entry and its staging directory. That is renamed first, so that any process still using it fails.
+     * An old output inside it is restored unless the new output was published. If the old output's path is occupied,
+     * the directory stays.
      */
-    static void discard(Path directory) throws IOException {
-        Path trash = OutputLayout.freshTrash(directory);
+    static void discard(Path entry) throws IOException {
+        // Before the entry goes: an abort that finds no entry reports that nothing more can be published.
+        Optional<OuterDirectory> outer = OuterDirectory.of(entry);
+        if (outer.isPresent()) {
+            outer.get().end();
+        }
+        Path trash = OutputLayout.freshTrash(entry);
         try {
-            DurableFiles.rename(directory, trash);
+            DurableFiles.rename(entry, trash);
         } catch (NoSuchFileException e) {
             return;
         }
@@ -151,30 +185,52 @@ final class AbandonedStaging {
             Files.deleteIfExists(trash);
             return;
         }
-        StagingLayout staging = new StagingLayout(trash);
+        if (settle(outer.isPresent() ? outer.get().ended() : StagingLayout.found(trash), trash)) {
+            if (outer.isPresent()) {
+                delete(outer.get().path());
+            }
+            delete(trash);
+        }
+    }
+
+    private static void delete(Path directory) throws IOException {
+        UnfollowedLinks.delete(Objects.requireNonNull(directory.getParent()), directory);
+    }
+
+    /** Restores the old output of an unpublished job next to its entry. Returns false if that output must be kept. */
+    private static boolean settle(StagingLayout staging, Path entry) throws IOException {
         Optional<StagingOwner> owner = StagingOwner.read(staging.owner());
-        if (owner.isPresent() && LocalPaths.isDirectory(staging.complete())) {
-            Path output = trash.resolveSibling(owner.get().name());
-            for (Path parent : List.of(staging.sealed(), staging.replaceable())) {
-                if (!isSettled(StagingLayout.old(parent), output)) {
-                    return;
-                }
+        if (owner.isEmpty()) {
+            return true;
+        }
+        // A publisher on NFS can still reach the directory by its cached name. It could publish final while that is
+        // being deleted. The server lets only one of the two renames succeed.
+        DurableFiles.renameIfPresent(staging.complete(), staging.unpublished());
+        if (!LocalPaths.isDirectory(staging.unpublished())) {
+            return true;
+        }
+        for (Path file : LocalPaths.children(staging.unpublished())) {
+            UnfollowedLinks.delete(staging.directory(), file); // A reader must not find these beside the old parts.
+        }
+        Path output = entry.resolveSibling(owner.get().name());
+        for (Path old : staging.placesOfOld()) {
+            if (LocalPaths.isDirectory(old) && !restore(old, old.equals(staging.masked()), output)) {
+                return false;
             }
         }
         // Delete this first, so that a partly deleted old output is never restored.
-        UnfollowedLinks.delete(trash, staging.complete());
-        UnfollowedLinks.delete(Objects.requireNonNull(trash.getParent()), trash);
+        UnfollowedLinks.delete(staging.directory(), staging.unpublished());
+        return true;
     }
 
-    /**
-     * Restores an old output, if there is one. Returns false if its path is occupied, in which case it must be kept.
-     */
-    private static boolean isSettled(Path old, Path output) throws IOException {
-        if (!LocalPaths.isDirectory(old)) {
-            return true;
-        }
+    /** Moves an old output back. Returns false if its path is occupied. */
+    private static boolean restore(Path old, boolean isMasked, Path output) throws IOException {
+        Mounts.refresh(output);
         if (LocalPaths.present(output) && !LocalPaths.isEmptyDirectory(output)) {
             return false;
+        }
+        if (isMasked) {
+            MaskedNames.unmask(old, MaskedNames.parts(old));
         }
         DurableFiles.rename(old, output);
         DurableFiles.syncDirectory(output.resolveSibling("."));

@@ -11,6 +11,7 @@ import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.Mounts;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.support.GlobPattern;
 import dev.jangada.storage.support.ManifestDirectory;
@@ -100,11 +101,13 @@ final class LocalListing {
     private void takeLiteral() throws IOException {
         base = paths.absolute(pattern, displayAs);
         displayBase = displayAs;
+        Mounts.refresh(base);
         if (!LocalPaths.present(base)) {
             throw StorageException.permanent("The input " + displayAs + " does not exist; "
                     + AbandonedStaging.movedAside(base)
                             .map(old -> "a job that was to replace it has left it in " + old
-                                    + ": wait for that job to finish, or move it back if the job has ended.")
+                                    + ": wait for that job to finish, or move it back if the job has ended"
+                                    + AbandonedStaging.unmasking(old) + ".")
                             .orElse("check its name, and that every worker sees it under this path."));
         }
         take(base);
@@ -204,6 +207,7 @@ final class LocalListing {
     private void expandGlob() throws IOException {
         GlobPattern glob = glob(paths, pattern, displayAs);
         base = paths.absolute(glob.base().isEmpty() ? "." : glob.base(), displayAs);
+        Mounts.refresh(base);
         String rest = paths.withoutScheme(pattern).substring(glob.base().length());
         displayBase = displayAs.endsWith(rest)
                 ? displayAs.substring(0, displayAs.length() - rest.length())

@@ -5,6 +5,7 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.Mounts;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.fs.RegularFiles;
 import java.io.IOException;
@@ -45,6 +46,7 @@ final class LocalMetadata implements MetadataStore {
     public void create(String path, byte[] content) throws StorageException {
         Path file = paths.absolute(path, path);
         try {
+            Mounts.checkPublishable(file, path);
             DurableFiles.createDirectories(Objects.requireNonNull(file.getParent()));
             DurableFiles.createOnce(file, content);
         } catch (IOException e) {
@@ -55,7 +57,9 @@ final class LocalMetadata implements MetadataStore {
     @Override
     public List<String> names(String directory) throws StorageException {
         try {
-            return LocalPaths.children(paths.absolute(directory, directory)).stream()
+            Path path = paths.absolute(directory, directory);
+            Mounts.refresh(path);
+            return LocalPaths.children(path).stream()
                     .map(child -> child.getFileName().toString())
                     .toList();
         } catch (NoSuchFileException | NotDirectoryException e) {
@@ -68,8 +72,9 @@ final class LocalMetadata implements MetadataStore {
     @Override
     public Optional<Instant> created(String path) throws StorageException {
         try {
-            return Optional.of(
-                    Files.getLastModifiedTime(paths.absolute(path, path)).toInstant());
+            Path file = paths.absolute(path, path);
+            Mounts.refresh(file);
+            return Optional.of(Files.getLastModifiedTime(file).toInstant());
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {

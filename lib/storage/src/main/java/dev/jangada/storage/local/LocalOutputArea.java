@@ -14,6 +14,7 @@ import dev.jangada.storage.StoredFiles;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.Mounts;
 import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -24,15 +25,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A job's output on a file system. The job writes to a staging directory next to the output and publishes by renaming.
- * All state is in the file system, so any number of processes may create an instance.
+ * A job's output on a file system. The job writes to a staging directory and publishes by renaming. All state is in the
+ * file system, so any number of processes may create an instance. Thread-safe.
  */
 final class LocalOutputArea implements OutputArea {
     private final OutputLayout layout;
     private final PublishStep.Observer observer;
     private final boolean allowsOtherFiles;
+
+    /** The layout with the job's staging directory, once that has been found. */
+    private volatile @Nullable OutputLayout located;
 
     LocalOutputArea(OutputLayout layout, PublishStep.Observer observer, boolean allowsOtherFiles) {
         this.layout = layout;
@@ -61,12 +67,42 @@ final class LocalOutputArea implements OutputArea {
                 e);
     }
 
+    /** Returns the layout with the job's staging directory. Without one, it has paths that do not exist. */
+    private OutputLayout located() throws StorageException {
+        OutputLayout known = located;
+        if (known == null) {
+            try {
+                known = layout.locate().orElse(null);
+            } catch (IOException e) {
+                throw unlisted(e);
+            }
+            located = known;
+        }
+        return known == null ? layout : known;
+    }
+
+    private StorageException unlisted(IOException e) {
+        return LocalPaths.failure(
+                "Cannot list the directory of the output " + layout.displayAs(),
+                e,
+                "check that its file system is mounted, and the permissions of the worker's user");
+    }
+
+    /** A spool is never published. */
+    private void checkMount() throws IOException {
+        if (!layout.job().equals(JobIdentity.SPOOL)) {
+            Mounts.checkPublishable(layout.output(), "the output " + layout.displayAs());
+        }
+    }
+
     @Override
     public void prepare(boolean overwrite) throws StorageException {
         if (overwrite && allowsOtherFiles) {
             throw new IllegalArgumentException("an output with other files cannot be overwritten");
         }
         try {
+            Mounts.refresh(layout.output().resolve(MANIFEST));
+            checkMount();
             checkOutsideWorkers();
             AbandonedStaging.clear(layout);
         } catch (IOException e) {
@@ -76,10 +112,11 @@ final class LocalOutputArea implements OutputArea {
         checkVacant(overwrite);
         try {
             DurableFiles.createDirectories(layout.parent());
-            boolean isThere = LocalPaths.present(layout.staging().directory());
+            boolean isThere = LocalPaths.present(layout.entry());
             while (!isThere) {
                 isThere = createStaging(overwrite);
             }
+            located = null;
         } catch (FileAlreadyExistsException e) {
             throw StorageException.permanent(
                     "Cannot create the output " + layout.displayAs() + ": " + e.getFile()
@@ -96,25 +133,23 @@ final class LocalOutputArea implements OutputArea {
     @Override
     public boolean isPrepared() throws StorageException {
         try {
-            return LocalPaths.present(layout.staging().owner()); // A delayed attempt can recreate the directory.
+            checkMount(); // Each host has its own options.
+            return LocalPaths.present(located().staging().owner()); // A delayed attempt can recreate the directory.
         } catch (IOException e) {
-            throw LocalPaths.failure(
-                    "Cannot list the directory of the output " + layout.displayAs(),
-                    e,
-                    "check that its file system is mounted, and the permissions of the worker's user");
+            throw unlisted(e);
         }
     }
 
     /**
      * Leaves the rest of the staging directory read-only. A job that could replace {@code final} with a link, or change
-     * {@code owner.json}, would make its publisher change other outputs.
+     * {@code owner}, would make its publisher change other outputs.
      */
     @Override
     public Storage.Access attemptAccess() throws StorageException {
-        StagingLayout staging = layout.staging();
         if (layout.output().getFileSystem() != FileSystems.getDefault() || !isPrepared()) {
             return Storage.Access.NONE;
         }
+        StagingLayout staging = located().staging();
         List<String> writes = new ArrayList<>();
         for (Path directory : List.of(staging.attempts(), staging.storedFiles(), staging.writeOnceStore())) {
             try {
@@ -127,7 +162,11 @@ final class LocalOutputArea implements OutputArea {
             }
             writes.add(directory.toString());
         }
-        return new Storage.Access(List.of(staging.directory().toString()), writes, List.of());
+        List<String> reads = Stream.of(layout.entry(), staging.directory())
+                .map(Path::toString)
+                .distinct()
+                .toList();
+        return new Storage.Access(reads, writes, List.of());
     }
 
     /** A spool is exempt, because the temporary directory of a sandbox is inside its worker's directory. */
@@ -198,36 +237,37 @@ final class LocalOutputArea implements OutputArea {
     }
 
     /**
-     * Builds the staging directory under a temporary name and renames it, so that it appears atomically.
+     * Builds the job's entry under a temporary name and renames it, so that it appears atomically.
      *
      * @return false if another job's cleanup deleted the unfinished directory
      */
     private boolean createStaging(boolean overwrite) throws IOException {
-        StagingLayout draft = new StagingLayout(layout.freshDraft());
-        Files.createDirectory(draft.directory());
+        Path draft = Files.createDirectory(layout.freshDraft());
+        Optional<OuterDirectory> outer = Optional.empty();
         try {
-            StagingOwner.of(layout).write(draft.owner());
-            if (!Platform.isWindows()) {
-                ProcessLocks.lock(draft, layout.job());
+            if (OuterDirectory.appliesTo(layout.output())) {
+                outer = OuterDirectory.create(draft);
             }
-            Files.createDirectory(draft.attempts());
-            Files.createDirectory(draft.complete());
-            if (overwrite) {
-                Files.createDirectory(draft.replaceable());
+            StagingLayout staging = outer.map(OuterDirectory::live).orElse(new StagingLayout(draft));
+            fill(staging, overwrite);
+            if (outer.isPresent()) {
+                DurableFiles.syncDirectory(draft);
             }
-            DurableFiles.syncDirectory(
-                    draft.directory()); // Fails if the attempt was interrupted because its job is cancelled.
-            DurableFiles.rename(draft.directory(), layout.staging().directory());
+            DurableFiles.rename(draft, layout.entry());
             if (Platform.isWindows()) { // It cannot rename a directory with an open file.
-                ProcessLocks.lock(layout.staging(), layout.job());
+                ProcessLocks.lock(outer.isPresent() ? staging : layout.staging(), layout.job());
             }
         } catch (IOException e) {
-            boolean isTaken = !LocalPaths.present(draft.directory());
-            FileTrees.delete(draft.directory());
+            boolean isTaken = !LocalPaths.present(draft);
+            // The rename may have taken effect although it reported a failure.
+            if (outer.isPresent() && !outer.equals(OuterDirectory.of(layout.entry()))) {
+                FileTrees.delete(outer.get().path());
+            }
+            FileTrees.delete(draft);
             if (isTaken) {
                 return false;
             }
-            if (!Files.isDirectory(layout.staging().attempts())) {
+            if (!Files.isDirectory(layout.locate().orElse(layout).staging().attempts())) {
                 throw e;
             }
         }
@@ -235,19 +275,33 @@ final class LocalOutputArea implements OutputArea {
         return true;
     }
 
+    private void fill(StagingLayout staging, boolean overwrite) throws IOException {
+        StagingOwner.of(layout).write(staging.owner());
+        if (!Platform.isWindows()) {
+            ProcessLocks.lock(staging, layout.job());
+        }
+        Files.createDirectory(staging.attempts());
+        Files.createDirectory(staging.complete());
+        if (overwrite) {
+            Files.createDirectory(staging.replaceable());
+        }
+        // Fails if the attempt was interrupted because its job is cancelled.
+        DurableFiles.syncDirectory(staging.directory());
+    }
+
     @Override
     public PartWriter createPart(String partName, int attempt) throws StorageException {
-        return begin(partName, attempt, () -> LocalPartWriter.create(layout, partName, attempt));
+        return begin(partName, attempt, () -> LocalPartWriter.create(located(), partName, attempt));
     }
 
     @Override
     public PartFiles createFiles(String partName, int attempt) throws StorageException {
-        return begin(partName, attempt, () -> LocalPartFiles.create(layout, partName, attempt));
+        return begin(partName, attempt, () -> LocalPartFiles.create(located(), partName, attempt));
     }
 
     @Override
     public PartTree createTree(String partName, int attempt) throws StorageException {
-        return begin(partName, attempt, () -> LocalPartTree.create(layout, partName, attempt));
+        return begin(partName, attempt, () -> LocalPartTree.create(located(), partName, attempt));
     }
 
     /** Creates an attempt's private file or directory. */
@@ -261,13 +315,13 @@ final class LocalOutputArea implements OutputArea {
         try {
             return factory.begin();
         } catch (NoSuchFileException e) {
-            throw gone(layout, e);
+            throw gone(located(), e);
         } catch (FileAlreadyExistsException e) {
             throw StorageException.temporary(
                     "Attempt " + attempt + " of " + partName + " was started before; start another attempt.", e);
         } catch (IOException e) {
             throw LocalPaths.failure(
-                    "Cannot create " + layout.staging().attempt(partName, attempt),
+                    "Cannot create " + located().staging().attempt(partName, attempt),
                     e,
                     "check the free space and the permissions of the worker's user");
         }
@@ -275,27 +329,27 @@ final class LocalOutputArea implements OutputArea {
 
     @Override
     public Optional<byte[]> readWriteOnce(String name) throws StorageException {
-        return new LocalWriteOnceStore(layout).read(name);
+        return new LocalWriteOnceStore(located()).read(name);
     }
 
     @Override
     public byte[] createWriteOnce(String name, byte[] content) throws StorageException {
-        return new LocalWriteOnceStore(layout).create(name, content);
+        return new LocalWriteOnceStore(located()).create(name, content);
     }
 
     @Override
     public void publish(Manifest manifest) throws StorageException {
-        new LocalPublication(layout, manifest, observer, allowsOtherFiles).run();
+        new LocalPublication(located(), manifest, observer, allowsOtherFiles).run();
     }
 
     @Override
     public boolean remove() throws StorageException {
-        return new LocalPublication(layout, new Manifest(layout.job(), "", List.of()), observer, false).remove();
+        return new LocalPublication(located(), new Manifest(layout.job(), "", List.of()), observer, false).remove();
     }
 
     @Override
-    public StoredFiles storedFiles() {
-        return new LocalStoredFiles(layout);
+    public StoredFiles storedFiles() throws StorageException {
+        return new LocalStoredFiles(located());
     }
 
     @Override
@@ -304,8 +358,7 @@ final class LocalOutputArea implements OutputArea {
             discard();
             return isPublished();
         } catch (IOException e) {
-            throw LocalPaths.failure(
-                    "Cannot remove " + layout.staging().directory(), e, "remove it by hand once the job has ended");
+            throw LocalPaths.failure("Cannot remove " + layout.entry(), e, "remove it by hand once the job has ended");
         }
     }
 
@@ -314,6 +367,7 @@ final class LocalOutputArea implements OutputArea {
      * that.
      */
     private boolean isPublished() throws IOException {
+        Mounts.refresh(layout.output().resolve(MANIFEST));
         boolean isOurs = ManifestJson.ownerOf(layout.output()).equals(Optional.of(layout.job()));
         if (isOurs) {
             if (allowsOtherFiles) {
@@ -330,7 +384,7 @@ final class LocalOutputArea implements OutputArea {
      */
     private void discard() throws IOException {
         ProcessLocks.release(layout.job());
-        AbandonedStaging.discard(layout.staging().directory());
+        AbandonedStaging.discard(layout.entry());
         AbandonedStaging.discardLeftOvers(layout);
     }
 }

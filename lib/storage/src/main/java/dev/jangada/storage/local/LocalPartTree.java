@@ -12,6 +12,7 @@ import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.Mounts;
 import dev.jangada.storage.fs.RegularFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -38,7 +39,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * manifest, as {@link LocalPartFiles} does. Owned by the attempt's thread.
  *
  * <p>The other program creates missing parent directories, so it can recreate part of the staging directory after the
- * job has ended. Such a remnant has no {@code owner.json} and no {@code final}, so nothing can be published from it.
+ * job has ended. Such a remnant has no {@code owner} and no {@code final}, so nothing can be published from it.
  */
 final class LocalPartTree implements PartTree {
 
@@ -196,6 +197,7 @@ final class LocalPartTree implements PartTree {
 
     /** Throws if the staging directory is missing, or is only a remnant. */
     private void checkRunning() throws IOException {
+        Mounts.refresh(layout.staging().owner());
         Files.readAttributes(layout.staging().owner(), BasicFileAttributes.class);
     }
 
@@ -212,6 +214,9 @@ final class LocalPartTree implements PartTree {
             Files.deleteIfExists(staging.attempt(listName, attempt));
             Files.deleteIfExists(staging.attempts());
             Files.deleteIfExists(staging.directory());
+            if (layout.isStagedOutside()) {
+                Files.deleteIfExists(Objects.requireNonNull(staging.directory().getParent()));
+            }
         } catch (IOException e) {
             // Another delayed attempt still has files there, and removes the remnant when it ends.
         }

@@ -9,6 +9,7 @@ import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.Mounts;
 import dev.jangada.storage.fs.RegularFiles;
 import dev.jangada.storage.fs.UnfollowedLinks;
 import dev.jangada.storage.support.DistinctFiles;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -45,6 +47,9 @@ import java.util.stream.Collectors;
  *
  * <p>If the output may contain other files and is not empty, {@code final} is renamed to {@code merging} instead, and
  * its entries are moved into the output. A merge too changes the output only by renames out of the staging directory.
+ *
+ * <p>If the staging directory is next to an output that it replaces, a reader of their parent must not find the rows of
+ * both. The new parts then have {@linkplain MaskedNames masked names} until the old ones have them.
  */
 final class LocalPublication {
 
@@ -95,7 +100,8 @@ final class LocalPublication {
             }
             if (LocalPaths.isDirectory(staging.complete())) {
                 takeOld();
-                if (!LocalPaths.isDirectory(StagingLayout.old(staging.sealed()))) {
+                if (!LocalPaths.isDirectory(StagingLayout.old(staging.sealed()))
+                        && !LocalPaths.isDirectory(staging.masked())) {
                     checkVacant(layout.output());
                 }
                 FileTrees.delete(staging.complete());
@@ -118,6 +124,7 @@ final class LocalPublication {
     }
 
     private boolean isOurs(Path directory) throws IOException {
+        Mounts.refresh(directory.resolve(OutputArea.MANIFEST));
         return ManifestJson.ownerOf(directory).filter(committed.owner()::equals).isPresent();
     }
 
@@ -139,6 +146,7 @@ final class LocalPublication {
     }
 
     private void publish() throws IOException {
+        Mounts.refresh(staging.attempts().resolve(OutputArea.MANIFEST));
         DistinctFiles distinct = new DistinctFiles(layout.displayAs());
         List<CommittedFile> files = CommittedFile.of(layout, committed, distinct);
         Manifest manifest = distinct.manifest(committed);
@@ -147,7 +155,7 @@ final class LocalPublication {
         if (!isMerging()) {
             try {
                 assemble(files, manifest);
-                if (trySwap()) {
+                if (trySwap(manifest)) {
                     return;
                 }
                 DurableFiles.rename(staging.complete(), staging.merging());
@@ -166,12 +174,12 @@ final class LocalPublication {
     }
 
     /** Publishes with a single rename. Returns false if the output holds other files and may keep them. */
-    private boolean trySwap() throws IOException {
+    private boolean trySwap(Manifest manifest) throws IOException {
         if (needsMerge()) {
             return false;
         }
         try {
-            swap();
+            swap(manifest);
             return true;
         } catch (IOException e) {
             if (needsMerge()) {
@@ -198,7 +206,7 @@ final class LocalPublication {
             mergeFile(file.name());
             observer.after(PublishStep.ENTRY_MERGED);
         }
-        ParallelFiles.each(output, files, file -> inspect(output, file));
+        ParallelFiles.each(output, files, file -> inspect(output, file, UnaryOperator.identity()));
         for (String directory : directories) {
             DurableFiles.syncDirectory(LocalPaths.child(output, directory));
         }
@@ -306,17 +314,47 @@ final class LocalPublication {
         return Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** Builds the complete output in {@code final}. */
+    /** Returns whether the job masks names. All of its publishers get the same answer. */
+    private boolean masks() throws IOException {
+        return !layout.isStagedOutside()
+                && !staging.isFirstFormat()
+                && (LocalPaths.isDirectory(staging.replaceable()) || isSealed());
+    }
+
+    private boolean isSealed() throws IOException {
+        return LocalPaths.isDirectory(staging.sealed());
+    }
+
+    /** Builds the complete output in {@code final}, or checks it if another publisher has built it. */
     private void assemble(List<CommittedFile> files, Manifest manifest) throws IOException {
+        if (masks()) {
+            try {
+                if (!isSealed()) {
+                    assemble(files, manifest, MaskedNames::of);
+                    return;
+                }
+            } catch (IOException e) {
+                if (!isSealed()) {
+                    throw e;
+                }
+            }
+            makeWay(manifest); // Another publisher has completed final, and may have unmasked some of its parts.
+        }
+        assemble(files, manifest, UnaryOperator.identity());
+    }
+
+    /** Gives each part the name that {@code names} returns for its own. */
+    private void assemble(List<CommittedFile> files, Manifest manifest, UnaryOperator<String> names)
+            throws IOException {
         if (!LocalPaths.isDirectory(staging.complete())) { // Write nothing into a remnant of the staging directory.
             throw new NoSuchFileException(staging.complete().toString());
         }
         Set<String> outputs = PartNames.outputs(manifest.parts());
         makeDirectories(outputs);
         for (CommittedFile file : files) {
-            gather(file);
+            gather(file, names);
         }
-        ParallelFiles.each(staging.directory(), files, file -> inspect(staging.complete(), file));
+        ParallelFiles.each(staging.directory(), files, file -> inspect(staging.complete(), file, names));
         for (String output : outputs) {
             DurableFiles.syncDirectory(LocalPaths.child(staging.complete(), output));
         }
@@ -332,7 +370,7 @@ final class LocalPublication {
                 success, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
             channel.force(true);
         }
-        checkNothingElse(manifest);
+        checkNothingElse(manifest, names);
         DurableFiles.syncDirectory(staging.complete());
         observer.after(PublishStep.COMPLETED);
     }
@@ -360,10 +398,10 @@ final class LocalPublication {
     }
 
     /** Checks that there are no unexpected files, because readers treat every file in an output as a part. */
-    private void checkNothingElse(Manifest manifest) throws IOException {
+    private void checkNothingElse(Manifest manifest, UnaryOperator<String> names) throws IOException {
         Set<String> own = Set.of(OutputArea.MANIFEST, OutputArea.SUCCESS);
         Set<String> missing = new HashSet<>();
-        manifest.parts().forEach(part -> missing.add(part.name()));
+        manifest.parts().forEach(part -> missing.add(names.apply(part.name())));
         Optional<String> unlisted = OutputTree.firstProblem(
                 staging.complete(),
                 manifest.parts(),
@@ -401,9 +439,10 @@ final class LocalPublication {
     }
 
     /** Moves a committed file into {@code final}, unless it is already there. */
-    private void gather(CommittedFile file) throws IOException {
+    private void gather(CommittedFile file, UnaryOperator<String> names) throws IOException {
         StorageRetries.reportProgress();
-        Path target = LocalPaths.child(staging.complete(), file.part().name());
+        Path target =
+                LocalPaths.child(staging.complete(), names.apply(file.part().name()));
         if (!Files.exists(target)) {
             Path staged = file.staged(staging);
             try {
@@ -413,16 +452,17 @@ final class LocalPublication {
                 if (LocalPaths.present(staged)) {
                     throw e;
                 }
+                Mounts.refresh(target); // Another publisher has moved it.
             }
             observer.after(PublishStep.PART_MOVED);
         }
     }
 
     /** Checks that a file is what its attempt committed. Reads the file only if its metadata leaves a doubt. */
-    private void inspect(Path directory, CommittedFile file) throws IOException {
+    private void inspect(Path directory, CommittedFile file, UnaryOperator<String> names) throws IOException {
         StorageRetries.reportProgress();
         PartSummary part = file.part();
-        Path path = LocalPaths.child(directory, part.name());
+        Path path = LocalPaths.child(directory, names.apply(part.name()));
         Optional<String> damage;
         try {
             BasicFileAttributes now = attributes(path);
@@ -444,12 +484,20 @@ final class LocalPublication {
     }
 
     /** Renames {@code final} to the output path, after moving a replaceable old output aside. */
-    private void swap() throws IOException {
+    private void swap(Manifest manifest) throws IOException {
         keepPermissions();
-        takeOld();
-        checkVacant(layout.output());
+        makeWay(manifest);
         DurableFiles.rename(staging.complete(), layout.output());
         observer.after(PublishStep.RENAMED);
+    }
+
+    /** Does all that remains before {@code final} can be renamed. */
+    private void makeWay(Manifest manifest) throws IOException {
+        takeOld();
+        checkVacant(layout.output());
+        if (masks() && MaskedNames.unmask(staging.complete(), manifest.parts())) {
+            observer.after(PublishStep.NEW_UNMASKED);
+        }
     }
 
     /** Moves the old output into the staging directory, and checks that this job may delete it. */
@@ -458,7 +506,19 @@ final class LocalPublication {
         DurableFiles.renameIfPresent(staging.replaceable(), staging.sealed());
         DurableFiles.syncDirectory(staging.directory());
         observer.after(PublishStep.SEALED);
-        checkOld();
+        try {
+            checkOld();
+        } catch (IOException e) {
+            if (!LocalPaths.isDirectory(staging.masked())) { // Otherwise another publisher has finished the check.
+                throw e;
+            }
+        }
+        if (masks()) {
+            DurableFiles.renameIfPresent(StagingLayout.old(staging.sealed()), staging.masked());
+            if (MaskedNames.mask(staging.masked(), MaskedNames.parts(staging.masked()))) {
+                observer.after(PublishStep.OLD_MASKED);
+            }
+        }
     }
 
     /** Copies the permissions of the replaced directory, so that a private output stays private. */
@@ -554,7 +614,7 @@ final class LocalPublication {
     private void clean() {
         ProcessLocks.release(layout.job());
         try {
-            DurableFiles.renameIfPresent(staging.directory(), OutputLayout.freshTrash(staging.directory()));
+            DurableFiles.renameIfPresent(layout.entry(), OutputLayout.freshTrash(layout.entry()));
             observer.after(PublishStep.TRASHED);
             AbandonedStaging.discardLeftOvers(layout);
             observer.after(PublishStep.CLEANED);

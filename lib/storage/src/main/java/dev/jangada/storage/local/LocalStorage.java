@@ -15,6 +15,7 @@ import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.FileStamp;
 import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.Mounts;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.support.GlobPattern;
 import dev.jangada.storage.support.ManifestJson;
@@ -87,7 +88,14 @@ public final class LocalStorage implements Storage {
 
     @Override
     public OutputVerification verify(String output) throws StorageException {
-        return LocalVerification.of(paths.absolute(output, output), output);
+        return LocalVerification.of(refreshed(output), output);
+    }
+
+    /** Returns the path of a directory in which another host may just have published an output. */
+    private Path refreshed(String directory) throws StorageException {
+        Path path = paths.absolute(directory, directory);
+        Mounts.refresh(path.resolve(OutputArea.MANIFEST));
+        return path;
     }
 
     private boolean overlaps(String input, Path target) throws IOException {
@@ -111,6 +119,7 @@ public final class LocalStorage implements Storage {
     @Override
     public Optional<String> stamp(String path, long version) throws StorageException {
         Path file = paths.absolute(path, path);
+        Mounts.refresh(file);
         try {
             FileStamp.settle(file);
             String stamp = FileStamp.of(file);
@@ -135,7 +144,7 @@ public final class LocalStorage implements Storage {
     @Override
     public Optional<Manifest> manifest(String directory) throws StorageException {
         try {
-            Path path = paths.absolute(directory, directory);
+            Path path = refreshed(directory);
             return OverwriteCheck.publisher(path).isEmpty()
                     ? Optional.empty()
                     : Optional.of(ManifestJson.read(path.resolve(OutputArea.MANIFEST)));
@@ -153,7 +162,7 @@ public final class LocalStorage implements Storage {
     public List<Ancestor> ancestors(String path) throws StorageException {
         List<Ancestor> ancestors = new ArrayList<>();
         try {
-            for (Path at = LocalPaths.canonical(paths.absolute(path, path)); at != null; at = at.getParent()) {
+            for (Path at = LocalPaths.canonical(refreshed(path)); at != null; at = at.getParent()) {
                 ancestors.add(new Ancestor(Platform.withSlashes(at.toString()), OverwriteCheck.publisher(at)));
             }
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import dev.jangada.storage.fs.LocalPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -16,9 +17,10 @@ import java.util.regex.Pattern;
  * @param output the directory to be published
  * @param displayAs the output path as the user gave it
  * @param job the job that writes the output
- * @param staging the directory next to the output that holds the job's files until publication
+ * @param entry the job's hidden directory next to the output: the staging directory, or a pointer to it
+ * @param staging the directory that holds the job's files until publication
  */
-public record OutputLayout(Path output, String displayAs, JobIdentity job, StagingLayout staging) {
+public record OutputLayout(Path output, String displayAs, JobIdentity job, Path entry, StagingLayout staging) {
 
     private static final String MARK = PartNames.STAGING_MARK;
     private static final String DRAFT = "~new-";
@@ -45,8 +47,23 @@ public record OutputLayout(Path output, String displayAs, JobIdentity job, Stagi
         }
         String end = MARK + job.tag();
         int room = LONGEST_NAME - 1 - end.length() - TRASH.length() - UUID_LENGTH;
-        Path staging = output.resolveSibling("." + cut(name.toString(), room) + end);
-        return new OutputLayout(output, outputPath, job, new StagingLayout(staging));
+        Path entry = output.resolveSibling("." + cut(name.toString(), room) + end);
+        return new OutputLayout(output, outputPath, job, entry, new StagingLayout(entry));
+    }
+
+    /** Returns the layout with the staging directory that exists, or empty if the job has no entry. */
+    Optional<OutputLayout> locate() throws IOException {
+        if (!LocalPaths.present(entry)) {
+            return Optional.empty();
+        }
+        Optional<OuterDirectory> outer = OuterDirectory.appliesTo(output) ? OuterDirectory.of(entry) : Optional.empty();
+        StagingLayout found = outer.isPresent() ? outer.get().live() : StagingLayout.found(entry);
+        return Optional.of(new OutputLayout(output, displayAs, job, entry, found));
+    }
+
+    /** Returns whether the staging directory is in an {@link OuterDirectory}. */
+    boolean isStagedOutside() {
+        return !staging.directory().equals(entry);
     }
 
     /** Truncates a name to at most the given number of UTF-8 bytes. */
@@ -58,7 +75,7 @@ public record OutputLayout(Path output, String displayAs, JobIdentity job, Stagi
         return name.substring(0, length);
     }
 
-    /** Returns the directory that holds the output and the staging directory. */
+    /** Returns the directory that holds the output and the job's entry. */
     Path parent() {
         Path parent = output.getParent();
         if (parent == null) {
@@ -69,7 +86,7 @@ public record OutputLayout(Path output, String displayAs, JobIdentity job, Stagi
 
     /** Returns a unique path for a staging directory under construction. */
     Path freshDraft() {
-        return sibling(staging.directory(), DRAFT);
+        return sibling(entry, DRAFT);
     }
 
     /** Returns a unique path for a discarded staging directory. Any job may delete a directory with such a name. */

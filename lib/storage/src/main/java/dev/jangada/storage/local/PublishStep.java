@@ -33,7 +33,11 @@ enum PublishStep {
     /** One file or new subdirectory was moved into the existing output directory. */
     ENTRY_MERGED,
     /** The success marker was moved into the existing output directory. */
-    SUCCESS_MERGED;
+    SUCCESS_MERGED,
+    /** The parts of the old output lost their extensions. This step and the next can follow SEALED. */
+    OLD_MASKED,
+    /** The parts in the final directory got their extensions. */
+    NEW_UNMASKED;
 
     /** Does nothing. This is the production observer, and chaos tests hook it to pause a real publisher. */
     void passed() {}

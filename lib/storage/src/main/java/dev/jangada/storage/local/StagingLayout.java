@@ -1,16 +1,33 @@
 package dev.jangada.storage.local;
 
+import dev.jangada.storage.PartNames;
+import dev.jangada.storage.fs.LocalPaths;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The paths inside a staging directory, under the directory's current name. {@code docs/internals/formats/output.md}
  * shows the layout.
+ *
+ * @param isFirstFormat whether it has format 1, in which no name is {@linkplain MaskedNames masked}
  */
-record StagingLayout(Path directory) {
+record StagingLayout(Path directory, boolean isFirstFormat) {
 
-    /** Returns the file that names the job. */
+    /** Describes a new staging directory. */
+    StagingLayout(Path directory) {
+        this(directory, false);
+    }
+
+    /** Describes an existing staging directory, in whichever format it has. */
+    static StagingLayout found(Path directory) throws IOException {
+        StagingLayout first = new StagingLayout(directory, true);
+        return LocalPaths.present(first.owner()) ? first : new StagingLayout(directory);
+    }
+
+    /** Returns the file that names the job. With an extension, a reader of JSON would take it for a row. */
     Path owner() {
-        return directory.resolve("owner.json");
+        return directory.resolve(isFirstFormat ? "owner.json" : "owner");
     }
 
     /** Returns the file that the process of an embedded cluster locks. */
@@ -25,7 +42,8 @@ record StagingLayout(Path directory) {
 
     /** Returns one attempt's version of a part. */
     Path attempt(String partName, int attempt) {
-        return attempts().resolve(partName + "." + attempt);
+        boolean isMasked = !isFirstFormat && !PartNames.isList(partName);
+        return attempts().resolve((isMasked ? MaskedNames.of(partName) : partName) + "." + attempt);
     }
 
     /** Returns the directory of one attempt's files, if its part has several. */
@@ -53,6 +71,11 @@ record StagingLayout(Path directory) {
         return directory.resolve("merging");
     }
 
+    /** Returns the name that {@link #complete} gets when the job is aborted. */
+    Path unpublished() {
+        return directory.resolve("unpublished");
+    }
+
     /** Returns the directory that receives the old output. It exists only while an old output may be moved aside. */
     Path replaceable() {
         return directory.resolve("replaced");
@@ -63,6 +86,16 @@ record StagingLayout(Path directory) {
         return directory.resolve("sealed");
     }
 
+    /** Returns the name that the old output gets once it has been checked, so that its parts may be masked. */
+    Path masked() {
+        return sealed().resolve("masked");
+    }
+
+    /** Returns the places in which the old output can be, in the order in which it reaches them. */
+    List<Path> placesOfOld() {
+        return List.of(old(replaceable()), old(sealed()), masked());
+    }
+
     /** Returns the old output inside {@link #replaceable} or {@link #sealed}. */
     static Path old(Path parent) {
         return parent.resolve("old");
@@ -70,6 +103,6 @@ record StagingLayout(Path directory) {
 
     /** Returns the empty file that an attempt creates just before it verifies its part. */
     Path verificationMarker(String partName, int attempt) {
-        return attempts().resolve(partName + "." + attempt + ".verified");
+        return attempts().resolve(attempt(partName, attempt).getFileName() + ".verified");
     }
 }

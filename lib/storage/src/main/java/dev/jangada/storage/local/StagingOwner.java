@@ -2,17 +2,17 @@ package dev.jangada.storage.local;
 
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.Mounts;
 import dev.jangada.storage.fs.RegularFiles;
 import dev.jangada.storage.support.JsonFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * The content of {@code owner.json}, which names the job that a staging directory belongs to.
+ * The content of {@code owner}, which names the job that a staging directory belongs to.
  *
  * @param output the output path as the user gave it
  * @param name the last component of the output path; the staging directory's own name may be truncated
@@ -32,11 +32,12 @@ record StagingOwner(String output, String name, JobIdentity job) {
     }
 
     void write(Path file) throws IOException {
-        Files.write(file, FILE.encode(this), StandardOpenOption.CREATE_NEW);
+        DurableFiles.writeNew(file, FILE.encode(this)); // Without it, an old output cannot be restored.
     }
 
     /** Reads the file. Returns empty if it is missing or invalid. */
     static Optional<StagingOwner> read(Path file) throws IOException {
+        Mounts.refresh(file);
         byte[] bytes;
         try (InputStream in = RegularFiles.openIfPresent(file).orElse(InputStream.nullInputStream())) {
             bytes = in.readNBytes(MAX_BYTES);

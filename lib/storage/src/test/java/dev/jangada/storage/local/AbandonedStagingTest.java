@@ -55,7 +55,7 @@ class AbandonedStagingTest {
 
     /** A job that is killed at any step of replacing an output leaves either the old or the new output. */
     @ParameterizedTest
-    @EnumSource(value = PublishStep.class, mode = EnumSource.Mode.MATCH_NONE, names = ".*MERGE.*")
+    @EnumSource(value = PublishStep.class, mode = EnumSource.Mode.MATCH_NONE, names = ".*(MERGE|MASK).*")
     void deadEmbeddedRunIsClearedAway(PublishStep last) throws IOException {
         publish(new JobIdentity("c0", "life-0", "job-1"), "old\n");
         killedAfter(last, EMBEDDED);
@@ -115,6 +115,19 @@ class AbandonedStagingTest {
                 .matches(e -> !((StorageException) e).retryable());
         area(NEXT, directory.resolve("other")).prepare(true);
         assertThat(names()).hasSize(2);
+    }
+
+    /** On NFS with nolock, this host gets a lock that a living process on another host holds. */
+    @Test
+    void freeLockOfAnotherHostProvesNothing() throws IOException {
+        killedAfter(PublishStep.PARTS_GATHERED, EMBEDDED);
+        ProcessLocks.clusterEnded("embedded-1");
+        Path alive = OutputLayout.of(output, "out", EMBEDDED).staging().alive();
+        Files.writeString(alive, "5f0c7d1e-boot-of-another-host-0:50");
+
+        publish(NEXT, "next\n");
+
+        assertThat(alive).exists();
     }
 
     @Test

@@ -107,7 +107,7 @@ public class LocalPublicationTest {
         assertPublished();
         Set<PublishStep> expected = EnumSet.allOf(PublishStep.class);
         expected.remove(PublishStep.TRASH_LEFT);
-        expected.removeAll(EnumSet.range(PublishStep.MERGE_STARTED, PublishStep.SUCCESS_MERGED));
+        expected.removeAll(EnumSet.range(PublishStep.MERGE_STARTED, PublishStep.NEW_UNMASKED));
         if (!overwrite) {
             expected.remove(PublishStep.OLD_MOVED_ASIDE);
         }

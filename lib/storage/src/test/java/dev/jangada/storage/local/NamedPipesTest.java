@@ -38,6 +38,7 @@ class NamedPipesTest {
                 "out",
                 "out/_manifest",
                 STAGING,
+                STAGING + "/owner",
                 STAGING + "/owner.json",
                 STAGING + "/alive",
                 STAGING + "/attempts/part-r-00000.0",

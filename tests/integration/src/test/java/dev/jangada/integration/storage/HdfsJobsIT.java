@@ -64,6 +64,22 @@ class HdfsJobsIT {
 
     @Test
     @LongForm
+    void secondRunReplacesTheFirstOnDiskAndInHdfs() throws Exception {
+        for (String place : List.of(here, there)) {
+            for (String input : List.of("/in/f0", "/in")) {
+                commands.succeed("run", "wordcount", place + input, "--output", place + "/daily/day=1", "--overwrite");
+            }
+            commands.succeed("output", "verify", place + "/daily/day=1");
+        }
+        commands.succeed("run", "wordcount", here + "/in", "--output", here + "/whole");
+
+        assertThat(Commands.parts(Path.of(here, "whole")))
+                .isEqualTo(Commands.parts(Path.of(here, "daily/day=1")))
+                .isEqualTo(Commands.parts(HdfsPaths.of(there + "/daily/day=1")));
+    }
+
+    @Test
+    @LongForm
     void existingMissingAndOverlappingPathsAreRefused() throws Exception {
         String[] count = {"run", "wordcount", there + "/in", "--output", there + "/first"};
         commands.succeed(count);

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a sandboxed executor sees only the files of its own job, however it was started. */
@@ -270,21 +271,26 @@ class JobSandboxIT {
         assertThat(failure.getMessage()).contains("which the sandbox hides");
     }
 
-    @Test
-    void jobWritesOnlyThePartOfItsStagingDirectoryThatThePublisherDistrusts() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"out, .out.jangada-*", "table/day=1, .partition.jangada-*/live"})
+    void jobWritesOnlyThePartOfItsStagingDirectoryThatThePublisherDistrusts(String output, String staging)
+            throws IOException {
         String script = """
-                for place in . attempts final stored write-once owner.json ../out; do
-                  touch .out.jangada-*/$place && echo $place
+                for place in . attempts final stored write-once owner; do
+                  touch STAGING/$place && echo $place
                 done
-                mv .out.jangada-*/attempts $TMPDIR/ && echo moved
-                """;
-        describe("job-1", reading(script).setOutput(JobRequests.files(root + "/out", false)), 1);
+                for place in STAGING/../out table/.day=1.jangada-*/.; do
+                  touch $place && echo $place
+                done
+                mv STAGING/attempts $TMPDIR/ && echo moved
+                """.replace("STAGING", staging);
+        describe("job-1", reading(script).setOutput(JobRequests.files(root + "/" + output, false)), 1);
         // The worker prepares the output. The child then finds that this definition does not write one.
         assertThat(attempt(TaskStage.PLAN).getFailed().getMessage()).contains("discards its output");
 
         assertThat(run(map("job-1", 0))).isEqualTo("attempts\nstored\nwrite-once\n");
         assertThat(attempt(TaskStage.ABORT).hasCommitted()).isTrue();
-        assertThat(names(root)).noneMatch(name -> name.contains("out"));
+        assertThat(names(root)).noneMatch(name -> name.contains("out") || name.contains(".jangada-"));
     }
 
     @Test
