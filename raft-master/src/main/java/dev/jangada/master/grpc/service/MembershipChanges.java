@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Carries out operators' requests to add or remove masters. It runs one change at a time, and refuses a change that
- * would leave the group without a responsive majority.
+ * would leave the group without a responsive majority, and a replacement that would make it smaller.
  *
  * <p>Requests are idempotent: repeating one reports its progress or its completion. Guarded by this object's lock.
  */
@@ -37,6 +37,9 @@ public final class MembershipChanges {
     private final Runnable whenChanged;
     private @Nullable RunningChange running;
     private volatile String lastRemoved = "";
+
+    /** The replacement whose new master this leader has added in its latest change, if any. */
+    private @Nullable Replacement halfDone;
 
     /**
      * Creates the handler for membership changes.
@@ -57,6 +60,8 @@ public final class MembershipChanges {
      * @param state a description for the operator
      */
     record Progress(boolean done, String state) {}
+
+    private record Replacement(String old, String added) {}
 
     private record RunningChange(String name, CompletableFuture<Void> change) {}
 
@@ -87,6 +92,20 @@ public final class MembershipChanges {
             if (collide(master, added) && !master.equals(added) && !master.id().equals(replaces)) {
                 return collision(master, added);
             }
+        }
+        // Without this check, a mistyped id would cost a healthy master:
+        //  1. An operator replaces m3 with m2, which has always been a member.
+        //  2. The addition is reported as complete, so the client removes m3.
+        if (!replaces.equals(added.id())
+                && find(here, replaces).isPresent()
+                && here.masters().contains(added)
+                && !isHalfDone(new Replacement(replaces, added.id()))) {
+            int left = here.masters().size() - 1;
+            return refused("master " + added.id() + " is a member already, so replacing " + replaces
+                    + " with it would leave " + left + (left == 1 ? " master" : " masters")
+                    + ": name a new master, which runs with --join on an empty directory. If an interrupted"
+                    + " replacement has added " + added.id() + ", finish it with 'jangada masters remove " + replaces
+                    + "'");
         }
         return peers.describe(added, PROBE_TIMEOUT)
                 .handle((self, failure) -> failure == null
@@ -119,8 +138,12 @@ public final class MembershipChanges {
                 return isSuccessor ? makeRoom(replaces) : collision(master, added);
             }
         }
-        return begin("add " + added.id(), () -> group.addMaster(added, memberId.get()))
+        return begin("add " + added.id(), new Replacement(replaces, added.id()), () -> group.addMaster(added, memberId.get()))
                 .thenApply(begun -> new Progress(false, "master " + added.id() + " is catching up"));
+    }
+
+    private synchronized boolean isHalfDone(Replacement replacement) {
+        return replacement.equals(halfDone);
     }
 
     /** Returns the change that is running or has failed, or null. A change that has succeeded shows in the group. */
@@ -235,7 +258,7 @@ public final class MembershipChanges {
                                     : "master " + id + " is the leader, and no other master has taken over yet"));
         }
         lastRemoved = id;
-        return begin(name, () -> group.removeMaster(id))
+        return begin(name, null, () -> group.removeMaster(id))
                 .thenApply(begun -> new Progress(false, "the other masters are removing master " + id));
     }
 
@@ -261,7 +284,7 @@ public final class MembershipChanges {
                         .toList());
     }
 
-    private synchronized CompletableFuture<Void> begin(String name, Supplier<CompletableFuture<Void>> change) {
+    private synchronized CompletableFuture<Void> begin(String name, @Nullable Replacement replacement, Supplier<CompletableFuture<Void>> change) {
         RunningChange current = running;
         if (current != null && !current.change().isDone()) {
             return current.name().equals(name)
@@ -272,6 +295,7 @@ public final class MembershipChanges {
         LOG.info("starting membership change: {}", name);
         CompletableFuture<Void> begun = change.get();
         running = new RunningChange(name, begun);
+        halfDone = replacement;
         var unused = begun.whenComplete((done, failure) -> {
             if (failure == null) {
                 LOG.info("membership change finished: {}; masters={}", name, ids(core.leadership()));

@@ -87,6 +87,16 @@ class MembershipChangesTest {
         assertThat(group.asked).isEmpty();
     }
 
+    /** Whoever asks removes the old master once the new one is reported as a member. */
+    @Test
+    void memberCannotReplaceAnotherMember() {
+        core.join(GONE);
+        assertThatThrownBy(() -> of(changes.add(FakeReplicatedCore.SELF, "m2")))
+                .hasMessageContaining("master m1 is a member already, so replacing m2 with it would leave 1 master");
+        assertThatThrownBy(() -> of(changes.add(GONE, "m1"))).hasMessageContaining("master m2 is a member already");
+        assertThat(group.asked).isEmpty();
+    }
+
     @Test
     void repeatedRequestReportsProgressAndThenTheResultOnce() throws Exception {
         core.join(GONE);

@@ -158,6 +158,9 @@ class MembershipChangeIT {
             assertThat(masters(group, ExitCode.SUCCEEDED, "replace", "m3", group.words("m3"))
                             .err())
                     .contains("m3 is a member");
+            assertThat(masters(group, ExitCode.FAILED, "replace", "m3", group.words("m2"))
+                            .err())
+                    .contains("would leave 2 masters");
             String leader = group.leader();
             String dead = leader.equals("m3") ? "m2" : "m3";
             String other = List.of("m1", "m2", "m3").stream()
