@@ -1,10 +1,16 @@
 package dev.jangada.integration.storage;
 
+import dev.jangada.storage.s3.output.S3PublishStep;
+import dev.jangada.storage.s3.Before;
+import dev.jangada.storage.s3.S3Storage;
+import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.JobIdentity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.cli.cluster.LocalCluster;
-import dev.jangada.s3server.S3Gateway;
 import dev.jangada.s3server.S3Server;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
@@ -20,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -147,25 +152,19 @@ class S3JobsIT {
         assertThat(keys("twice/")).isEqualTo(3 + stored("twice").size());
     }
 
-    /** The run loses the store for good when it is about to complete the manifest. */
-    @Test
-    @LongForm
-    void partsWithoutAManifestAreRemoved() throws Exception {
-        try (S3Gateway link = new S3Gateway(server.port())) {
-            AtomicBoolean isCut = new AtomicBoolean();
-            link.follow((request, store) -> {
-                isCut.compareAndSet(false, request.matches("POST .*/_manifest\\?uploadId.*"));
-                return isCut.get() ? S3Gateway.error(request, 403, "AccessDenied", "") : store.call();
-            });
-            assertThat(new Commands(directory, S3Server.environment(link.port()))
-                            .run("run", "wordcount", "s3://bucket/in", "--output", "s3://bucket/cut"))
-                    .isEqualTo(FAILED);
+    /** Leaves a claim and a part without a manifest. */
+    private static void killPublisher(String output) throws IOException {
+        JobIdentity job = new JobIdentity("other", "life", "job-1");
+        OutputArea area = new S3Storage(client).output(output, job, step -> {
+            if (step == S3PublishStep.PART_COMPLETED) {
+                throw new Before.Crash();
+            }
+        });
+        area.prepare(false);
+        try (PartWriter part = area.createPart("part-r-00000", 1)) {
+            Manifest manifest = new Manifest(job, "test", List.of(part.commit(0)));
+            assertThat(Before.succeeds(() -> area.publish(manifest))).isFalse();
         }
-        assertThat(keys("cut/part-")).isPositive();
-
-        commands.succeed("output", "remove", "s3://bucket/cut");
-
-        assertThat(keys("cut/")).isZero();
     }
 
     @Test
@@ -207,6 +206,10 @@ class S3JobsIT {
             commands.succeed("output", "remove", "s3://bucket/sorted", "--masters", masters);
             assertThat(commands.run(sort)).isEqualTo(FAILED);
             assertThat(commands.said()).contains("has been removed");
+
+            killPublisher("s3://bucket/cut");
+            commands.succeed("output", "remove", "s3://bucket/cut", "--masters", masters);
+            assertThat(keys("cut/")).isZero();
         } finally {
             commands.succeed("cluster", "stop", "--dir", cluster);
         }
