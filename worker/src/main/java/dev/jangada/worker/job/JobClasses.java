@@ -100,7 +100,8 @@ public final class JobClasses implements Closeable {
         if (retries != null && retries.job() == type) {
             return retries.next();
         } else if (request.getOptions().getFailureBudget() != 1
-                && !request.getProgram().hasBuiltIn()) {
+                && !request.getProgram().hasBuiltIn()
+                && !UserClassLoader.isShared(type.getName())) {
             retries = new RetryClasses(type);
         }
         return type;
