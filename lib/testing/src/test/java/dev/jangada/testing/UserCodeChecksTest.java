@@ -299,7 +299,8 @@ class UserCodeChecksTest {
             VAR int[] n = {0}; ~ all = all.join(all, w -> w, w -> w).map((a, b) -> a + n[0]++)
             VAR int[] n = {0}; ~ all = all.flatMapToPairs(Type.STRING, Type.LONG, (w, out) -> out.emit(w, n[0]++)) \
                 .sum().map((w, sum) -> w + sum)
-            VAR AtomicLong id = new AtomicLong(); ~ all = all.map(w -> { LOG.fine(w); return w + id.incrementAndGet(); })
+            VAR AtomicLong id = new AtomicLong(); \
+                ~ all = all.map(w -> { LOG.fine(w); return w + id.incrementAndGet(); })
             static long id; ~ all = all.map(w -> w + ++id)
             """).stream().map(job -> "/*STATE*/ " + job).toList();
 

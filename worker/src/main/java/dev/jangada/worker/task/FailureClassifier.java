@@ -61,7 +61,8 @@ final class FailureClassifier {
             boolean isRepeatable = thrown.getCause() instanceof JobDefinitionException
                     || thrown.getCause() instanceof BadRecordException;
             // Skipping the records on which a check has run would drop good records, and hide the mistake.
-            boolean isPermanent = isRepeatable && (!maySkip || Checks.isRefusal(thrown.getCause()));
+            boolean isRefusal = thrown.getCause() instanceof JobDefinitionException cause && Checks.isRefusal(cause);
+            boolean isPermanent = isRefusal || (isRepeatable && !maySkip);
             return new FailureCause(
                     isPermanent ? FailureKind.PERMANENT : FailureKind.USER_CODE, message(thrown) + advice(thrown));
         }

@@ -85,8 +85,9 @@ public final class RetryClasses {
 
     private List<Name> differences(Class<?> type) {
         Map<Name, Object> now = contents(type);
-        return atStart.keySet().stream()
-                .filter(name -> !atStart.get(name).equals(now.get(name)))
+        return atStart.entrySet().stream()
+                .filter(field -> !field.getValue().equals(now.get(field.getKey())))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
@@ -102,7 +103,7 @@ public final class RetryClasses {
                     contents.put(name, value == null ? "null" : describe(value));
                 }
             } catch (ReflectiveOperationException | LinkageError e) {
-                continue; // The job cannot use the field either.
+                // The job cannot use the field either.
             }
         }
         return contents;
@@ -113,7 +114,7 @@ public final class RetryClasses {
         return Copies.isConstant(value) && !(value instanceof Enum<?> && own.contains(value.getClass()));
     }
 
-    /** Returns what is equal for equal values of two loaders. Of a value that cannot be copied, it has only the size. */
+    /** Returns what is equal for equal values of two loaders: the size and, if it can be copied, the contents. */
     private Object describe(Object value) {
         int size = value instanceof Map<?, ?> map ? map.size() : value instanceof Collection<?> all ? all.size() : 0;
         Copies copies = new Copies(own::contains);
