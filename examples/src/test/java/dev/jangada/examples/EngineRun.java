@@ -11,7 +11,9 @@ import dev.jangada.engine.task.ProgressSink;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.InputNames;
+import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Runs a job through the engine, one task after the other, in the calling thread. */
@@ -38,6 +41,7 @@ public final class EngineRun {
 
     private Counters counters = Counters.NONE;
     private int tasks;
+    private BiConsumer<PhysicalStep, PlanCursor> observer = (step, cursor) -> {};
 
     /**
      * Prepares a run.
@@ -50,6 +54,12 @@ public final class EngineRun {
         this.directory = directory;
         this.reducers = reducers;
         this.splitBytes = splitBytes;
+    }
+
+    /** Sets a function that sees each step before it runs. */
+    EngineRun observe(BiConsumer<PhysicalStep, PlanCursor> function) {
+        observer = function;
+        return this;
     }
 
     /** Runs a job on inputs that are given relative to a base directory. */
@@ -69,7 +79,7 @@ public final class EngineRun {
         TaskEnvironment environment = new TaskEnvironment(
                 directory.resolve("work"), MEMORY_BYTES, storage, area, ProgressSink.NONE, CancellationCheck.NEVER);
         SequentialJob job = new SequentialJob(environment, request, segments -> segments);
-        job.run(() -> JobGraph.of(definition, Arguments.of(arguments)));
+        job.observe(observer).run(() -> JobGraph.of(definition, Arguments.of(arguments)));
         counters = job.counters();
         tasks = job.tasks();
         area.publish(new Manifest(JOB, definition.getClass().getName(), job.parts()));

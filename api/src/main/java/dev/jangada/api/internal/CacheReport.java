@@ -51,6 +51,8 @@ public final class CacheReport {
     /** Why a computed unit was not stored. */
     public enum Obstacle {
         UNWRITABLE("the cache is full or cannot be written"),
+        LIBRARY("a library uses a file, a service, the date, random numbers or native code, as the task's log shows:"
+                + " give cache a version"),
         SKIPPED("a function failed on some records, and may succeed next time"),
         STORE("the code uses the write-once store"),
         FILES("the code reads too many files to check: pass version= to cache"),

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -52,7 +52,7 @@ public final class SequentialJob {
     private int tasks;
     private ShuffleLimit limit = new ShuffleLimit(Long.MAX_VALUE);
     private Layout layout = Layout.FIXED;
-    private Consumer<PhysicalStep> observer = step -> {};
+    private BiConsumer<PhysicalStep, PlanCursor> observer = (step, cursor) -> {};
 
     /** Chooses the reduce tasks of a step, as the masters do on a cluster. */
     @FunctionalInterface
@@ -91,8 +91,8 @@ public final class SequentialJob {
         return this;
     }
 
-    /** Sets a function that sees each step before it runs. */
-    public SequentialJob observe(Consumer<PhysicalStep> function) {
+    /** Sets a function that sees each step, and its resolved cursor, before it runs. */
+    public SequentialJob observe(BiConsumer<PhysicalStep, PlanCursor> function) {
         observer = function;
         return this;
     }
@@ -117,7 +117,7 @@ public final class SequentialJob {
             PlanCursor cursor =
                     SplitPlanner.resolve(graph, next.get().cursor(), counts, broadcasts, request, environment);
             PhysicalStep plan = plan(graph, cursor, step, broadcasts);
-            observer.accept(plan);
+            observer.accept(plan, cursor);
             counted = runStep(plan, () -> plan(graphs.get(), cursor, step, broadcasts), step);
             counters = counters.plus(counted).plus(Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops()));
             next = plan.next();

@@ -143,7 +143,7 @@ public final class LocalJob {
                 PartCache.NONE);
         SequentialJob job = new SequentialJob(environment, request, this::deliver);
         List<String> described = new ArrayList<>();
-        job.observe(step -> step.label().joins().forEach(join -> described.add(join.describe())));
+        job.observe((step, cursor) -> step.label().joins().forEach(join -> described.add(join.describe())));
         job.with(layout).run(() -> JobGraph.of(definition, Arguments.none()).with(joinLimits));
         steps = job.steps();
         joins = described;

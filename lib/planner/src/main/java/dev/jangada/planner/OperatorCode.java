@@ -2,10 +2,13 @@ package dev.jangada.planner;
 
 import dev.jangada.api.internal.Checksums;
 import dev.jangada.planner.check.hash.JobHashes;
+import dev.jangada.planner.check.hash.JobHashes.Doubts;
+import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.loader.UserClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,23 +24,21 @@ import java.util.stream.Stream;
  * The hashes of the code of a job. Operators are numbered as in {@link dev.jangada.planner.physical.StepOperators}.
  * Immutable, and valid for every graph that the same definition builds from the same arguments.
  *
- * <p>An operator behaves as before if the following are unchanged:
- *
- * <ul>
- *   <li>Its own code, which computes the arguments of its API call, and everything that these arguments reach.
- *   <li>The job's settings. One of them is the setup code: all that {@code define} and the initializers of its class
- *       do, apart from adding operators. It can affect any operator, for example through a list that a function
- *       captures.
- *   <li>The rest of the jars, if one of these two may reach code or resources that its instructions do not name.
- * </ul>
+ * <p>An operator behaves as before if its own hash and the job's settings are unchanged. {@link JobHashes} decides
+ * what belongs to which in a Java job.
  *
  * @param settings a hash of each thing that can affect every operator
- * @param doubt why the setup code may depend on something that no hash covers, as a clause
+ * @param files the hashes of the classes and resources that {@link Setting#SETUP} covers, by subjects that name them
+ * @param doubt why the shared code may depend on something that no hash covers, as a clause
  */
-public record OperatorCode(Map<Setting, String> settings, List<JobHashes.Result> operators, Optional<String> doubt) {
+public record OperatorCode(
+        Map<Setting, String> settings,
+        Map<String, String> files,
+        List<JobHashes.Result> operators,
+        Optional<String> doubt) {
     /** What can affect every operator. */
     public enum Setting {
-        SETUP("the setup code, such as define or a static initializer, or an argument that it uses,"),
+        SETUP("the code that all operators share"),
         ARGUMENTS("an option or argument"),
         SHIPPED_FILES("a shipped file"),
         COMMAND_FILES("a file that a command names"),
@@ -63,6 +64,7 @@ public record OperatorCode(Map<Setting, String> settings, List<JobHashes.Result>
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
         SortedMap<String, String> general = new TreeMap<>(arguments);
         List<JobHashes.Result> operators;
+        Map<String, String> files = Map.of();
         Optional<String> doubt = Optional.empty();
         if (graph.traits().statedCode().isPresent()) {
             operators = sites.stream()
@@ -70,14 +72,14 @@ public record OperatorCode(Map<Setting, String> settings, List<JobHashes.Result>
                     .toList();
             settings.put(Setting.SETUP, digest(loopConditions(graph)));
             general.keySet().removeIf(graph.traits().statedCode().get()::covers);
-        } else if (definition.getClassLoader() instanceof UserClassLoader loader) {
-            boolean hasCache = !graph.nodeTable().cached().isEmpty();
-            JobHashes job = new JobHashes(loader, definition, sites, arguments, hasCache);
-            JobHashes.Result setup = job.ofSetup();
-            settings.put(Setting.SETUP, setup.whole());
-            doubt = setup.doubt();
-            operators = job.ofOperators(sites);
-            general.clear(); // Each hash covers the arguments that its code reads.
+        } else if (definition.getClassLoader() instanceof UserClassLoader) {
+            Doubts doubts = graph.nodeTable().cached().isEmpty() ? Doubts.NONE : Doubts.ALL;
+            JobHashes.OfJob job = JobHashes.of(definition, sites, feeders(graph), arguments, doubts);
+            files = job.files();
+            settings.put(Setting.SETUP, digest(files.toString()));
+            doubt = job.doubt();
+            operators = job.operators();
+            general = job.arguments();
         } else {
             // Without their code, only their places tell two operators apart.
             operators = IntStream.range(0, sites.size())
@@ -93,10 +95,33 @@ public record OperatorCode(Map<Setting, String> settings, List<JobHashes.Result>
                         .flatMap(argument -> Stream.of(argument.getKey(), argument.getValue()))
                         .map(text -> text.length() + " " + text)
                         .collect(Collectors.joining())));
-        return new OperatorCode(settings, operators, doubt);
+        return new OperatorCode(settings, files, operators, doubt);
     }
 
-    /** As in Java, the end of a loop belongs to the setup code. */
+    /** Returns, for each operator, its inputs and the sources of the broadcast variables that it can read. */
+    private static List<List<Integer>> feeders(JobGraph graph) {
+        List<List<Node>> inputs = new ArrayList<>();
+        graph.nodes().forEach(node -> inputs.add(new ArrayList<>(node.inputs())));
+        graph.sinks().forEach(sink -> inputs.add(new ArrayList<>(List.of(sink.input()))));
+        for (BroadcastValue<?> value : graph.broadcastValues()) {
+            for (List<Node> later : inputs.subList(value.definedBefore(), inputs.size())) {
+                value.source().ifPresent(later::add);
+            }
+        }
+        return inputs.stream()
+                .map(nodes -> nodes.stream().map(graph::number).toList())
+                .toList();
+    }
+
+    /** Finds the code of a Java job that may read files by itself. Only the doubts of the result are of use. */
+    public static Optional<JobHashes.OfJob> fileReaders(JobGraph graph, Class<?> definition) {
+        return graph.traits().statedCode().isEmpty() && definition.getClassLoader() instanceof UserClassLoader
+                ? Optional.of(
+                        JobHashes.of(definition, graph.callSites(), feeders(graph), new TreeMap<>(), Doubts.FILES))
+                : Optional.empty();
+    }
+
+    /** As in Java, all operators share the conditions of loops. */
     private static String loopConditions(JobGraph graph) {
         StringBuilder conditions = new StringBuilder();
         for (Node node : graph.nodes()) {
@@ -111,7 +136,7 @@ public record OperatorCode(Map<Setting, String> settings, List<JobHashes.Result>
     public OperatorCode with(Setting setting, String value) {
         Map<Setting, String> all = new EnumMap<>(settings);
         all.put(setting, digest(value));
-        return new OperatorCode(all, operators, doubt);
+        return new OperatorCode(all, files, operators, doubt);
     }
 
     /** Returns the hash of a setting, or an empty string if the job has none. */

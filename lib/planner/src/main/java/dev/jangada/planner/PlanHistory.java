@@ -2,6 +2,7 @@ package dev.jangada.planner;
 
 import dev.jangada.planner.PlanIdentity.OfEntry;
 import dev.jangada.planner.PlanIdentity.Work;
+import dev.jangada.planner.check.hash.JobHashes;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.physical.PhysicalPlan;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  */
 public final class PlanHistory {
     /** The history of a job that has not started. */
-    public static final PlanHistory EMPTY = new PlanHistory(List.of(), List.of());
+    public static final PlanHistory EMPTY = new PlanHistory(List.of(), Optional.empty(), List.of());
 
     /** An entry takes about 150 bytes of the replicated state. The last one also stands for all later entries. */
     private static final int MAX_ENTRIES = 160;
@@ -44,6 +45,9 @@ public final class PlanHistory {
 
     /** A hash of each {@link OperatorCode.Setting}, and then of the job's traits. */
     private final List<Long> settings;
+
+    /** Empty if the job has not started, or if a release that hashes code in another way has planned a step. */
+    private final Optional<KnownFiles> files;
 
     private final List<Reached> entries;
 
@@ -67,7 +71,8 @@ public final class PlanHistory {
      */
     public record Change(int step, boolean isOfReduces, boolean isIncompatible, String reason) {}
 
-    private PlanHistory(List<Long> settings, List<Reached> entries) {
+    private PlanHistory(List<Long> settings, Optional<KnownFiles> files, List<Reached> entries) {
+        this.files = files;
         this.settings = settings;
         this.entries = entries;
     }
@@ -78,7 +83,7 @@ public final class PlanHistory {
 
     /** Returns a copy for a job that one task runs as a whole. It has the settings, and no entries. */
     public PlanHistory started(PlanIdentity identity) {
-        return isEmpty() ? new PlanHistory(settingsOf(identity), entries) : this;
+        return isEmpty() ? new PlanHistory(settingsOf(identity), Optional.of(KnownFiles.of(identity)), entries) : this;
     }
 
     private static List<Long> settingsOf(PlanIdentity identity) {
@@ -124,7 +129,8 @@ public final class PlanHistory {
                             runs ? step : entry.lastRan(),
                             entry.isGuessed() || (isDecided && graph.hasGuessedFilters())));
         }
-        return new PlanHistory(started(identity).settings, all);
+        PlanHistory started = started(identity);
+        return new PlanHistory(started.settings, started.files, all);
     }
 
     private static OfEntry identityOf(PlanIdentity identity, int index) {
@@ -152,7 +158,7 @@ public final class PlanHistory {
             all.add(new Reached(
                     identityOf(identity, all.size()), old.decided(), old.ran(), old.lastRan(), old.isGuessed()));
         }
-        return new PlanHistory(settingsOf(identity), all);
+        return new PlanHistory(settingsOf(identity), Optional.of(KnownFiles.of(identity)), all);
     }
 
     /**
@@ -165,9 +171,15 @@ public final class PlanHistory {
         List<Change> changes = new ArrayList<>();
         List<Long> now = settingsOf(identity);
         OperatorCode.Setting[] kinds = OperatorCode.Setting.values();
+        if (files.isEmpty()) {
+            changes.add(new Change(
+                    1, false, false, "an earlier release, which compares less of the code, has run the job"));
+        }
         for (int i = 0; i < kinds.length; i++) {
             if (!now.get(i).equals(settings.get(i))) {
-                changes.add(new Change(1, false, false, kinds[i].subject() + " has changed"));
+                List<PlanIdentity.Part> shared =
+                        kinds[i] == OperatorCode.Setting.SETUP ? identity.sharedFiles() : List.of();
+                changes.add(new Change(1, false, false, firstNew(shared).orElse(kinds[i].subject()) + " has changed"));
             }
         }
         if (!now.get(now.size() - 1).equals(settings.get(now.size() - 1))) {
@@ -188,14 +200,62 @@ public final class PlanHistory {
             if (current.stages() != old.identity().stages() && current.stages() != 0) {
                 // The operator itself decides whether its finished stages are still valid.
                 boolean isUnfinished = start.entry() == i && start.stages().stage() > 0;
-                String reason = "the definition of " + last(identity.operators(i, false)) + " has changed";
+                String reason =
+                        "the definition of " + identity.site(last(identity.operators(i, false))) + " has changed";
                 changes.add(new Change(isUnfinished ? step : old.ran(), false, true, reason));
             }
         }
         return changes;
     }
 
-    private static CallSite last(List<CallSite> operators) {
+    /**
+     * Returns a change for each step whose Java code may have read a file by itself, because nothing shows whether that
+     * file is still the same.
+     *
+     * @param step the number of the current step
+     */
+    public List<Change> readsOfFiles(PlanIdentity identity, int step, JobHashes.OfJob readers) {
+        String unknown = ", and we cannot tell whether the files that it reads have changed";
+        List<Change> changes = new ArrayList<>();
+        readers.doubt().ifPresent(why -> changes.add(new Change(1, false, false, "the job " + why + unknown)));
+        for (int index = 0; index < identity.entries(); index++) {
+            int recorded = Math.min(index, MAX_ENTRIES - 1);
+            if (recorded >= entries.size() || entries.get(recorded).ran() == 0) {
+                continue;
+            }
+            for (boolean ofReduces : List.of(false, true)) {
+                for (int operator : identity.operators(index, ofReduces)) {
+                    Optional<String> reason = readers.operators()
+                            .get(operator)
+                            .doubt()
+                            .map(why -> identity.site(operator) + " " + why + unknown);
+                    if (reason.isPresent()) {
+                        changes.add(
+                                ofReduces && index < MAX_ENTRIES - 1
+                                        ? changeOfReduces(index, step, false, reason.get())
+                                        : new Change(entries.get(recorded).ran(), false, false, reason.get()));
+                    }
+                }
+            }
+        }
+        return changes;
+    }
+
+    private Change changeOfReduces(int index, int step, boolean isIncompatible, String reason) {
+        Reached old = entries.get(index);
+        boolean isStaged = old.identity().stages() != 0; // Only its last stage writes its records.
+        return new Change(
+                isStaged ? old.lastRan() : old.ran(),
+                !isStaged && old.ran() == step && index == entries.size() - 1,
+                isIncompatible,
+                reason);
+    }
+
+    private Optional<String> firstNew(List<PlanIdentity.Part> some) {
+        return files.flatMap(known -> known.firstNew(some));
+    }
+
+    private static int last(List<Integer> operators) {
         return operators.get(operators.size() - 1);
     }
 
@@ -207,35 +267,38 @@ public final class PlanHistory {
                     old.ran(),
                     false,
                     now.maps().shape() != maps.shape(),
-                    reason(maps, now.maps(), identity.operators(index, false))));
+                    reason(maps, now.maps(), identity, identity.operators(index, false))));
         }
         Work reduces = old.identity().reduces();
         if (now.reduces().shape() != reduces.shape() || now.reduces().code() != reduces.code()) {
-            boolean isStaged = old.identity().stages() != 0; // Only its last stage writes its records.
-            changes.add(new Change(
-                    isStaged ? old.lastRan() : old.ran(),
-                    !isStaged && old.ran() == step && index == entries.size() - 1,
+            changes.add(changeOfReduces(
+                    index,
+                    step,
                     now.reduces().shape() != reduces.shape(),
-                    reason(reduces, now.reduces(), identity.operators(index, true))));
+                    reason(reduces, now.reduces(), identity, identity.operators(index, true))));
         }
     }
 
-    private static String reason(Work before, Work now, List<CallSite> operators) {
+    private String reason(Work before, Work now, PlanIdentity identity, List<Integer> operators) {
         List<Long> shapes =
                 before.operators().stream().map(PlanHistory::shapeOf).toList();
         boolean hasSameOperators =
                 shapes.equals(now.operators().stream().map(PlanHistory::shapeOf).toList());
         for (int i = 0; i < now.operators().size(); i++) {
             long operator = now.operators().get(i);
+            CallSite site = identity.site(operators.get(i));
             if (hasSameOperators && operator != before.operators().get(i)) {
-                return "the code of " + operators.get(i) + ", or something that it uses, has changed";
+                return "the code of " + site + ", or something that it uses, has changed"
+                        + firstNew(identity.classesOf(operators.get(i)))
+                                .map(name -> " in " + name)
+                                .orElse("");
             } else if (!hasSameOperators && !before.operators().contains(operator)) {
-                return "the operator " + operators.get(i) + " is new, or has other parameters, types or code";
+                return "the operator " + site + " is new, or has other parameters, types or code";
             }
         }
         String place = operators.isEmpty()
                 ? "the end of a loop or a query"
-                : last(operators).toString();
+                : identity.site(last(operators)).toString();
         return before.shape() == now.shape()
                 ? "the code of an operator up to " + place + " has changed"
                 : "the operators up to " + place + ", their inputs, or the form of their result have changed";
@@ -333,6 +396,10 @@ public final class PlanHistory {
                     write(work.operators(), out);
                 }
             }
+            // An earlier release ignores this end, and drops it when it plans a step.
+            if (files.isPresent()) {
+                files.get().write(out);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -373,7 +440,8 @@ public final class PlanHistory {
                 OfEntry identity = new OfEntry(hashes.get(0), hashes.get(1), maps, reduces, hashes.get(2), keys);
                 entries.add(new Reached(identity, decided, ran, lastRan, isGuessed));
             }
-            return new PlanHistory(settings, entries);
+            return new PlanHistory(
+                    settings, in.available() > 0 ? Optional.of(KnownFiles.read(in)) : Optional.empty(), entries);
         } catch (IOException e) {
             throw new IllegalArgumentException("the history of the plan is truncated", e);
         }

@@ -170,11 +170,11 @@ public final class PlanIdentity {
     }
 
     /** Returns the operators of the map tasks or of the reduce tasks of an entry, in the order of their hashes. */
-    List<CallSite> operators(int index, boolean ofReduces) {
+    List<Integer> operators(int index, boolean ofReduces) {
         Description maps = new Description();
         Description reduces = new Description();
         describe(index, maps, reduces);
-        return (ofReduces ? reduces : maps).operators.stream().map(sites::get).toList();
+        return (ofReduces ? reduces : maps).operators;
     }
 
     private Optional<Node.Grouping> fedJoin(Entry entry) {
@@ -348,7 +348,11 @@ public final class PlanIdentity {
         boolean readsResult = chain.size() > 1 && isStored(chain.get(0));
         List<Part> parts = new ArrayList<>();
         for (OperatorCode.Setting setting : OperatorCode.Setting.values()) {
-            parts.add(new Part(setting.subject().replaceFirst(",$", ""), setting + code.of(setting)));
+            if (setting == OperatorCode.Setting.SETUP && !code.files().isEmpty()) {
+                parts.addAll(partsOf(code.files()));
+            } else {
+                parts.add(new Part(setting.subject(), setting + code.of(setting)));
+            }
         }
         Optional<String> doubt = graph.deterministic()
                 ? code.doubt().map(clause -> "the job " + clause)
@@ -360,6 +364,7 @@ public final class PlanIdentity {
             JobHashes.Result own = code.operators().get(operator);
             String shape = node instanceof Node.Read read ? read.source().id() : shape(operator);
             parts.add(new Part("the code of " + sites.get(operator) + ", or what it uses", shape + " " + own.whole()));
+            parts.addAll(partsOf(own.classes()));
             doubt = doubt.or(() -> own.doubt().map(clause -> sites.get(operator) + " " + clause));
         }
         String types = readsResult ? describe(nodes.types(chain.get(0))) : "";
@@ -373,6 +378,26 @@ public final class PlanIdentity {
                 version,
                 doubt,
                 operators.stream().map(sites::get).toList().toString());
+    }
+
+    private static List<Part> partsOf(Map<String, String> files) {
+        return files.entrySet().stream()
+                .map(file -> new Part(file.getKey(), file.getKey() + " " + file.getValue()))
+                .toList();
+    }
+
+    /** Returns the classes and resources that all operators share. */
+    List<Part> sharedFiles() {
+        return partsOf(code.files());
+    }
+
+    /** Returns the classes that belong to an operator. */
+    List<Part> classesOf(int operator) {
+        return partsOf(code.operators().get(operator).classes());
+    }
+
+    CallSite site(int operator) {
+        return sites.get(operator);
     }
 
     /** Describes an operator without its inputs and its functions. */

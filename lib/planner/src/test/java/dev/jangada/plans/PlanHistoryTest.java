@@ -16,6 +16,7 @@ import dev.jangada.planner.PlanPrinter;
 import dev.jangada.planner.check.hash.JobHashes;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -66,9 +67,29 @@ class PlanHistoryTest {
         return firstChange(JobGraph.of(before, Arguments.none()), JobGraph.of(after, Arguments.none()));
     }
 
+    /** An earlier release writes no hashes of files at the end, and drops those of a history that it continues. */
+    @Test
+    void historyOfAnEarlierReleaseOpensAndKeepsNoResults() {
+        JobGraph graph = JobGraph.of(job -> job.readText().countByValue().writeText(), Arguments.none());
+        PlanCursor first = graph.resolveForPreview(PlanCursor.START, new PlanPrinter.AssumedSize(0), branch -> 0);
+        byte[] bytes = PlanHistory.EMPTY.with(identity(graph), first, 1).encode();
+        PlanHistory earlier = PlanHistory.decode(Arrays.copyOf(bytes, bytes.length - Short.BYTES));
+
+        PlanHistory continued =
+                PlanHistory.decode(earlier.with(identity(graph), first, 1).encode());
+
+        assertThat(PlanHistory.decode(bytes).changes(identity(graph), PlanCursor.START, 1))
+                .isEmpty();
+        assertThat(continued.changes(identity(graph), PlanCursor.START, 1))
+                .containsExactly(new PlanHistory.Change(
+                        1, false, false, "an earlier release, which compares less of the code, has run the job"));
+        assertThat(continued.revised(identity(graph)).changes(identity(graph), PlanCursor.START, 1))
+                .isEmpty();
+    }
+
     private static PlanIdentity identity(JobGraph graph) {
         List<JobHashes.Result> functions = Collections.nCopies(graph.callSites().size(), JobHashes.Result.of(""));
-        return new PlanIdentity(graph, new OperatorCode(Map.of(), functions, Optional.empty()));
+        return new PlanIdentity(graph, new OperatorCode(Map.of(), Map.of(), functions, Optional.empty()));
     }
 
     private static KeyedDataSet<String, Long> counts(JobBuilder job) {

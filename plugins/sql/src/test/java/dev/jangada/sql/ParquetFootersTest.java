@@ -84,33 +84,38 @@ class ParquetFootersTest {
 
     @Test
     void oldBoundsHoldOnlyForSignedNumbers() throws Exception {
-        table("['a', 'é', 'z']", (footer, statistics) -> statistics
-                .setMin("é".getBytes(UTF_8))
-                .setMax("z".getBytes(UTF_8)));
+        table(
+                "['a', 'é', 'z']",
+                (footer, statistics) -> statistics.setMin("é".getBytes(UTF_8)).setMax("z".getBytes(UTF_8)));
         assertThat(answer("FROM t WHERE x = 'a'")).isEqualTo("[[a]]");
 
-        table("[1, 4000000000]::UINTEGER[]", (footer, statistics) -> statistics
-                .setMin(bytes(4_000_000_000L, 4))
-                .setMax(bytes(1, 4)));
+        table(
+                "[1, 4000000000]::UINTEGER[]",
+                (footer, statistics) ->
+                        statistics.setMin(bytes(4_000_000_000L, 4)).setMax(bytes(1, 4)));
         assertThat(answer("FROM t WHERE x = 1")).isEqualTo("[[1]]");
     }
 
     @Test
     void boundsLeaveOutNotANumber() throws Exception {
-        table("['1', 'nan', '2']::DOUBLE[]", (footer, statistics) -> statistics
-                .setMin_value(bytes(Double.doubleToLongBits(1), 8))
-                .setMax_value(bytes(Double.doubleToLongBits(2), 8)));
+        table(
+                "['1', 'nan', '2']::DOUBLE[]",
+                (footer, statistics) -> statistics
+                        .setMin_value(bytes(Double.doubleToLongBits(1), 8))
+                        .setMax_value(bytes(Double.doubleToLongBits(2), 8)));
 
         assertThat(answer("FROM t WHERE x > 3")).isEqualTo("[[nan]]");
     }
 
     @Test
     void inexactBoundsAreNoValues() throws Exception {
-        table("[3, 5]", (footer, statistics) -> statistics
-                .setMin_value(bytes(0, 4))
-                .setMax_value(bytes(9, 4))
-                .setIs_min_value_exact(false)
-                .setIs_max_value_exact(false));
+        table(
+                "[3, 5]",
+                (footer, statistics) -> statistics
+                        .setMin_value(bytes(0, 4))
+                        .setMax_value(bytes(9, 4))
+                        .setIs_min_value_exact(false)
+                        .setIs_max_value_exact(false));
 
         assertThat(answer("SELECT min(x), max(x) FROM t")).isEqualTo("[[3, 5]]");
     }

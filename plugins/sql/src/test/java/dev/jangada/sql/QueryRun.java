@@ -94,7 +94,7 @@ record QueryRun(int buckets, long splitBytes, Map<String, String> options) {
         List<StagePlan> stages = new ArrayList<>();
         SequentialJob job = new SequentialJob(
                         environment, new SplitRequest(patterns, buckets, splitBytes, 2), segments -> segments)
-                .observe(step -> step.staged().ifPresent(each -> stages.add(each.stage())));
+                .observe((step, at) -> step.staged().ifPresent(each -> stages.add(each.stage())));
         try {
             job.run(() -> JobGraph.of(
                     builder -> Queries.run(

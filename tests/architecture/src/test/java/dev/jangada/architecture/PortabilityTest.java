@@ -27,8 +27,8 @@ class PortabilityTest {
         LINUX_FILE_SYSTEMS(
                 "\"/(proc|sys|dev)[/\"]",
                 "Path.of(\"/proc/uptime\")",
-                "ContainerMemory FileVersion HostId HostMemory HostName HostUsage MemoryWatch MountNamespace Mounts"
-                        + " StartedProcesses Terminal Worker"),
+                "ContainerMemory FileVersion HostId HostMemory HostName HostUsage LibraryReads"
+                        + " MemoryWatch MountNamespace Mounts StartedProcesses Terminal Worker"),
         POSIX_ATTRIBUTES(
                 "PosixFile|\"(unix|posix):",
                 "Files.getPosixFilePermissions(file)",

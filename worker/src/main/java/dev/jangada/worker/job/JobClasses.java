@@ -10,6 +10,7 @@ import dev.jangada.planner.OperatorCode.Setting;
 import dev.jangada.planner.PlanIdentity;
 import dev.jangada.planner.check.RetryClasses;
 import dev.jangada.planner.check.code.CodeChecks;
+import dev.jangada.planner.check.hash.JobHashes;
 import dev.jangada.planner.graph.CallSiteCache;
 import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
@@ -157,6 +158,11 @@ public final class JobClasses implements Closeable {
                 .with(Setting.ENVIRONMENT, Long.toString(options.getEnvironmentVersion()))
                 .with(Setting.SHIPPED_FILES, hasShippedFiles ? request.getArtifacts(JobPaths.jarCount(request)) : "")
                 .with(Setting.COMMAND_FILES, CommandFiles.hash(request.getArgumentsList()));
+    }
+
+    /** Finds the code of a Java job that may read files by itself. */
+    public Optional<JobHashes.OfJob> fileReaders(JobGraph graph) {
+        return OperatorCode.fileReaders(graph, loaded());
     }
 
     private static SortedMap<String, String> arguments(JobRequest request) {

@@ -14,8 +14,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -32,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compiles a job before and after an edit. An edit that can change what a function returns must change its hash, or
- * that of the setup code.
+ * that of the shared code.
  *
  * <p>A case consists of members of the job's class, statements of {@code define}, and the arguments of a {@code map}.
  * The edit replaces {@code 11} with {@code 12}, and {@code <<old~new>>} with its second part.
@@ -126,6 +129,18 @@ class EditedSourceTest {
             /* resource */ | | n -> Edited.class.getResourceAsStream("/rates").read()
             /* resource */ | byte[] rates = Library.rates(); | n -> rates[0]
             /* library */ | | n -> Library.rate()
+            public static class B { long x; public void setX(long v) { x = v * 11; } } | all = all.union(job.read(Tsv.of(B.class)).map(b -> b.x)); | n -> n
+            interface I { long f(); } static class B implements I { public long f() { return 11; } } | | n -> ((I) B.class.cast(null)).f()
+            static class M { long x; } | job.type(M.class, Long.class, m -> m.x / 11, x -> new M()); | n -> n
+            | MapFunction<Long, Long> f = n -> n + 11; long x; try { x = f.map(1L); } catch (Exception e) { x = 0; } long y = x; all = all.map(n -> n + y).cache().map(f); | n -> n
+            | MapFunction<Long, Long> f = n -> n + 11; all.map(f).writeText("a"); all = all.map(f); all.filter(n -> true).writeText("b"); | f /* named */
+            record F(long[] x) implements MapFunction<Long, Long> { public Long map(Long n) { return n + x[0]; } } | F a = new F(new long[1]), b = new F(new long[1]); a.x()[0] = 1; | <<a~b>>
+            | long a = 1, b = 2, x = <<a~b>>; if (Math.abs(5) > 1) x = <<b~a>>; long y = x; | n -> n + y
+            | long[] a = {1}; <<long x = a[0]; a[0] = 2;~a[0] = 2; long x = a[0];>> | n -> n + x
+            | long x = 1; try { Integer.parseInt("<<1~a>>"); } catch (RuntimeException e) { x = 2; } long y = x; | n -> n + y
+            static void add(DataSet<Long> d) { d.writeText("a"); Integer.parseInt("<<1~a>>"); } | long x = 1; try { add(all); } catch (RuntimeException e) { x = 2; } long y = x; | n -> n + y /* named */
+            static final long A = Math.abs(11), B = A + 1; | | n -> n + B
+            static class C { C(long <<a~b>>) {} } | | n -> C.class.getDeclaredConstructors()[0].getParameters()[0].getName()
             | Counter c = job.counter("c"); all = all.iterate(2, (d, round) -> { round.until(c, x -> x > 11); return d.filter(n -> true); }); | n -> n
             static DataSet<Long> keys(KeyedDataSet<Long, Long> d) { return d.count().keys(); } | all = keys(all.keyBy(n -> n).partitionBy((k, parts) -> 11 % parts)); | n -> n
             """)
@@ -159,6 +174,9 @@ class EditedSourceTest {
             Library.parse(new java.io.File("rates")) | calls Library.parse
             new Scanner(new java.io.File("rates")).nextLong() | calls new Scanner
             new java.io.File("rates").length() | calls File.length
+            java.nio.file.Files.size(java.nio.file.Path.of("rates")) | calls Files.size
+            java.util.prefs.Preferences.userRoot().getLong("rate", 1) | calls Preferences.userRoot
+            new javax.naming.InitialContext().lookup("rate").hashCode() | calls new InitialContext
             System.currentTimeMillis() | calls System.currentTimeMillis
             new Random().nextLong() | calls new Random
             new Random(n).nextLong() |
@@ -180,7 +198,13 @@ class EditedSourceTest {
                 ".filter(n -> n > 11)",
                 "<<~.filter(n -> true)>>",
                 "<<.map(n -> n + 1)~.keyBy(n -> n % 2).count()>>",
-                ".orderBy(by -> by.<<asc~desc>>(n -> n))"
+                ".orderBy(by -> by.<<asc~desc>>(n -> n))",
+                "<<~.orderBy(by -> by.asc(n -> -n)).limit(3)>>",
+                "<<~.join(job.readText(\"more\"), n -> n, Long::parseLong).map((n, line) -> line)>>",
+                "<<~.keyBy(n -> n).partitionBy((key, parts) -> 0).count().named(\"counts\")>>",
+                "<<~.map(n -> { record Out(long n) {} return new Out(n); })>>",
+                "<<~.filter(Set.of(1L, 2L)::contains)>>",
+                ".filter(n -> n > Library.rate() + 11)"
             })
     void editBelowACacheLeavesItValid(String operators) throws Exception {
         List<List<String>> keys =
@@ -200,19 +224,18 @@ class EditedSourceTest {
             <<~static final Pattern P = Pattern.compile("a"); static boolean ok(long n) { return P.matcher("").find(); }>> | all = all.filter(n -> <<true~ok(n)>>); | n -> n
             | <<~long x = Math.abs(1);>> long y = Math.abs(2); all = all.filter(n -> n > <<0~x>>); | n -> n + y
             boolean large(long n) { return n > 11; } long same(long n) { return n; } | all = all.filter(this::large); | this::same
-            record R(long x) { boolean large() { return x > 11; } } | all = all.filter(n -> new R(n).large()); | R::new
             | all = all.filter(new FilterFunction<Long>() { public boolean test(Long n) { return n > 11; } }); | n -> n
             | all = all.iterate(2, (d, round) -> d.filter(n -> n > 11)); | n -> n
             static DataSet<Long> large(DataSet<Long> d) { return d.filter(n -> n > 11); } | all = large(all); | n -> n
             | long x = Math.abs(11); if (x < 0 && x > -5) throw new IllegalStateException("" + x); all = all.filter(n -> n > x); | n -> n
             | long x = Math.abs(11); System.out.println("x=" + x); all = all.filter(n -> n > x); | n -> n
             | all = all.filter(n -> n > 11); | n -> Edited.class.getResourceAsStream("/rates").read()
-            /* library */ | all = all.filter(n -> n > Library.rate()); | n -> n
-            /* resource */ | all = all.filter(n -> Library.rates().length > 0); | n -> n
+            static final int LIMIT = 11; | all = all.filter(n -> n > LIMIT); | n -> n
+            record F(long x) implements FilterFunction<Long> { public boolean test(Long n) { return n > x; } } | all = all.filter(new F(11)); | n -> n
             """)
     void editOfOneFunctionLeavesTheOthersUnchanged(String members, String statements, String function)
             throws Exception {
-        assertThat(changed(members, statements, function)).containsExactly("filter");
+        assertThat(changedBeside(members, statements, function)).containsExactly("filter");
     }
 
     @ParameterizedTest
@@ -227,7 +250,9 @@ class EditedSourceTest {
             """)
     void editChangesOnlyTheOperatorThatUsesIt(String members, String statements, String operator) throws Exception {
         String withList = "List<Long> list = new ArrayList<>(); " + statements;
-        assertThat(changed(members, withList, "list::contains")).containsOnly(operator);
+        assertThat(changedBeside(members, withList, "list::contains"))
+                .contains(operator)
+                .doesNotContain("setup", "generate");
     }
 
     @ParameterizedTest
@@ -237,7 +262,6 @@ class EditedSourceTest {
             all = all.keyBy(n -> n).count()<<.named("counts")~>>.keys();
             all = all.orderBy(by -> by.asc(n -> n))<<~.named("sorted")>>;
             all = all.iterate(2, (d, round) -> d.filter(n -> true)<<~.named("round")>>);
-            try { all = all.filter(n -> true)<<~.named("all")>>; } catch (IllegalStateException e) { return; }
             """)
     void namesDoNotMatter(String statements) throws Exception {
         assertThat(changed("", statements, "n -> n")).isEmpty();
@@ -256,16 +280,71 @@ class EditedSourceTest {
     }
 
     @Test
-    void methodsBeyondTheLimitAreCompared() throws Exception {
-        String chain = IntStream.range(1000, 1600)
-                .mapToObj(i -> "static long f%s() { return f%s(); }"
-                        .formatted(Integer.toString(i, 26), Integer.toString(i + 1, 26)))
+    void classesBeyondTheLimitAreCompared() throws Exception {
+        String chain = IntStream.range(200, 500)
+                .mapToObj(i -> "class C%s { static long f() { return C%s.f(); } }".formatted(i, i + 1))
                 .collect(Collectors.joining())
                 .replace("11", "xx");
-        String last = "static long f%s() { return 11; }".formatted(Integer.toString(1600, 26));
-        String other = "class Other { " + chain + last + "}";
-        assertThat(changedSource(JOB.formatted("", "", "n -> Other.f" + Integer.toString(1000, 26) + "()") + other))
-                .containsExactly("map");
+        String last = "class C500 { static long f() { return 11; } }";
+        assertThat(changedSource(JOB.formatted("", "", "n -> C200.f()") + chain + last))
+                .containsExactly("setup");
+    }
+
+    /** Like {@link #changed}, but the {@code map} does not get the records of the statements. */
+    private List<String> changedBeside(String members, String statements, String function) throws Exception {
+        String source = JOB.formatted(Objects.toString(members, ""), statements + " all.writeText(\"a\");", function);
+        return changedSource(source.replace("all.map(" + function, "job.generate(1).map(" + function)
+                        .replace(".writeText();", ".writeText(\"b\");"))
+                .stream()
+                .filter(method -> !method.equals("writeText"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            | long x = job.arguments().longValue("x"); | n -> n | n -> n > x | false
+            | long x = job.arguments().longValue("x"); if (x < 0 && x > -9) throw new IllegalStateException(); | n -> n | n -> n > x | false
+            | Pattern x = Pattern.compile(job.arguments().string("x")); System.out.println("x=" + x); | n -> n | n -> x.matcher("").find() | false
+            | Arguments given = job.arguments(); given.string("x"); | n -> n | n -> n > given.longValue("x") | false
+            | long x = job.arguments().longValue("x"); | n -> n + x | n -> n > x | true
+            | long x = job.arguments().longValue("x") > 1 ? 1 : 2; | n -> n + x | n -> true | true
+            | Arguments given = job.arguments(); given.string("x"); | n -> n + given.longValue("x") | n -> true | true
+            | job.arguments().string("x"); Map<String, String> given = job.arguments().asMap(); | n -> given.get("x") | n -> true | true
+            static long x; static void read(JobBuilder job) { x = job.arguments().longValue("x"); } | read(job); | n -> n + x | n -> true | true
+            | Object given = job.arguments(); job.arguments().string("x"); | n -> "" + given.getClass().getMethod("asMap").invoke(given) | n -> true | true
+            | List<Long> list = new ArrayList<>(); list.add(job.arguments().longValue("x")); | list::contains | n -> true | true
+            """)
+    void argumentMattersToACacheUnlessOnlyLaterOperatorsUseIt(
+            String members, String statements, String function, String later, boolean matters) throws Exception {
+        String source = JOB.formatted(Objects.toString(members, ""), statements, function)
+                .replace("/* end */", ".cache().filter(" + later + ")");
+        Set<List<PlanIdentity.Part>> keys = new HashSet<>();
+        try (UserClassLoader loader = compile(source, 0)) {
+            for (String value : List.of("1", "2")) {
+                TreeMap<String, String> arguments = new TreeMap<>(Map.of("x", value));
+                Class<?> job = loader.loadClass("Edited");
+                JobGraph graph = JobGraph.of(job, Arguments.of(arguments), OutputOptions.NONE);
+                keys.add(new PlanIdentity(graph, OperatorCode.of(graph, job, arguments))
+                        .ofCachedChains()
+                        .get(0)
+                        .parts());
+            }
+        }
+        assertThat(keys).hasSize(matters ? 2 : 1);
+    }
+
+    @Test
+    void secondCacheNoticesAnEditOfAClassThatOnlyTheFirstOneNames() throws Exception {
+        List<PlanIdentity> both = new ArrayList<>();
+        compare(
+                JOB.formatted(
+                        "interface I { long f(); } record R(long x) implements I { public long f() { return 11; } }",
+                        "all = all.map(R::new).cache().map(I::f).cache();",
+                        "n -> n"),
+                both);
+
+        assertThat(both.get(0).ofCachedChains().get(1))
+                .isNotEqualTo(both.get(1).ofCachedChains().get(1));
     }
 
     private List<String> changed(String members, String statements, String function) throws Exception {
@@ -291,7 +370,8 @@ class EditedSourceTest {
     }
 
     /** Returns the code before and after an edit, and adds the identities of both programs to a list. */
-    private List<OperatorCode> compare(String source, List<PlanIdentity> identities) throws Exception {
+    private List<OperatorCode> compare(String job, List<PlanIdentity> identities) throws Exception {
+        String source = job.contains("/* named */") ? job.replace(".writeText();", ".writeText(\"c\");") : job;
         String edit = "(?s)<<(.*?)~(.*?)>>";
         List<String> sources = List.of(
                 source.replaceAll(edit, "$1"), source.replaceAll(edit, "$2").replace("11", "12"));
@@ -328,7 +408,7 @@ class EditedSourceTest {
         Path library = Files.writeString(
                 classes.resolve("Library.java"), LIBRARY.formatted(source.contains("/* library */") ? version : 0));
         assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-proc:none", job.toString(), library.toString()))
+                        .run(null, null, null, "-proc:none", "-g", "-parameters", job.toString(), library.toString()))
                 .isZero();
         Files.delete(job);
         Files.delete(library);

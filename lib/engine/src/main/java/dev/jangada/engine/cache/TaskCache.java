@@ -13,6 +13,7 @@ import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.UnitScope;
+import dev.jangada.planner.loader.LibraryReads;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
@@ -45,6 +46,7 @@ public final class TaskCache {
     private final byte[] chunk = new byte[CHUNK_BYTES];
     private int readFailures;
     private int writeFailures;
+    private boolean hasLoggedRead;
 
     /**
      * The records of a unit, in a run file that the caller deletes.
@@ -68,7 +70,7 @@ public final class TaskCache {
      * Creates the cache of an attempt.
      *
      * @param graph the attempt's graph, which is bound at {@code cursor}
-     * @param log takes the errors of the cache's storage
+     * @param log takes the errors of the cache's storage, and the call of a library that keeps units out of it
      */
     public TaskCache(
             ChainCache cache, JobGraph graph, PlanCursor cursor, TaskEnvironment environment, Consumer<String> log) {
@@ -116,6 +118,14 @@ public final class TaskCache {
     private Optional<Obstacle> obstacle(UnitScope scope, Result result) {
         if (result.counters().get(Counter.RECORDS_SKIPPED) > 0) {
             return Optional.of(Obstacle.SKIPPED);
+        }
+        Optional<String> read = LibraryReads.current().flatMap(LibraryReads::any);
+        if (read.isPresent() && !scope.hasVersion()) {
+            if (!hasLoggedRead) {
+                log.accept("nothing is stored, because " + read.get());
+            }
+            hasLoggedRead = true;
+            return Optional.of(Obstacle.LIBRARY);
         }
         return dependencies.hasUsedStore() ? Optional.of(Obstacle.STORE) : scope.obstacle();
     }

@@ -1,11 +1,13 @@
 package dev.jangada.planner.loader;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -13,6 +15,10 @@ import java.util.Enumeration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.zip.ZipFile;
 
 /**
  * Loads a job's classes and resources from its jars, and JDK packages from the JDK.
@@ -37,6 +43,10 @@ public final class UserClassLoader extends URLClassLoader {
     private final List<Path> copies;
 
     private final boolean hasLogProvider;
+    private final LibraryReads reads;
+    private final List<OpenJar> opened = new ArrayList<>();
+
+    private record OpenJar(JarFile file, URL url) {}
 
     /** Creates a loader that searches the jars in order and takes Jangada's classes from {@code framework}. */
     public UserClassLoader(List<Path> jars, ClassLoader framework) {
@@ -49,6 +59,11 @@ public final class UserClassLoader extends URLClassLoader {
         super("job", urls(jars), ClassLoader.getSystemClassLoader());
         this.copies = copies;
         this.framework = framework;
+        this.reads = new LibraryReads(jars);
+        URL[] urls = getURLs();
+        for (int i = 0; i < urls.length; i++) {
+            open(jars.get(i), urls[i]);
+        }
         // SLF4J 2 and SLF4J 1.7 each ignore the providers of the other.
         boolean isVersion2 = findResource("org/slf4j/spi/SLF4JServiceProvider.class") != null;
         this.hasLogProvider = findResource("org/slf4j/LoggerFactory.class") != null
@@ -143,6 +158,53 @@ public final class UserClassLoader extends URLClassLoader {
         }
     }
 
+    /** Returns what the classes of this loader have read from outside the job. */
+    public LibraryReads reads() {
+        return reads;
+    }
+
+    /** Defines a class as the superclass does, but with the calls that {@link LibraryReads} needs. */
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        String type = name.replace('.', '/');
+        try {
+            for (OpenJar jar : opened) {
+                JarEntry entry = jar.file().getJarEntry(type + ".class");
+                if (entry != null) {
+                    try (InputStream in = jar.file().getInputStream(entry)) {
+                        byte[] bytes = LibraryReads.watched(type, in.readAllBytes());
+                        definePackageOf(name, jar);
+                        CodeSource source = new CodeSource(jar.url(), entry.getCodeSigners());
+                        return defineClass(name, bytes, 0, bytes.length, source);
+                    }
+                }
+            }
+        } catch (IOException | IllegalStateException closed) {
+            throw new ClassNotFoundException(name, closed);
+        }
+        return super.findClass(name); // The manifest of a jar may name further ones.
+    }
+
+    /** A library may read its version from its package. Without a manifest, the JVM defines the package itself. */
+    private void definePackageOf(String type, OpenJar jar) throws IOException {
+        String name = type.substring(0, Math.max(0, type.lastIndexOf('.')));
+        Manifest manifest = jar.file().getManifest();
+        synchronized (opened) {
+            if (manifest != null && !name.isEmpty() && getDefinedPackage(name) == null) {
+                definePackage(name, manifest, jar.url());
+            }
+        }
+    }
+
+    /** Like the superclass, it skips what it cannot open. */
+    private void open(Path jar, URL url) {
+        try {
+            opened.add(new OpenJar(new JarFile(jar.toFile(), true, ZipFile.OPEN_READ, Runtime.version()), url));
+        } catch (IOException e) {
+            return;
+        }
+    }
+
     @Override
     public URL getResource(String name) {
         URL own = findResource(name);
@@ -159,6 +221,9 @@ public final class UserClassLoader extends URLClassLoader {
     @Override
     public void close() throws IOException {
         super.close();
+        for (OpenJar jar : opened) {
+            jar.file().close();
+        }
         for (Path copy : copies) {
             Files.deleteIfExists(copy);
         }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.integration.support.CacheContract;
 import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code cache} in Java programs. */
 @Tag("processes")
@@ -69,6 +72,66 @@ class JavaCacheIT extends CacheContract {
 
         source("numbers.map(n -> n + 2).cache().filter(n -> n > 0)");
         assertThat(shell().succeed(job)).contains("changed: the code of map (Sums.java:12)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            public static class Sale { long amount; public long getAmount() { return amount; } public void setAmount(long a) { amount = a * 11; } } | job.read(Csv.of(Sale.class)).map(sale -> sale.amount) | the class Edited$Sale
+            interface Priced { long price(); } public static class Sale implements Priced { public long amount; public long price() { return amount * 11; } } | job.read(Csv.of(Sale.class)).map(Priced::price) | the class Edited$Sale
+            static class Money { final long cents; Money(long c) { cents = c; } } record Sale(Money amount) {} | job.type(Money.class, Long.class, m -> m.cents / 11, n -> new Money(n * 11)); job.read(Csv.of(Sale.class)).map(sale -> sale.amount().cents) | the class Edited
+            """)
+    void editOfCodeThatOnlyTheFrameworkCallsIsAMiss(String members, String operators, String changed)
+            throws IOException {
+        String code = """
+                import dev.jangada.api.*; import dev.jangada.tables.*;
+                public class Edited implements JobDefinition {
+                    %s
+                    public void define(JobBuilder job) { %s.cache().writeText(); }
+                }
+                """.formatted(members, operators);
+        String job = "jangada run Edited.java sales.csv --cache=cache --overwrite --output=out";
+        shell().write("sales.csv", "amount\n1\n");
+        shell().write("Edited.java", code);
+        shell().succeed(job);
+        assertThat(shell().lines("out")).containsExactly("11");
+
+        shell().write("Edited.java", code.replace("11", "12"));
+        String summary = shell().succeed(job);
+
+        assertThat(shell().lines("out")).containsExactly("12");
+        assertThat(summary).contains(changed);
+    }
+
+    @Test
+    void libraryThatReadsAFileBehindAnInterfaceIsNotCached() throws IOException {
+        shell().write("Rates.java", """
+                package org.rates;
+                import java.nio.file.*;
+                public interface Rates {
+                    long rate() throws Exception;
+                    static Rates of(String file) { return new InFile(file); }
+                    record InFile(String file) implements Rates {
+                        public long rate() throws Exception { return Long.parseLong(Files.readString(Path.of(file))); }
+                    }
+                }
+                """);
+        assertThat(tool("javac", "-d", directory + "/rates", directory + "/Rates.java"))
+                .isZero();
+        assertThat(tool("jar", "cf", directory + "/rates.jar", "-C", directory + "/rates", "."))
+                .isZero();
+        String job = source("numbers.map(n -> n * org.rates.Rates.of(\"%s/rate\").rate()).cache()".formatted(directory))
+                + " few --library=rates.jar --cache=cache --overwrite --output=out";
+        shell().write("rate", "2");
+        assertThat(shell().succeed(job)).contains("has not stored 2 results, because a library uses a file");
+
+        shell().write("rate", "3");
+        shell().succeed(job);
+
+        assertThat(shell().lines("out")).containsExactlyInAnyOrder("3", "6", "9");
+    }
+
+    private static int tool(String name, String... arguments) {
+        return ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments);
     }
 
     @Test

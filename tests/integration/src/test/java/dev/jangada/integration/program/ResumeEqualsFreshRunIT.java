@@ -178,6 +178,41 @@ class ResumeEqualsFreshRunIT {
     }
 
     @Test
+    void conversionOfAFinishedStepChanges() throws IOException {
+        assertThat(resumeAndCompare("", """
+                        class Money { final long cents; Money(long cents) { this.cents = cents; } }
+                        job.type(Money.class, Long.class, money -> money.cents<<~ * 2>>, Money::new);
+                        sales.keyBy(sale -> new Money(sale.net())).count().map((money, count) -> money.cents)
+                            .countByValue().map((cents, count) -> check(cents, cents > 1000))""")).contains("Steps 1 to 2 run again, because the class Report has changed");
+    }
+
+    @Test
+    void fileThatAFinishedStepHasReadChanges() throws IOException {
+        Path rate = Files.writeString(directory.resolve("rate"), "a");
+        String code = JOB.replace("public class", "@SuppressCheck(Check.HOST) public class")
+                .formatted("", """
+                        sales.map(sale -> sale.net() * java.nio.file.Files.size(java.nio.file.Path.of("%s")))
+                            .countByValue().keys().countByValue().map((net, count) -> check(net, net > 1000))""".formatted(rate));
+        String id = run(1, "resumed", source(code, "$1")).lines().findFirst().orElseThrow();
+        Files.writeString(rate, "ab");
+
+        String printed = jangada(0, "jobs", "resume", id, "--jar", source(code, "$2"));
+
+        run(0, "fresh", source(code, "$2"));
+        assertThat(Outputs.parts(directory.resolve("resumed"))).isEqualTo(Outputs.parts(directory.resolve("fresh")));
+        assertThat(printed).contains("calls Files.size", "--keep-results would keep");
+    }
+
+    @Test
+    void functionThatHasFilledTheWriteOnceStoreChanges() throws IOException {
+        assertThat(resumeAndCompare("", """
+                        Broadcast<WriteOnceStore> store = job.writeOnceStore();
+                        sales.countByValue().values().countByValue()
+                            .map((count, n) -> check(store.get().create("rate", new byte[] {<<1~2>>})[0], true))"""))
+                .contains("the write-once store may have entries of the old code");
+    }
+
+    @Test
     void repeatedCommandReplacesTheJar() throws IOException {
         String code = JOB.formatted("", "sales.keyBy(Sale::net).count().map((net, count) -> check(net, true))");
         String id = run(1, "resumed", source(code, "$1")).lines().findFirst().orElseThrow();

@@ -127,7 +127,8 @@ final class JobScope {
             String location = JobRequests.location(input);
             // A Hadoop job may have the InputFormat of the table. It can use that only if it may read the metadata.
             if (input.hasDataSet()
-                    || (JobLoader.isRuntimeJob(job.request()) && isBelowAny(location, sandbox.allowed().reads()))) {
+                    || (JobLoader.isRuntimeJob(job.request())
+                            && isBelowAny(location, sandbox.allowed().reads()))) {
                 continue;
             }
             if (isLocal(location)) {
@@ -135,7 +136,8 @@ final class JobScope {
                     // One answer holds for the files of a directory that have the same extension.
                     String kind = Files.isDirectory(real)
                             ? real.toString()
-                            : real.getParent() + "/*" + real.getFileName().toString().replaceFirst("(?s)^(.*\\.|.*)", "");
+                            : real.getParent() + "/*"
+                                    + real.getFileName().toString().replaceFirst("(?s)^(.*\\.|.*)", "");
                     if (checked.add(kind)) {
                         Storages.byPath().checkAbove(real.toString(), input.getDisplayName());
                     }

@@ -6,6 +6,7 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PlanHistory;
 import dev.jangada.planner.PlanIdentity;
+import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
@@ -112,7 +113,17 @@ public final class CheckAttempt {
         }
         PlanCursor start =
                 PlanCursor.decode(PlannerStates.plan(PlannerStates.revised(kept.getFrom(), job.checkedInputs())));
-        for (PlanHistory.Change change : history.changes(identity, start, kept.getStepNumber())) {
+        List<PlanHistory.Change> found = new ArrayList<>(history.changes(identity, start, kept.getStepNumber()));
+        job.classes()
+                .fileReaders(identity.graph())
+                .ifPresent(readers -> found.addAll(history.readsOfFiles(identity, kept.getStepNumber(), readers)));
+        // A script keeps only remembered results there, but a Java function can keep anything for any other.
+        boolean usesStore = identity.graph().traits().statedCode().isEmpty()
+                && identity.graph().broadcastValues().stream().anyMatch(BroadcastValue.JobStore.class::isInstance);
+        if (usesStore && !found.isEmpty()) {
+            found.add(new PlanHistory.Change(1, false, false, "the write-once store may have entries of the old code"));
+        }
+        for (PlanHistory.Change change : found) {
             changes.add(ChangedInputs.change(change.step(), change.isIncompatible(), change.reason()).toBuilder()
                     .setOfReduces(change.isOfReduces())
                     .build());

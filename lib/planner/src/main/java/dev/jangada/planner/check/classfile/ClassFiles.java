@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -135,25 +134,6 @@ public final class ClassFiles {
             return Stream.empty(); // No object of a class with this supertype can be created.
         }
         return methods.stream().map(method -> method.getName() + Type.getMethodDescriptor(method));
-    }
-
-    /**
-     * Returns the declaration of a class without its code: its supertypes, annotations, record components, and the
-     * fields of its objects.
-     *
-     * @param hasAllMembers whether to include the static fields and the methods, other than lambdas
-     */
-    public byte[] declaration(String type, boolean hasAllMembers) {
-        ClassNode copy = new ClassNode();
-        parsed(type).orElseThrow().accept(copy, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-        copy.methods.removeIf(method -> !hasAllMembers || new Method(copy, method).isLambda());
-        copy.fields.removeIf(field ->
-                !hasAllMembers && (field.access & (Opcodes.ACC_STATIC | Opcodes.ACC_ENUM)) == Opcodes.ACC_STATIC);
-        copy.innerClasses.clear(); // These lists change with the code of any method.
-        copy.nestMembers = null;
-        ClassWriter writer = new ClassWriter(0);
-        copy.accept(writer);
-        return writer.toByteArray();
     }
 
     /** Returns the field that a class declares or inherits from an included supertype. */

@@ -1,7 +1,6 @@
 package dev.jangada.planner.check.classfile;
 
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -30,9 +29,5 @@ public final class Method {
             operands = new Operands(owner, node);
         }
         return operands;
-    }
-
-    public boolean isLambda() {
-        return (node.access & Opcodes.ACC_SYNTHETIC) != 0 && node.name.startsWith("lambda$");
     }
 }

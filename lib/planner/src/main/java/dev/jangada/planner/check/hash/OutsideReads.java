@@ -1,8 +1,14 @@
 package dev.jangada.planner.check.hash;
 
+import dev.jangada.planner.check.classfile.ClassFiles;
 import dev.jangada.planner.check.classfile.Method;
+import dev.jangada.planner.check.hash.Piece.Reference;
+import dev.jangada.planner.loader.OutsideCalls;
+import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -13,127 +19,135 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * Finds out whether the calls of some code may read what no hash of the job covers: a file, a service, the clock or
- * random numbers. A cache needs a version for such code. An instance is used once, by one thread.
+ * Finds out whether some code may read what no hash of the job covers: a file, a service, the clock or random numbers.
+ * Not thread-safe.
  *
- * <p>A library has such calls whether or not the job needs them. Its code therefore counts only where a chain of calls
- * names it, and only if it reaches a file or a service. Libraries read the clock and draw numbers for their own ends.
+ * <p>A call of the job's own classes counts unless it is known to be safe. A library has such calls whether or not the
+ * job needs them, so it counts only where a chain of calls names one. {@link dev.jangada.planner.loader.LibraryReads} notices the others when they
+ * happen.
  */
 final class OutsideReads {
     /** Bounds the time for large libraries. The search is breadth first, so it omits the longest chains. */
     private static final int MAX_LIBRARY_METHODS = 5_000;
 
-    /** The methods that reach a file or a service, as {@code owner.name(descriptor)}. */
-    private static final Pattern SYSTEMS = Pattern.compile(
-            "(java/nio/file/Files\\.(read.*|lines|newInputStream|newBufferedReader|newByteChannel|list|walk.*)"
-                    + "|java/io/(FileInputStream|FileReader|RandomAccessFile)\\.<init>"
-                    + "|java/nio/channels/\\w*(File|Socket|Datagram)Channel\\.open"
-                    + "|java/sql/DriverManager\\.getConnection|javax/sql/DataSource\\.getConnection"
-                    + "|java/net/((Datagram)?Socket\\.<init>|URL\\.open.*|InetAddress\\.get(All)?ByName)"
-                    + "|java/net/http/HttpClient\\.send.*|javax/net/(ssl/SSL)?SocketFactory\\.\\w+"
-                    + "|java/lang/(ProcessBuilder\\.start|Runtime\\.exec))\\(.*");
+    /** The packages outside the jars that only compute, unless {@link OutsideCalls} lists the method. */
+    private static final Pattern COMPUTES = Pattern.compile("\\[.*|org/(slf4j|w3c|xml)/.*"
+            + "|java/(lang(?!/foreign|/management)|util(?!/prefs)|math|time|text|io|nio|security|awt|beans)/.*"
+            + "|java/net/(URI|URL|URLDecoder|URLEncoder|IDN|Inet\\w*Address|HttpCookie|\\w+Exception)"
+            + "|java/sql/(Date|Time|Timestamp|\\w+Exception)|javax/(crypto|xml|imageio|sound|swing/text|security)/.*"
+            + "|dev/jangada/(api|tables|sql)/.*");
 
-    /** The further methods that count in the job's own jar. */
-    private static final Pattern VOLATILE =
-            Pattern.compile("(java/time/\\w+\\.now|java/time/Clock\\.system.*|java/util/Calendar\\.getInstance"
-                    + "|java/lang/(System\\.currentTimeMillis|Math\\.random)|java/security/SecureRandom\\..*"
-                    + "|java/util/(UUID\\.randomUUID|concurrent/ThreadLocalRandom\\.current)|kotlin/random/Random\\$Default\\.\\w+"
-                    + "|java/io/File\\.(exists|isFile|isDirectory|length|lastModified|list.*)"
-                    + "|java/util/(zip/Zip|jar/Jar)File\\.<init>)\\(.*"
-                    + "|java/util/random/RandomGenerator\\.(getDefault|of)\\(.*"
-                    + "|javax/xml/parsers/\\w+\\.parse\\(Ljava/lang/String;.*"
-                    + "|java/util/(Date|GregorianCalendar|(Splittable)?Random)\\.<init>\\(\\)V"
-                    + "|java/util/Collections\\.shuffle\\(Ljava/util/List;\\)V");
+    /** Libraries use these for their own ends, such as the seed of a hash table. */
+    private static final Pattern TIMES_OR_DRAWS = Pattern.compile("(java/lang/System\\.currentTimeMillis"
+            + "|java/security/SecureRandom\\.\\S+?|java/util/concurrent/ThreadLocalRandom\\.current"
+            + "|java/time/Clock\\.system\\w*|java/util/Calendar\\.getInstance"
+            + "|java/util/GregorianCalendar\\.<init>(?=\\(\\))|kotlin/random/Random\\$Default\\.\\w+)\\(.*");
 
-    /** A method outside the job's jar that takes a file or an address probably reads it. */
-    private static final Pattern TAKES_PLACE = Pattern.compile(".*\\(.*Ljava/(io/File|nio/file/Path|net/URL);.*\\).*");
+    private static final Pattern TAKES_FILE = Pattern.compile("[^(]*\\([^)]*Ljava/(io/File|nio/file/Path);.*");
+    private static final Pattern TAKES_ADDRESS =
+            Pattern.compile("(?!java/net/|dev/jangada/)[^(]*\\([^)]*Ljava/net/URL;.*");
 
-    /** These only compute with a path, or write to it. */
-    private static final Pattern ONLY_NAMES = Pattern.compile(
-            "(dev/jangada/|java/(io/(File|FileOutputStream|FileWriter|PrintWriter|PrintStream)|nio/file/Path|net/URL)\\."
-                    + "|java/nio/file/Files\\.(write|create|delete|newOutputStream|newBufferedWriter)).*");
-
-    /** A logger reads its settings, which do not affect records. */
-    private static final Pattern LOGGING =
-            Pattern.compile("(org/slf4j|ch/qos/logback|org/apache/(logging|log4j|commons/logging))/.*");
-
-    private final JobHashes job;
-    private final Set<Method> seen = new HashSet<>();
-    private final Queue<Reached> pending = new ArrayDeque<>();
-    private Optional<String> found = Optional.empty();
+    private final JobCode code;
+    private final ClassFiles libraries;
+    private final boolean countsOnlyFiles;
+    private final Map<Set<Reference>, Optional<String>> known = new HashMap<>();
 
     /**
-     * A method that is yet to be examined.
+     * A method of a library that is yet to be examined.
      *
-     * @param entry the method of a library through which the job's own code reaches it, or an empty string
+     * @param entry the method through which the job's own code reaches it
      */
     private record Reached(Method method, String entry) {}
 
-    OutsideReads(JobHashes job) {
-        this.job = job;
+    OutsideReads(JobCode code, ClassLoader loader, boolean countsOnlyFiles) {
+        this.code = code;
+        this.libraries = new ClassFiles(loader, code::isInJars, false);
+        this.countsOnlyFiles = countsOnlyFiles;
     }
 
-    /** Examines an instruction that may run. It is ignored unless its method is in the job's own jar. */
-    void add(Method caller, AbstractInsnNode instruction) {
-        if (job.isInJobJar(caller.owner().name)) {
-            examine(instruction, "");
+    /** Returns what some code may read, as a clause such as "calls Files.lines". */
+    Optional<String> of(Calls calls) {
+        return known.computeIfAbsent(calls.external, this::search);
+    }
+
+    private Optional<String> search(Set<Reference> calls) {
+        Set<Method> seen = new HashSet<>();
+        Queue<Reached> pending = new ArrayDeque<>();
+        for (Reference call : calls) {
+            if (countsInOwnCode(call)) {
+                return Optional.of("calls " + shown(call));
+            }
+            follow(call, shown(call), seen, pending);
         }
-    }
-
-    /** Examines a method of the job's own jar whose instructions are not passed to {@link #add}. */
-    void addUnhashed(Method method) {
-        if (job.isInJobJar(method.owner().name) && seen.add(method)) {
-            pending.add(new Reached(method, ""));
-        }
-    }
-
-    /** Returns what the code may read, as a clause such as "calls Files.lines". */
-    Optional<String> finish() {
-        while (found.isEmpty() && !pending.isEmpty()) {
+        while (!pending.isEmpty()) {
             Reached next = pending.remove();
+            String caller = next.method().owner().name;
+            boolean isOwn = code.isOwn(caller);
+            boolean isInJobJar = code.jars.areInOneJar(caller, code.definition);
             for (AbstractInsnNode instruction : next.method().node().instructions) {
-                examine(instruction, next.entry());
-                if (next.entry().isEmpty() && instruction instanceof MethodInsnNode call) {
-                    job.classes().methods(call.owner, call.name, call.desc).forEach(this::addUnhashed);
+                for (Reference call : callee(instruction).stream().toList()) {
+                    if (isOwn ? countsInOwnCode(call) : countsInLibrary(call, isInJobJar)) {
+                        return Optional.of("calls " + next.entry() + ", which may call " + shown(call));
+                    }
+                    follow(call, next.entry(), seen, pending);
                 }
             }
         }
-        return found;
+        return Optional.empty();
     }
 
-    private void examine(AbstractInsnNode instruction, String entry) {
-        if (instruction instanceof MethodInsnNode call) {
-            examine(call.owner, call.name, call.desc, entry);
-        } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
-            for (Object argument : dynamic.bsmArgs) {
-                if (argument instanceof Handle handle) {
-                    examine(handle.getOwner(), handle.getName(), handle.getDesc(), entry);
-                }
-            }
-        }
-    }
-
-    private void examine(String owner, String name, String descriptor, String entry) {
-        if (found.isPresent() || (job.classes().type(owner).isPresent() && job.isInJobJar(owner))) {
-            return;
-        }
-        String method = owner + "." + name + descriptor;
-        String type = owner.substring(owner.lastIndexOf('/') + 1);
-        String shown = name.equals("<init>") ? "new " + type : type + "." + name;
-        if (SYSTEMS.matcher(method).matches() || (entry.isEmpty() && countsInJobJar(method))) {
-            found = Optional.of("calls " + (entry.isEmpty() ? "" : entry + ", which may call ") + shown);
-        } else if (!LOGGING.matcher(owner).matches()) {
-            for (Method callee : job.classes().methods(owner, name, descriptor)) {
+    private void follow(Reference call, String entry, Set<Method> seen, Queue<Reached> pending) {
+        if (!OutsideCalls.isLogger(call.owner())) {
+            for (Method callee : libraries.methods(call.owner(), call.name(), call.descriptor())) {
                 if (seen.size() < MAX_LIBRARY_METHODS && seen.add(callee)) {
-                    pending.add(new Reached(callee, entry.isEmpty() ? shown : entry));
+                    pending.add(new Reached(callee, entry));
                 }
             }
         }
     }
 
-    private static boolean countsInJobJar(String method) {
-        return VOLATILE.matcher(method).matches()
-                || (TAKES_PLACE.matcher(method).matches()
-                        && !ONLY_NAMES.matcher(method).matches());
+    private static Optional<Reference> callee(AbstractInsnNode instruction) {
+        if (instruction instanceof MethodInsnNode call) {
+            return Optional.of(new Reference(call.owner, call.name, call.desc));
+        }
+        return instruction instanceof InvokeDynamicInsnNode dynamic
+                        && dynamic.bsmArgs.length > 1
+                        && dynamic.bsmArgs[1] instanceof Handle body
+                ? Optional.of(new Reference(body.getOwner(), body.getName(), body.getDesc()))
+                : Optional.empty();
+    }
+
+    /** A library that is given a file probably reads it. */
+    private boolean countsInOwnCode(Reference call) {
+        String method = call.owner() + "." + call.name() + call.descriptor();
+        boolean isInJars = code.isInJars(call.owner());
+        if (OutsideCalls.readsFile(method)
+                || (isInJars
+                        && !code.isOwn(call.owner())
+                        && TAKES_FILE.matcher(method).matches())) {
+            return true;
+        }
+        boolean isNative = libraries.methods(call.owner(), call.name(), call.descriptor()).stream()
+                .anyMatch(callee -> code.isOwn(callee.owner().name) && Modifier.isNative(callee.node().access));
+        return isNative
+                || (!countsOnlyFiles
+                        && (OutsideCalls.usesService(method)
+                                || OutsideCalls.varies(method)
+                                || TIMES_OR_DRAWS.matcher(method).matches()
+                                || TAKES_ADDRESS.matcher(method).matches()
+                                || !(isInJars || COMPUTES.matcher(call.owner()).matches())));
+    }
+
+    /** A class in the job's jar may be its author's, whatever its package is. */
+    private boolean countsInLibrary(Reference call, boolean isInJobJar) {
+        String method = call.owner() + "." + call.name() + call.descriptor();
+        return OutsideCalls.opensFile(method)
+                || (!countsOnlyFiles
+                        && (OutsideCalls.usesService(method)
+                                || (isInJobJar && TIMES_OR_DRAWS.matcher(method).matches())));
+    }
+
+    private static String shown(Reference call) {
+        return OutsideCalls.shown(call.owner(), call.name());
     }
 }
