@@ -49,6 +49,9 @@ final class S3Rules {
     byte[] answer(S3Request request, Callable<byte[]> server) throws Exception {
         if (request.key().getBytes(UTF_8).length > LONGEST_KEY_BYTES) {
             return error(request, 400, "KeyTooLongError");
+        } else if (request.path().startsWith("/" + S3Server.REQUESTER_PAYS)
+                && request.header("x-amz-request-payer").isEmpty()) {
+            return error(request, 403, "AccessDenied");
         } else if (request.parameter("delete").isPresent()) {
             return deleteObjects(request, server);
         } else if (request.key().isEmpty() || Set.of("GET", "HEAD").contains(request.method())) {

@@ -22,6 +22,9 @@ public final class S3Server implements Closeable {
     /** A bucket that exists from the start. */
     public static final String BUCKET = "bucket";
 
+    /** A Requester Pays bucket that exists from the start. */
+    public static final String REQUESTER_PAYS = "requester-pays";
+
     private static final String USER = "test";
     private static final String PASSWORD = "secret";
     private static final long START_TIMEOUT_SECONDS = 60;
@@ -39,12 +42,14 @@ public final class S3Server implements Closeable {
     public static S3Server start(Path directory) throws IOException {
         Path data = Files.createDirectories(directory.resolve("data"));
         Files.createDirectories(data.resolve(BUCKET));
+        Files.createDirectories(data.resolve(REQUESTER_PAYS));
         int port = freePort();
         Path settings = Files.write(
                 directory.resolve("s3proxy.conf"),
                 List.of(
                         "s3proxy.endpoint=http://127.0.0.1:" + port,
                         "s3proxy.authorization=aws-v2-or-v4",
+                        "s3proxy.ignore-unknown-headers=true", // The gateway handles x-amz-request-payer.
                         "s3proxy.identity=" + USER,
                         "s3proxy.credential=" + PASSWORD,
                         "jclouds.provider=filesystem-nio2",

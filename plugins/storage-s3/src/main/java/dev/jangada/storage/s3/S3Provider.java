@@ -3,6 +3,7 @@ package dev.jangada.storage.s3;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageProvider;
+import dev.jangada.storage.s3.client.RequesterPays;
 import dev.jangada.storage.s3.client.S3Clients;
 import dev.jangada.storage.s3.credentials.CredentialServer;
 import dev.jangada.storage.s3.credentials.SessionPolicy;
@@ -43,7 +44,9 @@ public final class S3Provider implements StorageProvider {
 
     @Override
     public boolean isSetting(String variable) {
-        return variable.startsWith("AWS_") || variable.equals(S3Clients.PATH_STYLE);
+        return variable.startsWith("AWS_")
+                || variable.equals(S3Clients.PATH_STYLE)
+                || variable.equals(RequesterPays.VARIABLE);
     }
 
     @Override

@@ -1,17 +1,17 @@
 package dev.jangada.integration.storage;
 
-import dev.jangada.storage.s3.output.S3PublishStep;
-import dev.jangada.storage.s3.Before;
-import dev.jangada.storage.s3.S3Storage;
-import dev.jangada.storage.PartWriter;
-import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.Manifest;
-import dev.jangada.storage.JobIdentity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.s3server.S3Server;
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.s3.Before;
+import dev.jangada.storage.s3.S3Storage;
+import dev.jangada.storage.s3.output.S3PublishStep;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.ByteArrayOutputStream;
@@ -139,6 +139,7 @@ class S3JobsIT {
     }
 
     @Test
+    @LongForm
     void wordCountReplacesItsOutput() throws Exception {
         String in = directory.resolve("in").toString();
         Path expected = directory.resolve("twice");
@@ -150,6 +151,18 @@ class S3JobsIT {
         assertThat(stored("twice").values())
                 .containsExactlyElementsOf(Commands.parts(expected).values());
         assertThat(keys("twice/")).isEqualTo(3 + stored("twice").size());
+    }
+
+    @Test
+    @LongForm
+    void requesterPaysBucketIsUsedOnlyWithConsent() throws Exception {
+        String[] count = {"run", "wordcount", "s3://bucket/in", "--output", "s3://" + S3Server.REQUESTER_PAYS + "/out"};
+        Map<String, String> consent = new HashMap<>(ENVIRONMENT);
+        consent.put("JANGADA_S3_REQUESTER_PAYS", "other, " + S3Server.REQUESTER_PAYS);
+
+        assertThat(commands.run(count)).isEqualTo(FAILED);
+        assertThat(commands.said()).contains("Requester Pays bucket, name it in JANGADA_S3_REQUESTER_PAYS");
+        new Commands(directory, consent).succeed(count);
     }
 
     /** Leaves a claim and a part without a manifest. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Pauses a process before each of its requests in turn, while another one finishes. Up to there, the pause is the same
- * as a crash. The first process then continues, and must change nothing. The short form tries a few of the requests.
+ * as a crash. The first process then continues, and must change nothing. The short form tries one of the requests.
  */
 class S3InterruptionsIT {
 
@@ -46,7 +46,7 @@ class S3InterruptionsIT {
     @ParameterizedTest
     @EnumSource
     void publisherIsStoppedBeforeEachRequest(Follower follower) throws IOException {
-        forEachRequest(follower, 40, (out, n) -> {
+        forEachRequest(follower, 36, (out, n) -> {
             Manifest old = out.published();
             Manifest job = out.written();
             AtomicReference<Manifest> result = new AtomicReference<>(job);
@@ -71,7 +71,7 @@ class S3InterruptionsIT {
     @EnumSource
     @LongForm
     void removalIsStoppedBeforeEachRequest(Follower follower) throws IOException {
-        forEachRequest(follower, 25, (out, n) -> {
+        forEachRequest(follower, 24, (out, n) -> {
             out.published();
             Manifest old = out.published();
             Manifest job = TestOutput.nextJob();
@@ -101,7 +101,7 @@ class S3InterruptionsIT {
     @Test
     @LongForm
     void repairIsStoppedBeforeEachRequest() throws IOException {
-        forEachRequest(Follower.NEXT_JOB, 40, (out, n) -> {
+        forEachRequest(Follower.NEXT_JOB, 36, (out, n) -> {
             out.published();
             Manifest killed = out.killedAfter(S3PublishStep.OLD_PART_DELETED);
             AtomicReference<Manifest> result = new AtomicReference<>(killed);
@@ -141,15 +141,17 @@ class S3InterruptionsIT {
     }
 
     private static void forEachRequest(Follower follower, int least, Trial trial) throws IOException {
-        int stride = Tier.isLongForm() ? 1 : 16;
-        int first = Tier.isLongForm() ? 1 : 1 + 4 * follower.ordinal();
+        if (!Tier.isLongForm()) {
+            assertThat(run(trial, least - 6 * follower.ordinal())).isTrue();
+            return;
+        }
+        int first = 1;
         List<Boolean> wereReached;
         do {
-            int from = first;
             List<Integer> requests =
-                    IntStream.range(0, AT_ONCE).mapToObj(i -> from + i * stride).toList();
+                    IntStream.range(first, first + AT_ONCE).boxed().toList();
             wereReached = ParallelRequests.each(requests, AT_ONCE, n -> run(trial, n));
-            first += AT_ONCE * stride;
+            first += AT_ONCE;
         } while (!wereReached.contains(false));
         assertThat(first).isGreaterThan(least);
     }

@@ -83,7 +83,8 @@ public final class S3Clients {
                 // never send "100 Continue".
                 .serviceConfiguration(
                         settings -> settings.chunkedEncodingEnabled(false).expectContinueEnabled(false))
-                .overrideConfiguration(S3Clients::tryAgain);
+                .overrideConfiguration(
+                        settings -> tryAgain(settings.addExecutionInterceptor(RequesterPays.ofEnvironment())));
     }
 
     /** Sets the retry strategy. Call this again when you replace a client's override configuration. */

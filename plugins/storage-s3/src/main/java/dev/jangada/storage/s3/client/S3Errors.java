@@ -144,7 +144,8 @@ public final class S3Errors {
         }
         if (isRefused) {
             return "access is denied for the credentials of this process; grant the permission, or choose"
-                    + " another location";
+                    + " another location. If it is a Requester Pays bucket, name it in " + RequesterPays.VARIABLE
+                    + " for all workers";
         }
         return status == HttpURLConnection.HTTP_NOT_FOUND
                 ? "it does not exist; check its name"

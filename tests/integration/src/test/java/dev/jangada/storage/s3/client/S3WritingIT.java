@@ -14,6 +14,7 @@ import dev.jangada.storage.StoredFiles;
 import dev.jangada.storage.s3.S3Storage;
 import dev.jangada.storage.s3.TestOutput;
 import dev.jangada.storage.s3.output.S3PublishStep;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,6 +74,7 @@ class S3WritingIT {
     }
 
     @Test
+    @LongForm
     void completionThatFailsAfterTheStatus200IsRepeated() throws IOException {
         out.published();
         Manifest job = TestOutput.nextJob();
@@ -90,6 +92,7 @@ class S3WritingIT {
     }
 
     @Test
+    @LongForm
     void outputIsReplacedThoughTheStoreRejectsTheChunksOfAKilledJob() throws IOException {
         out.published();
         Manifest killed = out.killedAfter(S3PublishStep.CLAIMED);

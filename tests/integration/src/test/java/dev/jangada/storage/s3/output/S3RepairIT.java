@@ -13,6 +13,7 @@ import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.client.S3Uploads;
 import dev.jangada.storage.s3.client.TestStore;
 import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +46,7 @@ class S3RepairIT {
 
     @ParameterizedTest
     @EnumSource(names = {"CLAIMED", "PART_COMPLETED", "MANIFEST_COMPLETED"})
+    @LongForm
     void outputIsReplacedThoughTheUploadsOfTheKilledJobHaveExpired(S3PublishStep last) throws IOException {
         Manifest old = out.published();
         out.killedAfter(last);
