@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class S3Rules {
 
     private static final int LONGEST_KEY_BYTES = 1_024;
-    private static final int MOST_PARTS = 10_000;
+    private static final int MAX_PARTS = 10_000;
     private static final int SMALLEST_PART_BYTES = 5 << 20;
-    private static final int MOST_DELETED_KEYS = 1_000;
+    private static final int MAX_DELETED_KEYS = 1_000;
 
     /** The last thing that happened to the key of an upload after the upload began. */
     private enum Change {
@@ -81,7 +81,7 @@ final class S3Rules {
         int number = Integer.parseInt(request.parameter("partNumber").orElse("0"));
         if (upload == null) {
             return error(request, 404, "NoSuchUpload");
-        } else if (number < 1 || number > MOST_PARTS) {
+        } else if (number < 1 || number > MAX_PARTS) {
             return error(request, 400, "InvalidArgument");
         }
         synchronized (upload) { // An upload does not end while the server stores one of its parts.
@@ -168,7 +168,7 @@ final class S3Rules {
 
     private byte[] deleteObjects(S3Request request, Callable<byte[]> server) throws Exception {
         List<String> keys = elements(request.text(), "Key");
-        if (keys.size() > MOST_DELETED_KEYS) {
+        if (keys.size() > MAX_DELETED_KEYS) {
             return error(request, 400, "MalformedXML");
         }
         byte[] response = server.call();

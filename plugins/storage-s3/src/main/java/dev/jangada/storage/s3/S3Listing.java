@@ -64,7 +64,7 @@ final class S3Listing {
     private boolean isDenied;
     /** The directories in which a job has started to publish. */
     private final Set<String> claimed = new HashSet<>();
-    /** The claimed directories in which a glob could match parts. A job that replaces one leaves it empty for a time. */
+    /** The claimed directories in which a glob could match parts. One is empty for a time while it is replaced. */
     private final Set<String> reached = new HashSet<>();
 
     S3Listing(S3Objects objects, String pattern, String displayAs) throws StorageException {

@@ -62,7 +62,7 @@ public final class UploadStream {
 
     /** Checks that another chunk may follow the one in the buffer. */
     private void checkRoom(long written) throws StorageException {
-        if (etags.size() + 1 == ChunkSizes.MOST) {
+        if (etags.size() + 1 == ChunkSizes.MAX_CHUNKS) {
             throw StorageException.permanent("Cannot write " + location + ": it is larger than " + (written >> 30)
                     + " GiB, the limit of one file in this store; spread the data over more tasks.");
         }

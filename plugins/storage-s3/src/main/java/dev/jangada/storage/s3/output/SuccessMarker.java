@@ -14,7 +14,7 @@ import java.util.List;
 final class SuccessMarker {
 
     /** The number of uploads that may be lost, as to a lifecycle rule, before a job gives up. */
-    private static final int MOST_UPLOADS = 10;
+    private static final int MAX_UPLOADS = 10;
 
     private final S3OutputLayout layout;
     private final S3Objects objects;
@@ -35,7 +35,7 @@ final class SuccessMarker {
         } else if (prepared != null && complete(prepared, content)) {
             return;
         }
-        for (int number = 1; number <= MOST_UPLOADS; number++) {
+        for (int number = 1; number <= MAX_UPLOADS; number++) {
             S3Location record = layout.successRecord(number);
             OpenUpload shared = agree(record);
             if (!isDue()) {
@@ -62,8 +62,8 @@ final class SuccessMarker {
     }
 
     /**
-     * Returns whether the job has yet to write the marker. If so, its cleanup has not begun, and will abort every upload
-     * that is recorded by now. The marker is read first: a later job deletes it only after it has taken the claim.
+     * Returns whether the job has yet to write the marker. If so, its cleanup has not begun, and will abort every
+     * upload that is recorded by now. The marker is read first: a later job deletes it only after it has the claim.
      */
     private boolean isDue() throws StorageException {
         return objects.head(layout.success()).isEmpty()

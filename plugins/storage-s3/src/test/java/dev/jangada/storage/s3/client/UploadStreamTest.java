@@ -76,6 +76,6 @@ class UploadStreamTest {
     }
 
     private static IntStream sizes(ChunkSizes chunks) {
-        return IntStream.range(0, ChunkSizes.MOST).map(chunks::bytes);
+        return IntStream.range(0, ChunkSizes.MAX_CHUNKS).map(chunks::bytes);
     }
 }
