@@ -210,7 +210,7 @@ final class JobCode {
                     .filter(method -> !isSeparate(method) && !isEmptyInitializer(method))
                     .sorted((a, b) -> type.methods.indexOf(a.node()) - type.methods.indexOf(b.node()))
                     .forEach(method -> piece.include(of(method)));
-            return write(piece, declaration(type)::accept);
+            return write(piece, declaration(type, piece)::accept);
         });
     }
 
@@ -220,7 +220,7 @@ final class JobCode {
     }
 
     /** The lists of inner classes follow from the code, apart from the entry that gives the class its modifiers. */
-    private ClassNode declaration(ClassNode type) {
+    private ClassNode declaration(ClassNode type, Piece piece) {
         ClassNode copy = new ClassNode(Opcodes.ASM9);
         type.accept(new ClassVisitor(Opcodes.ASM9, copy) {
             @Override
@@ -232,9 +232,13 @@ final class JobCode {
         copy.fields.removeIf(field -> isSeparate(new Field(copy, field)));
         copy.innerClasses.removeIf(inner -> !inner.name.equals(type.name));
         copy.nestMembers = null;
-        if (copy.outerMethod != null && copy.outerMethod.contains("lambda$")) {
-            copy.outerMethod = "lambda";
-        }
+        // Without reflection, to be nested in a class gives no access to it. The notes keep its name.
+        piece.note(copy.nestHostClass + " " + copy.outerClass);
+        copy.innerClasses.forEach(inner -> piece.note(inner.outerName));
+        copy.innerClasses.forEach(inner -> inner.outerName = null);
+        copy.nestHostClass = null;
+        copy.outerClass = null;
+        piece.note(copy.outerMethod == null || copy.outerMethod.contains("lambda$") ? "" : copy.outerMethod);
         return copy;
     }
 
