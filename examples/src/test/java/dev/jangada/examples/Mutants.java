@@ -45,7 +45,7 @@ public final class Mutants {
             "semiJoin",
             "antiJoin");
 
-    private static final int MAX_JUMPS = 1_000_000;
+    private static final int MAX_JUMPS = 100_000;
     private static final ThreadLocal<int[]> JUMPS = ThreadLocal.withInitial(() -> new int[1]);
 
     private Mutants() {}
@@ -196,7 +196,7 @@ public final class Mutants {
         return new Edit(name, (code, at) -> code.set(at, replacement));
     }
 
-    /** Returns the files with a limit on the rounds of loops, because an edit can make one endless. */
+    /** Returns the files with a limit on loops and calls. An edit can make a loop endless, or a join huge. */
     static SortedMap<String, byte[]> bounded(SortedMap<String, byte[]> files) {
         JUMPS.remove();
         SortedMap<String, byte[]> bounded = new TreeMap<>(files);
@@ -207,9 +207,12 @@ public final class Mutants {
     private static byte[] bounded(ClassNode type) {
         for (MethodNode method : type.methods) {
             InsnList code = method.instructions;
+            String counter = Type.getInternalName(Mutants.class);
+            if (code.size() > 0) {
+                code.insert(new MethodInsnNode(Opcodes.INVOKESTATIC, counter, "countJump", "()V"));
+            }
             for (AbstractInsnNode each : code.toArray()) {
                 if (each instanceof JumpInsnNode jump && code.indexOf(jump.label) < code.indexOf(jump)) {
-                    String counter = Type.getInternalName(Mutants.class);
                     code.insertBefore(jump, new MethodInsnNode(Opcodes.INVOKESTATIC, counter, "countJump", "()V"));
                 }
             }
@@ -217,10 +220,10 @@ public final class Mutants {
         return write(type);
     }
 
-    /** Is called by the loops of a job. */
+    /** Is called by the loops and the methods of a job. */
     public static void countJump() {
         if (++JUMPS.get()[0] > MAX_JUMPS) {
-            throw new IllegalStateException("a loop does not end");
+            throw new IllegalStateException("the job does too much work");
         }
     }
 

@@ -129,6 +129,13 @@ class EditedSourceTest {
             /* resource */ | | n -> Edited.class.getResourceAsStream("/rates").read()
             /* resource */ | byte[] rates = Library.rates(); | n -> rates[0]
             /* library */ | | n -> Library.rate()
+            """)
+    void editThatAffectsAFunctionChangesIt(String members, String statements, String function) throws Exception {
+        assertResumeAndCacheNotice(members, statements, function);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             public static class B { long x; public void setX(long v) { x = v * 11; } } | all = all.union(job.read(Tsv.of(B.class)).map(b -> b.x)); | n -> n
             interface I { long f(); } static class B implements I { public long f() { return 11; } } | | n -> ((I) B.class.cast(null)).f()
             static class M { long x; } | job.type(M.class, Long.class, m -> m.x / 11, x -> new M()); | n -> n
@@ -144,7 +151,7 @@ class EditedSourceTest {
             | Counter c = job.counter("c"); all = all.iterate(2, (d, round) -> { round.until(c, x -> x > 11); return d.filter(n -> true); }); | n -> n
             static DataSet<Long> keys(KeyedDataSet<Long, Long> d) { return d.count().keys(); } | all = keys(all.keyBy(n -> n).partitionBy((k, parts) -> 11 % parts)); | n -> n
             """)
-    void editThatAffectsAFunctionChangesIt(String members, String statements, String function) throws Exception {
+    void indirectEditChangesAFunction(String members, String statements, String function) throws Exception {
         assertResumeAndCacheNotice(members, statements, function);
     }
 

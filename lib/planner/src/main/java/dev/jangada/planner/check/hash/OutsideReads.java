@@ -23,7 +23,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * Not thread-safe.
  *
  * <p>A call of the job's own classes counts unless it is known to be safe. A library has such calls whether or not the
- * job needs them, so it counts only where a chain of calls names one. {@link dev.jangada.planner.loader.LibraryReads} notices the others when they
+ * job needs them, so it counts only where a chain of calls names one. {@code LibraryReads} notices the others when they
  * happen.
  */
 final class OutsideReads {
