@@ -118,8 +118,8 @@ public final class Mounts {
 
     /**
      * Names the processes that a lock on an existing local file excludes. The name is empty if they are those of all
-     * hosts. A free lock shows that its holder has died only if the holder had the same scope: with NFS's {@code nolock}
-     * or {@code local_lock}, every host gets the lock.
+     * hosts. A free lock shows that its holder has died only if the holder had the same scope: with NFS's
+     * {@code nolock} or {@code local_lock}, every host gets the lock.
      */
     public static String lockScope(Path file) throws IOException {
         Optional<Mount> mount = of(file);

@@ -165,9 +165,9 @@ final class AbandonedStaging {
     }
 
     /**
-     * Discards a job's entry and its staging directory. That is renamed first, so that any process still using it fails.
-     * An old output inside it is restored unless the new output was published. If the old output's path is occupied,
-     * the directory stays.
+     * Discards a job's entry and its staging directory. That is renamed first, so that any process still using it
+     * fails. An old output inside it is restored unless the new output was published. If the old output's path is
+     * occupied, the directory stays.
      */
     static void discard(Path entry) throws IOException {
         // Before the entry goes: an abort that finds no entry reports that nothing more can be published.

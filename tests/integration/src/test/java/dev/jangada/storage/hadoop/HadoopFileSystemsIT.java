@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks what the adapter asks of Hadoop. Hadoop has its own class loader, so its objects are reached by reflection. */
+/** Checks what the adapter asks of Hadoop. Hadoop has its own class loader, so the tests use reflection. */
 class HadoopFileSystemsIT {
 
     @Test

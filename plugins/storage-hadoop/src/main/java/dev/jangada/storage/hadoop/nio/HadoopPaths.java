@@ -98,8 +98,8 @@ public final class HadoopPaths implements Function<String, Path> {
     }
 
     /**
-     * Returns a key that differs between file systems, and is equal for all names of one HDFS, so that each file has one
-     * path. The host alone is not enough: {@code abfs://prod@account} has its container before the host, and
+     * Returns a key that differs between file systems, and is equal for all names of one HDFS, so that each file has
+     * one path. The host alone is not enough: {@code abfs://prod@account} has its container before the host, and
      * {@code gs://my_bucket} has no host at all.
      */
     private static String server(FileSystem files) {
