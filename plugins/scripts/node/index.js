@@ -83,12 +83,14 @@ function launch(words) {
   });
 }
 
-/** Adds the content of a shipped file or directory to a hash. The command reports a file that is missing. */
+/** Adds the name and the content of a shipped file or directory to a hash. The command reports a file that is missing. */
 function addFile(hash, name) {
   const file = fs.existsSync(name) ? name : name.replace(/#[^#]*$/, '');
   if (!fs.existsSync(file)) return hash;
-  if (!fs.statSync(file).isDirectory()) return hash.update(fs.readFileSync(file));
-  return fs.readdirSync(file).sort().reduce((sum, each) => addFile(sum.update(each), path.join(file, each)), hash);
+  const found = fs.statSync(file);
+  const entries = found.isDirectory() ? fs.readdirSync(file).sort() : null;
+  hash.update(JSON.stringify([path.basename(name), entries ?? found.size]));
+  return entries ? entries.reduce((sum, each) => addFile(sum, path.join(file, each)), hash) : hash.update(fs.readFileSync(file));
 }
 
 /**

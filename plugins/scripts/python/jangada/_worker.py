@@ -246,14 +246,38 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
     return {"error": text.encode("utf-8", "backslashreplace").decode(), "permanent": isinstance(error, DefinitionError)}
 
 
-def _dependencies(reads: _reads.Reads, task: _task.Task, is_tracked: bool, is_strict: bool) -> dict:
-    """Returns the members of the end frame that tell a cache for how long the results of a task are valid."""
-    if is_strict:
-        reads.check()
-    files = reads.files() if is_tracked else []
-    if task.has_failed_calls or (files is None and is_strict):
-        return {"unstored": "skipped" if task.has_failed_calls else "files"}
-    return {"reads": [*(files or ()), *reads.libraries(), *([["lines", "", ""]] if task.has_bad_rows else ())]}
+def _check(reads: _reads.Reads, libraries: dict[str, str]) -> None:
+    """Refuses to let a cache without a version hold the results of a task."""
+    service = "uses the network" if reads.uses_network else "starts a program" if reads.has_children else ""
+    problem = f"a function before cache {service}" if service else reads.native(libraries)
+    if problem:
+        raise DefinitionError(
+            f"{problem}, so the cache cannot tell when its results are out of date: give the cache a version, and"
+            ' change that when they are, as in cache(version="1")'
+        )
+
+
+def _dependencies(reads: _reads.Reads, task: _task.Task, cache: str, call: dict) -> dict:
+    """Returns the members of the end frame that tell a cache and a resume for how long the results are valid.
+
+    Args:
+        cache: That member of the task's header. It is ``versioned`` in a session, where a service may be used.
+        call: The settings of the task's functions.
+    """
+    if cache == "tracked":
+        _check(reads, call["libraries"])
+    has_version = cache and call["has_version"]
+    files, native = ([], "") if has_version else (reads.files(), reads.native(call["libraries"]))
+    members: dict[str, Any] = {"reads": files or []}
+    if native or files is None:
+        members["unobserved"] = native or f"a function reads more than {_reads.MAX_FILES:,} files"
+    elif reads.has_children and not has_version:
+        members["unobserved"] = "a function may read files through a program that it starts"
+    if cache and (task.has_failed_calls or native or files is None):
+        members["unstored"] = "skipped" if task.has_failed_calls else "native" if native else "files"
+    elif cache:
+        members["reads"] += [*reads.libraries(), *([["lines", "", ""]] if task.has_bad_rows else ())]
+    return members
 
 
 def main(settings: dict) -> int:
@@ -262,8 +286,7 @@ def main(settings: dict) -> int:
     threading.Thread(target=_report_progress, daemon=True).start()
     instances: dict = {}
     job = None
-    cache = settings["cache"]
-    outside = cache and _reads.Reads(os.getcwd(), cache["is_packed"])
+    outside = _reads.Reads(os.getcwd(), settings["is_packed"])
     state = None  # Of the modules at the start. A process in which that has changed serves only its own call.
     for _, payload in iter(engine.receive, (b"", b"")):
         header = json.loads(payload)
@@ -272,29 +295,33 @@ def main(settings: dict) -> int:
         try:
             if job is None:
                 _check_libraries(settings["libraries"])
-                job = _load(True)
+                if not settings["only_computes"]:
+                    outside.observe()
+                with outside.loading():
+                    job = _load(True)
                 state = _restore.state(job)
                 if settings["directory"] and os.path.isdir(settings["directory"]):
                     with contextlib.suppress(OSError):
                         os.chdir(settings["directory"])
             elif not instances:  # Each task starts with the submitter's values, unless an object must live on.
-                job = _load(False)
+                with outside.loading():
+                    job = _load(False)
             chain = job.chains[header["functions"]]
             reads = chain.reads
             sides = [_unlisted(engine.receive()[1])[0] for function in chain.functions for _ in function.sides]
-            is_strict = header["cache"] == "tracked"
-            is_tracked = is_strict or bool(header["cache"] and cache["is_of_session"])
-            if is_tracked:
-                outside.start(cache["paths"].get(str(header["functions"]), ()))
-                task.watch = outside.watch
+            call = settings["calls"][header["functions"]]
+            if header["cache"] == "tracked":
+                _check(outside, call["libraries"])
+            task.reads = outside
             _task.enter(task)
             batches = engine.batches(task, header["store"], header["may_stop"])
             count = engine.send_all(chain.run(batches, sides, {}), task)
             collections.deque(batches, 0)
-            if instances or (outside and outside.service) or (state is not None and state != _restore.state(job)):
+            is_marked = outside.uses_network or outside.has_children  # That would count for the other calls too.
+            if instances or is_marked or (state is not None and state != _restore.state(job)):
                 state = None
             last = {"count": count, "counters": task.counters, "reusable": True, "shared": state is not None}
-            last.update(_dependencies(outside, task, is_tracked, is_strict) if header["cache"] else {})
+            last.update(_dependencies(outside, task, header["cache"], call))
         except BaseException as error:
             last = _failure(error, task, reads)
         with _reporting:

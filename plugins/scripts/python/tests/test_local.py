@@ -188,12 +188,20 @@ class MergeCheckTest(unittest.TestCase):
         with self.assertRaisesRegex(DefinitionError, "LOST_ORDER"):
             run_local(lambda job: define(job, "CAPTURE"))
 
-    def test_non_deterministic_turns_the_checks_off(self):
+    def test_non_deterministic_turns_no_check_off(self):
         for kind in ("mean", "seen"):
-            with self.subTest(kind):
+            with self.subTest(kind), self.assertRaisesRegex(DefinitionError, "suppress_check"):
                 run_local(lambda job: jobs.silent_mistake(job.non_deterministic()), args={"kind": kind})
-                with self.assertRaises(DefinitionError):
-                    run_local(jobs.silent_mistake, args={"kind": kind})
+
+    def test_cache_leaves_the_keys_of_a_join_checked(self):
+        def cached_later(pairs):
+            both = pairs.union(pairs)
+            pairs.cache()
+            return both
+
+        for index, cache in enumerate([lambda p: p.cache(), lambda p: p.union(p).cache(), cached_later]):
+            with self.subTest(index), self.assertRaisesRegex(DefinitionError, "join"):
+                lines(lambda text: cache(text.key_by(str)).join(text.key_by(len)).map(max))
 
 
 SEEN = []
@@ -228,6 +236,22 @@ class StateCheckTest(unittest.TestCase):
         ):
             with self.subTest(index), self.assertRaisesRegex(DefinitionError, "remembers earlier records"):
                 lines(function, [str(number) for number in range(9000)])
+
+    def test_no_operator_or_option_turns_the_check_off(self):
+        numbers = itertools.count()
+
+        def number(line):
+            return next(numbers) + 1 // len(line)
+
+        async def later(line):
+            return next(numbers)
+
+        options = [{"retries": 1}, {"on_error": "skip"}, {"remember": True}, {"memory": "1GiB"}, {"concurrency": 1}]
+        functions = [lambda text, each=each: text.map(number, **each) for each in options]
+        functions += [lambda text: text.map(number).cache(), lambda text: text.map(later)]
+        for index, function in enumerate(functions):
+            with self.subTest(index), self.assertRaisesRegex(DefinitionError, "remembers earlier records"):
+                lines(function, ["", "a", "", "b", "", "c"] if index == 1 else "a\nb")
 
     def test_other_functions_and_plain_objects_are_checked(self):
         class Seen:

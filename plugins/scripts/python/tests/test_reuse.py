@@ -1,21 +1,25 @@
 """Tests that finished work outlives a fix and its job. They need the command jangada and pyarrow."""
 
 import datetime
+import glob
+import multiprocessing
 import os
 import pathlib
-import random
 import socket
 import sqlite3
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
+import warnings
 
 import jangada
+import numpy as np
+import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 from jangada import DefinitionError, JobFailed
-from jangada._code import _reach
 
 session: jangada.Session
 
@@ -84,6 +88,62 @@ class ResumeTest(ReuseTest):
             self.numbers().map(lambda n: 1 / n), self.numbers().map(lambda n: 1 / n, on_error="skip")
         )
 
+    def fail_later(self, records, *options):
+        """Runs a job whose second step fails. Returns a function that fixes and resumes it, and gives its lines."""
+        counts = records.count_by_value().keys()
+        with self.assertRaises(JobFailed) as failure:
+            counts.map(lambda _: 1 / 0).write_text(self.root / "out", overwrite=True, options=options)
+        self.calls()
+
+        def resume(*more):
+            handle = counts.write_text(
+                self.root / "out", overwrite=True, resume=failure.exception.job, options=[*options, *more]
+            )
+            return b"".join(self.parts("out").values()).decode().split(), "\n".join(handle._request.messages)
+
+        return resume
+
+    def reader(self, **options):
+        log, path = self.log, self.file("rate", "old")
+        return session.of([1]).map(lambda _: logged(log, pathlib.Path(path).read_text()), **options)
+
+    def test_unchanged_file_keeps_the_steps_that_read_it(self):
+        self.assertEqual(self.fail_later(self.reader())()[0], ["old"])
+        self.assertEqual(self.calls(), 0)
+
+    def test_changed_file_repeats_the_steps_that_read_it(self):
+        for options in ({}, {"remember": True}):
+            resume = self.fail_later(self.reader(**options))
+            self.file("rate", "new")
+            lines, summary = resume()
+            self.assertEqual(lines, ["new"])
+            self.assertIn("rate, which a function reads, has changed", summary)
+
+    def test_changed_file_repeats_a_step_that_the_cache_has_served(self):
+        records, option = self.reader().cache(), f"--cache={self.root / 'cache'}"
+        records.discard(options=[option])
+        resume = self.fail_later(records, option)
+        self.file("rate", "new")
+        self.assertEqual(resume()[0], ["new"])
+
+    def test_changed_file_repeats_a_later_step_that_reads_it(self):
+        path = self.file("rate", "old")
+        texts = self.numbers().map(lambda _: pathlib.Path(path).read_text())
+        resume = self.fail_later(texts)
+        self.file("rate", "new")
+        self.assertEqual(resume()[0], ["new"])
+
+    def test_native_code_repeats_its_steps_unless_they_are_to_be_kept(self):
+        path = str(self.root / "rates.parquet")
+        records = session.of([1]).map(lambda _: pq.read_table(path)["a"][0].as_py())
+        for options, expected in (((), "new"), (("--keep-results",), "old")):
+            pq.write_table(pa.table({"a": ["old"]}), path)
+            resume = self.fail_later(records)
+            pq.write_table(pa.table({"a": ["new"]}), path)
+            lines, summary = resume(*options)
+            self.assertEqual(lines, [expected])
+            self.assertIn("native code of pyarrow.parquet.read_table", summary)
+
     def test_corrected_column(self):
         self.assert_fix_keeps_work(
             session.sql("SELECT sum(m) FROM t", t=self.rows()), session.sql("SELECT sum(n) FROM t", t=self.rows())
@@ -126,6 +186,16 @@ class SessionCacheTest(ReuseTest):
         outputs = session.of(["a"]).map(lambda word: subprocess.check_output(["echo", word])).cache()
         self.assertEqual(outputs.collect(), [b"a\n"])
 
+    def test_records_of_native_code_are_kept_only_with_a_version(self):
+        path = str(self.root / "rates.parquet")
+        records = session.of([1]).map(lambda _: pq.read_table(path)["a"][0].as_py())
+        for version, expected in ((None, ["old", "new"]), ("1", ["old", "old"])):
+            found = []
+            for text in ("old", "new"):
+                pq.write_table(pa.table({"a": [text]}), path)
+                found += records.cache(version).collect()
+            self.assertEqual(found, expected)
+
     def test_join_still_checks_the_keys_of_cached_pairs(self):
         left = session.of([1]).key_by(str).cache()
         with self.assertRaisesRegex(JobFailed, "join"):
@@ -153,20 +223,102 @@ class SharedCacheTest(ReuseTest):
         records = session.of([1]).map(lambda _: pathlib.Path(*parts).read_text())
         self.assert_follows(records, lambda text: self.file("model/weights", text))
 
-    def test_file_that_native_code_reads(self):
-        path = str(self.root / "lookup.parquet")
-        records = session.of([1]).map(lambda _: pq.read_table(path)["a"][0].as_py())
-        self.assert_follows(records, lambda text: pq.write_table(pa.table({"a": [text]}), path))
+    def test_native_code_that_may_read_a_file_needs_a_version(self):
+        root = str(self.root)
+        pq.write_table(pa.table({"a": ["old"]}), self.root / "rates-1.parquet")
+        records = session.of([1]).map(lambda n: pq.read_table(f"{root}/rates-{n}.parquet")["a"][0].as_py())
+        with self.assertRaisesRegex(JobFailed, r"<lambda> \(test_reuse.py.*pyarrow.parquet.read_table.*version="):
+            self.run_job(records.cache())
+        self.assertEqual([self.run_job(records.cache(version="1")) for _ in "12"], [(["old"], 0), (["old"], 1)])
 
-    def test_file_that_a_record_names(self):
-        path = str(self.root / "item.parquet")
-        records = session.read_text(self.file("list", path)).map(lambda name: pq.read_table(name)["a"][0].as_py())
-        self.assert_follows(records, lambda text: pq.write_table(pa.table({"a": [text]}), path))
+    def test_library_counts_by_its_native_code_and_its_installed_files(self):
+        site = self.root / "site-packages"
+        self.file("site-packages/wrapper.py", "def run():\n    import pyarrow.parquet\n    return 'a'")
+        (site / "plain-1.dist-info").mkdir()
+        sys.path.append(str(site))
+        self.addCleanup(sys.path.remove, str(site))
 
-    def test_path_inside_a_value(self):
-        settings = {"models": [str(self.root / "lookup.parquet")]}
-        records = session.of([1]).map(lambda _: pq.read_table(settings["models"][0])["a"][0].as_py())
-        self.assert_follows(records, lambda text: pq.write_table(pa.table({"a": [text]}), settings["models"][0]))
+        def wrapped(_):
+            import wrapper
+
+            return wrapper.run()
+
+        def plain(_):
+            import plain
+
+            return plain.TEXT
+
+        def install(text):
+            self.file("site-packages/plain.py", f"TEXT = '{text}'" + "\n" * ord(text[0]))
+            self.file("site-packages/plain-1.dist-info/RECORD", f"plain.py,sha256={text},1")
+
+        with self.assertRaisesRegex(JobFailed, "native code of pyarrow.*version="):
+            self.run_job(session.of([1]).map(wrapped).cache())
+        self.assert_follows(session.of([1]).map(plain), install)
+
+    def test_files_that_python_reads_for_a_library_are_followed(self):
+        root = str(self.root)
+
+        def appended(name):
+            open(name, "a").close()
+            return pathlib.Path(name).read_text()
+
+        def imported():
+            sys.path.append(f"{root}/lib")
+            import outside
+
+            return outside.TEXT
+
+        readers = [
+            (lambda: np.load(f"{root}/a.npy").item(), lambda text: np.save(f"{root}/a.npy", text)),
+            (lambda: np.fromfile(f"{root}/b", "S3")[0].decode(), lambda text: self.file("b", text)),
+            (lambda: pd.read_csv(f"{root}/c").columns[0], lambda text: self.file("c", text)),
+            (lambda: min(glob.glob(f"{root}/d/*"))[-3:], lambda text: self.file(f"d/{text}", "")),
+            (lambda: "new" if glob.glob(f"{root}/e/new") else "old", lambda text: self.file(f"e/{text}", "")),
+            (
+                lambda: ("old", "new")[list(os.scandir(f"{root}/f"))[0].stat().st_size],
+                lambda text: self.file("f/a", "x" * (text == "new")),
+            ),
+            (lambda: appended(f"{root}/g"), lambda text: self.file("g", text)),
+            (imported, lambda text: self.file("lib/outside.py", f"TEXT = '{text}'" + "\n" * ord(text[0]))),
+        ]
+        for _, change in readers:
+            change("old")
+        functions = [read for read, _ in readers]
+        records = session.of([1]).flat_map(lambda _: [read() for read in functions]).cache()
+        self.assertEqual([self.run_job(records)[1] for _ in "12"], [0, 1])
+        for count, (_, change) in enumerate(readers, 1):
+            change("new")
+            self.assertEqual(self.run_job(records)[0].count("new"), count)
+
+    def test_resolved_path_and_warning_add_no_files(self):
+        link, source = self.root / "link", self.file("source.py", "")
+
+        def read(_):
+            warnings.warn_explicit("careful", UserWarning, source, 1)
+            return link.resolve().read_text()
+
+        def change(text):
+            link.unlink(missing_ok=True)
+            link.symlink_to(self.file(text, text))
+
+        records = session.of([1]).map(read)
+        self.assert_follows(records, change)
+        self.file("source.py", "edited")
+        self.assertEqual(self.run_job(records), (["new"], 1))
+
+    def test_batches_that_open_no_file_need_no_version(self):
+        rows = session.read_json(self.root / "in")
+        rows = rows.map_batches(lambda table: table.append_column("one", pa.repeat(1, len(table))))
+        rows = rows.map_batches(lambda frame: frame.assign(n=pd.to_numeric(frame.n) + frame.one), format="pandas")
+        rows = rows.map_batches(lambda arrays: {"n": np.sqrt(arrays["n"])}, format="numpy").map(str).cache()
+        self.assertEqual([self.run_job(rows)[1] for _ in "12"], [0, 2])
+
+    def test_function_that_counts_is_refused(self):
+        count = [0]
+        numbered = session.read_json(self.root / "in").map(lambda _: count.append(0) or len(count))
+        with self.assertRaisesRegex(JobFailed, "remembers earlier records"):
+            self.run_job(numbered.cache(version="1"))
 
     def test_file_whose_existence_is_tested(self):
         parts = [self.root.parent.name, self.root.name, "new"]
@@ -196,44 +348,6 @@ class SharedCacheTest(ReuseTest):
             database.execute("UPDATE t SET a = ?", [text])
             self.assertEqual(self.run_job(records.cache()), ([text], 0))
 
-    def test_clocks_and_generators_without_a_seed_are_volatile(self):
-        for function, is_volatile in (
-            (lambda _: time.strftime("%F"), True),
-            (lambda _: time.gmtime(), True),
-            (lambda _: random.Random().random(), True),
-            (lambda n: time.strftime("%F", time.gmtime(n)), False),
-            (lambda n: random.Random(n).random(), False),
-        ):
-            reach = _reach.Reach()
-            reach.digest(function)
-            self.assertEqual(bool(reach.usage.volatile), is_volatile)
-
-    def test_descriptions_subclasses_and_variables_that_the_code_reads(self):
-        class Rule:
-            pass
-
-        def setting(name):
-            return os.environ.get(name)
-
-        def code_of(function):
-            return _reach.Reach().digest(function)
-
-        def set_variable(name="TEST_MODE"):
-            self.addCleanup(os.environ.pop, name)
-            os.environ[name] = "new"
-
-        kept = []
-        for function, change in (
-            (lambda _: Rule.__subclasses__(), lambda: kept.append(type("Short", (Rule,), {}))),
-            (lambda _: Rule.__doc__, lambda: setattr(Rule, "__doc__", "new")),
-            (lambda _: setting.__name__, lambda: setattr(setting, "__name__", "new")),
-            (lambda _: setting("TEST_MODE"), set_variable),
-            (lambda country: setting("TEST_RATE_" + country), lambda: set_variable("TEST_RATE_BR")),
-        ):
-            before = code_of(function)
-            change()
-            self.assertNotEqual(code_of(function), before)
-
     def test_broadcast_variable(self):
         words = session.read_text(self.root / "words").broadcast_list()
         records = session.of([1]).map(lambda _, words: words[0], words)
@@ -243,8 +357,14 @@ class SharedCacheTest(ReuseTest):
         def connects(_):
             return socket.socket(type=socket.SOCK_DGRAM).connect(("127.0.0.1", 9)) or "a"
 
+        def in_child(number):
+            with multiprocessing.get_context("spawn").Pool(1) as pool:
+                return pool.apply(str, [number])
+
         clocks = (lambda _: str(datetime.date.today()), lambda _: str(time.time()))
         self.run_job(session.of([1]).map(lambda _: time.sleep(0 * time.monotonic()) or "a").cache())
+        with self.assertRaisesRegex(JobFailed, "starts a program"):
+            self.run_job(session.of([1]).map(in_child).cache())
         for function in (connects, lambda _: str(subprocess.call(["true"])), *clocks):
             with self.assertRaisesRegex((JobFailed, DefinitionError), "version="):
                 self.run_job(session.of([1]).map(function).cache())

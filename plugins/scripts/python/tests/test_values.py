@@ -7,11 +7,8 @@ import datetime
 import enum
 import gzip
 import itertools
-import os
 import pathlib
 import random
-import subprocess
-import sys
 import tempfile
 import threading
 import time
@@ -19,7 +16,7 @@ import unittest
 from decimal import Decimal
 from unittest import mock
 
-from jangada import DefinitionError, _package
+from jangada import DefinitionError
 from jangada._operators import _calls
 from jangada._records import _keys, _values
 from jangada.testing import run_local
@@ -421,60 +418,3 @@ class ShippingTest(unittest.TestCase):
                 result(function)
         with self.assertRaisesRegex(AttributeError, r"use as_pairs\(\).reduce"):
             result(lambda all: all.reduceByKey(max))
-
-    def test_hash_changes_with_what_a_function_computes_and_with_nothing_else(self):
-        script = """
-import dataclasses, os, re, helpers, settings
-from jangada._code import _reach
-@dataclasses.dataclass
-class Config:
-    limit: int = 1
-WORDS, CONFIG, PATTERN, UNUSED = {"a", "b", "c", Config}, Config(), re.compile("x"), 1
-os.environ.update(MODEL="small", API_KEY="old", OTHER="unread")
-def keep(line, default=1):
-    "Text."
-    print(os.environ["MODEL"], os.getenv("API_KEY"))
-    import lazy
-    is_known = line in WORDS and line in {"x", "y"}
-    return is_known and helpers.size(line) > CONFIG.limit and PATTERN and lazy.ON and vars(settings)["RATE"]
-print(_reach.Reach().digest(keep))
-"""
-        files = {
-            "job.py": script,
-            "helpers.py": "EXTRA = 1\ndef size(line): return len(line) + EXTRA\ndef other(): return 1",
-            "lazy.py": "ON = 1",
-        }
-        files["settings.py"] = "RATE = 3"
-
-        def digest(old="", new="", seed=1):
-            with tempfile.TemporaryDirectory() as root:
-                for name, text in files.items():
-                    pathlib.Path(root, name).write_text(text.replace(old, new))
-                environment = {
-                    **os.environ,
-                    "PYTHONHASHSEED": str(seed),
-                    "PYTHONPATH": os.path.dirname(_package.DIRECTORY),
-                }
-                return subprocess.run(
-                    [sys.executable, "job.py"], cwd=root, env=environment, check=True, capture_output=True
-                ).stdout
-
-        first = digest()
-        for change in [
-            ("def keep", "# A comment.\n\ndef keep"),
-            ('"x"), 1', '"x"), 2'),
-            ("Text.", "Other."),
-            ("other(): return 1", "other(): 2"),
-        ]:
-            self.assertEqual(digest(*change, seed=2), first, change)
-        for change in [('"old"', '"renewed"'), ("unread", "changed")]:
-            self.assertEqual(digest(*change), first, change)
-        self.assertNotEqual(digest("small", "large"), first)
-        for change in [
-            ("Config(),", "Config(2),"),
-            ("EXTRA = 1", "EXTRA = 2"),
-            ("default=1", "default=2"),
-            ("ON = 1", "ON = 0"),
-            ("RATE = 3", "RATE = 4"),
-        ]:
-            self.assertNotEqual(digest(*change), first, change)

@@ -394,10 +394,7 @@ class Sources:
         return Counter(name)
 
     def non_deterministic(self: T) -> T:
-        """Declares that functions may give other results when they run again, as with random numbers or web requests.
-
-        Tasks then do not check that the function of ``reduce`` is associative, or that functions remember no records.
-        """
+        """Declares that functions may give other results when they run again, as with random numbers or a service."""
         self._options["non_deterministic"] = True  # type: ignore[attr-defined]
         return self
 
@@ -534,4 +531,4 @@ def build(define: Callable[[JobBuilder], object], arguments: Mapping[str, str]) 
                 f"the result of {node.label} is never used: each operator returns a new data set, so write it or"
                 " remove the call"
             )
-    return _plan.Plan(job._sinks, not job._options.get("non_deterministic"), job._suppressed), job._options
+    return _plan.Plan(job._sinks, job._suppressed), job._options

@@ -250,7 +250,7 @@ class _Elements:
         self._limited: Callable[[int], Any] | None = None
 
     def _watched(self: E, watch: _checks.Watch) -> E:
-        if self._node.function and (self._node.function.caller is None or self._node.function.caller.is_plain()):
+        if self._node.function:
             self._node.function = self._node.function._replace(watch=watch)
         return self
 
@@ -368,14 +368,12 @@ class _Elements:
 
         Args:
             version: Stands for what the cache cannot check, such as a model behind a URL. Change it to compute the
-                records again. A function that uses the network, another program, the date or random numbers needs it.
+                records again. A function needs it if it uses the network, another program, the date, random numbers,
+                or native code that may read files.
         """
         if version is not None and (type(version) is not str or not version):
             raise DefinitionError(f'cache takes a version such as "1", not {describe(version)}')
         (self._batches or self._node).cache = _plan.CacheCall(_plan.caller()[1], version)
-        if self._node.form == "pairs" and self._node.function:  # A join checks the keys in the last function.
-            self._node = self._call(iter, self._PACK, "pairs")
-            self._node.is_optional = True
         return self
 
     def named(self: E, name: str) -> E:

@@ -14,7 +14,7 @@ from .._errors import DefinitionError
 from .._operators import _calls, _checks, _task
 from .._operators._functions import Chain, Function, join_keys
 from .._operators._task import Label
-from .._records import _text
+from .._records import _text, _values
 
 #: The name of the output that lists skipped records.
 REJECTS = "_rejects"
@@ -110,9 +110,9 @@ def variables(function: Any, depth: int = 5) -> Iterator[_Variable]:
         yield _Variable(name, cell, value)
         yield from variables(value, depth - 1)
     if function.__module__ == "__main__":
-        from .._code import _reach
+        from .._code import _bytecode
 
-        for name in _reach.read(function.__code__).globals:
+        for name in sorted({path[0] for path in _bytecode.read(function.__code__).globals}):
             if name in function.__globals__:
                 value = function.__globals__[name]
                 if getattr(value, "__qualname__", None) != name:  # A notebook may define a function or class again.
@@ -139,12 +139,13 @@ class Plan:
         nodes: The JSON of each node. The member ``functions`` of a call is an index into `chains`.
     """
 
-    def __init__(self, sinks: Sequence[Node], is_checked: bool, suppressed: Collection[str]) -> None:
+    def __init__(self, sinks: Sequence[Node], suppressed: Collection[str]) -> None:
         self.nodes: list[dict[str, Any]] = []
         self.chains: list[Chain] = []
-        self._is_checked = is_checked
         self._ids: dict[Node, int] = {}
         self._rejects: list[int] = []
+        #: By node, the function that checks the keys after its cache. The node's own function may not run at all.
+        self._after_cache: dict[Node, Function] = {}
         order = ancestors(sinks)
         readers: dict[Node, list[Node]] = {node: [] for node in order}
         for node in order:
@@ -170,13 +171,13 @@ class Plan:
         for node in order:
             if node.function is None:
                 added = self._add(node.op, node, [self._ids[each] for each in node.inputs], **node.members)
-                self._ids[node] = self._add_cache(node, added)
+                self._ids[node] = self._add_key_check(node, self._add_cache(node, added))
                 continue
             chain = [*(waiting.pop(node.inputs[0], []) if node.inputs else []), node]
             if node.op == "call" and len(readers[node]) == 1 and not node.cache and _may_share(chain, *readers[node]):
                 waiting[node] = chain
             else:
-                self._ids[node] = self._add_chain(chain)
+                self._ids[node] = self._add_key_check(node, self._add_chain(chain))
         if self._rejects:
             self._add_rejects(sinks)
 
@@ -197,8 +198,9 @@ class Plan:
         """
         name = Label(f"keys-{os.urandom(8).hex()}")
         for node in dict.fromkeys(_producers(join.inputs)):
-            function = self._functions[node]
-            self._functions[node] = function._replace(
+            functions = self._after_cache if node.cache else self._functions
+            function = functions.get(node) or Function(iter, _values.pack_pair)
+            functions[node] = function._replace(
                 stage=functools.partial(join_keys, function.stage, join.label, name), uses_store=True
             )
 
@@ -208,6 +210,12 @@ class Plan:
 
     def _add_cache(self, node: Node, source: int) -> int:
         return self._add("cache", node, [source], method="cache", **node.cache._asdict()) if node.cache else source
+
+    def _add_key_check(self, node: Node, source: int) -> int:
+        if node not in self._after_cache:
+            return source
+        chain = Chain("pairs", (self._after_cache[node],), (node.label,))
+        return self._add_call("call", node, [source], chain, method="cache", store=True)
 
     def _add_call(self, op: str, origin: Node, inputs: list[int], chain: Chain, **members: Any) -> int:
         self.chains.append(chain)
@@ -220,7 +228,6 @@ class Plan:
             first.inputs[0].form if first.inputs else "bytes",
             functions,
             tuple(node.label for node in nodes),
-            self._is_checked,
         )
         call = self._add_call(
             first.op,
@@ -254,7 +261,7 @@ class Plan:
         rejects, *others = [self._add("select", origin, [call], tag=1, method="rejects") for call in self._rejects]
         for other in others:
             rejects = self._add("union", origin, [rejects, other], method="rejects")
-        chain = Chain("groups", (Function(_calls.list_rejects, _text.dumps),), (Label("rejects"),), False)
+        chain = Chain("groups", (Function(_calls.list_rejects, _text.dumps),), (Label("rejects"),))
         lines = self._add_call(
             "call", origin, [self._add("group", origin, [rejects], method="rejects")], chain, method="rejects"
         )
@@ -262,12 +269,15 @@ class Plan:
 
 
 def _producers(nodes: Sequence[Node]) -> Iterator[Node]:
-    """Yields the nearest functions whose pairs the engine passes on to some nodes.
+    """Yields the nearest functions and caches whose pairs the engine passes on to some nodes.
 
-    A semi or anti join passes on its left side. A cached function may not run at all.
+    A semi or anti join passes on its left side.
     """
-    for node in (each for each in nodes if not each.cache):
-        yield from [node] if node.function else _producers(node.inputs[:1] if node.op == "join" else node.inputs)
+    for node in nodes:
+        if node.function or node.cache:
+            yield node
+        else:
+            yield from _producers(node.inputs[:1] if node.op == "join" else node.inputs)
 
 
 def _needs(node: Node) -> dict:

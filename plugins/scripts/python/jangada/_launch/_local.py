@@ -9,6 +9,7 @@ import pickle
 import random
 from typing import Any, Callable, Iterable, Mapping, NamedTuple
 
+from .._code import _modules
 from .._definition import _builder, _plan, _tables
 from .._errors import DefinitionError, describe
 from .._operators import _task
@@ -65,13 +66,14 @@ def run_local(
 def _copy(chain: Any) -> Any:
     """Copies functions with their variables.
 
-    Classes stay the same, because unpickling one would change the original.
+    Classes stay the same, because unpickling one would change the original. So do the functions with a
+    ``functools.cache``, whose pickle is only a name.
     """
     classes: list = []
 
     class Pickler(_values.BasePickler):
         def persistent_id(self, value: Any) -> int | None:
-            if not isinstance(value, type) and value is not os.environ and type(value) is not object:
+            if not isinstance(value, (type, _modules.CACHED)) and value is not os.environ and type(value) is not object:
                 return None
             classes.append(value)
             return len(classes) - 1

@@ -369,7 +369,7 @@ class Session(Sources):
             raise DefinitionError(
                 f"{sink.label} runs a job, so it cannot be in the body of iterate: call it on the result of the loop"
             )
-        plan = _plan.Plan([sink], not self._options.get("non_deterministic"), self._suppressed)
+        plan = _plan.Plan([sink], self._suppressed)
         inputs = dict.fromkeys(path for node in plan.nodes for path in node.pop("paths", ()))
         words = [*self._job_options, *words]
         shipment = Shipment(plan, take(words, "--file", removes=False))

@@ -11,14 +11,19 @@ import sys
 from typing import Any, Mapping
 
 from .. import _package, _worker
-from .._code import _reach, _restore
+from .._code import _identity, _modules, _restore, _usage
 from .._definition import _plan
 from .._errors import DefinitionError
 from .._operators import _calls
+from .._operators._functions import Chain
 from .._records import _text
 from .._records._values import cloudpickle
 
 PROTOCOL = 2
+
+#: A summary can name so many modules of a call. The hash of its code covers all of them.
+_MAX_NAMED_MODULES = 16
+_PICKLERS = {"pickle", "pkl", "cloudpickle", "dill", "joblib", "torch"}
 
 
 def take(words: list[str], option: str, removes: bool = True) -> list[str]:
@@ -48,43 +53,29 @@ class Shipment:
 
     def __init__(self, plan: _plan.Plan, files: list[str]) -> None:
         self._plan = plan
-        self._reach = reach = _reach.Reach()
+        self._code = code = _identity.JobCode()
         paths = [file if os.path.exists(file) else file.rpartition("#")[0] for file in files]
-        shipped = [_reach.file_digest(path) for path in paths if os.path.exists(path)]
+        shipped = [
+            (os.path.basename(os.path.abspath(file)), _modules.file_digest(path))
+            for file, path in zip(files, paths)
+            if os.path.exists(path)
+        ]
         self._moves_files = any(not os.path.exists(file) or not _is_here(file) for file in files)
         context = decimal.getcontext()
-        settings = context.prec, context.rounding, os.environ.get("TZ")
-        identities: list[str] = []
-        #: By the index of each chain before a cache, the strings that may name files.
-        self._paths: dict[int, list[str]] = {}
-        self._volatile = ""
-        cached = plan.before_caches()
-        for index, node in enumerate(plan.nodes):
-            if "functions" in node:
-                chain = plan.chains[node["functions"]]
-                for caller in (
-                    function.caller for function in chain.functions if function.caller and function.caller.remember
-                ):
-                    identities.append(_identity(caller, reach, (shipped, settings)))
-                    caller.identity = (
-                        f"{identities[-1]}-{identities.count(identities[-1])}"  # Two operators may have equal keys.
-                    )
-                node["code"] = reach.digest((chain.reads, chain.functions, shipped, settings))
-                if index in cached:
-                    self._paths[node["functions"]] = reach.usage.paths()
-                    self._volatile = self._volatile or ("" if cached[index] else reach.usage.volatile)
-                if reach.usage.unpickles:
-                    node["code"] = reach.digest((node["code"], _script_classes()))
-        for name, path in reach.modules.items():
-            _reach.check_unedited(name, path)
-        self.definitions = reach.definitions
+        limits = context.prec, context.rounding, context.Emin, context.Emax, context.capitals, context.clamp
+        traps = sorted(trap.__name__ for trap, is_set in context.traps.items() if is_set)
+        #: By the index of each node with functions.
+        self._identities = self._identify((shipped, limits, traps, os.environ.get("TZ")))
+        for name, path in code.modules.paths.items():
+            _modules.check_unedited(name, path)
+        self.definitions = code.definitions
         try:
-            self.pickle, self._sources = _restore.dumps(plan.chains, reach.definitions, reach.modules)
+            self.pickle, self._sources = _restore.dumps(plan.chains, code.definitions, code.modules.paths)
         except Exception as error:
-            if isinstance(error, DefinitionError) and not reach.problems:
+            if isinstance(error, DefinitionError) and not code.problems:
                 raise
             problem = next(
-                (each for each in reach.problems if str(error) in each), f"a function cannot be pickled ({error})"
+                (each for each in code.problems if str(error) in each), f"a function cannot be pickled ({error})"
             )
             advice = (
                 ""
@@ -92,6 +83,54 @@ class Shipment:
                 else ": create it in the function, or in __init__ of a class for map_batches"
             )
             raise DefinitionError(problem + advice) from None
+
+    def _identify(self, settings: tuple) -> dict[int, _identity.Identity]:
+        """Gives each call of the plan the hash of its code, and each remembered function its identity."""
+        nodes, code = self._plan.nodes, self._code
+        identities: dict[int, _identity.Identity] = {}
+        remembered: list[tuple[_calls.Caller, _identity.Identity]] = []
+        # By node, the classes and functions that its records may contain. A later function can run their code.
+        portable: list[dict[int, Any]] = []
+        for index, node in enumerate(nodes):
+            received = {key: each for source in _sources(node) for key, each in portable[source].items()}
+            if "functions" in node:
+                chain = self._plan.chains[node["functions"]]
+                remembered += self._remembered(chain, received, settings)
+                value = chain.reads, chain.functions, settings, tuple(received.values())
+                identities[index] = _identity.Identity(code, value)
+                received.update(identities[index].portable)
+            portable.append(received)
+        if any(_unpickles(each.usage) for each in identities.values()):
+            _identity.Identity(code, _script_classes())
+        functions = [chain.functions for chain in self._plan.chains]
+        cached = self._plan.before_caches()
+        # By node, the hash of all code up to it. Equal bytes from an earlier cache may stand for other functions.
+        lineage: list[str] = []
+        for index, node in enumerate(nodes):
+            earlier = tuple(lineage[source] for source in _sources(node))
+            if index in identities:
+                node["code"] = identities[index].finish(functions)
+                node["modules"] = dict(list(identities[index].modules.items())[:_MAX_NAMED_MODULES])
+                if index in cached:
+                    node["lineage"] = _identity.digest(tuple(filter(None, earlier)))
+            lineage.append(_identity.digest((node.get("code"), earlier)) if "code" in node or any(earlier) else "")
+        names: list[str] = []
+        for caller, identity in remembered:
+            names.append(identity.finish(functions) if caller.remember is True else _versioned(caller))
+            caller.identity = f"{names[-1]}-{names.count(names[-1])}"  # Two operators may have equal keys.
+        return identities
+
+    def _remembered(self, chain: Chain, received: dict[int, Any], settings: tuple) -> list[tuple]:
+        """Returns each caller of a chain that remembers its results, with its identity unless it has a version."""
+        found = []
+        for index, caller in enumerate(function.caller for function in chain.functions):
+            if caller and caller.remember is True:
+                portable = {**received, **_identity.Identity(self._code, chain.functions[:index]).portable}
+                value = caller.function, settings, tuple(portable.values())
+                found.append((caller, _identity.Identity(self._code, value)))
+            elif caller and caller.remember:
+                found.append((caller, None))
+        return found
 
     def write(
         self,
@@ -115,18 +154,24 @@ class Shipment:
         self._link_modules(files)
         for package in () if is_same else (_package.DIRECTORY, os.path.dirname(cloudpickle.__file__)):
             _link_package(package, os.path.join(own, os.path.basename(package)))
-        libraries = [each for each in sorted(self._reach.libraries) if each in sys.modules and _is_installed(each)]
+        libraries = [
+            each for each in sorted(self._code.modules.libraries) if each in sys.modules and _is_installed(each)
+        ]
+        usages = [usage for each in self._identities.values() for usage in (each.usage, each.at_import)]
+        # On this machine, a relative path means what it means in the script.
+        working_directory = None if is_elsewhere or self._moves_files else os.getcwd()
         settings = {
             "python": "{}.{}".format(*sys.version_info),
             "libraries": {} if is_same else {each: _worker.version_of(each) for each in libraries},
             "argv": sys.argv,
             "time_zone": os.environ.get("TZ"),
-            "path": _reach.library_paths() if is_same else [],
-            "reads_environment": self._reach.reads_environment,
+            "path": _modules.library_paths() if is_same else [],
+            "reads_environment": any(each.usage.environment for each in self._identities.values()),
             "ships_package": not is_same,
-            "cache": self._prepare_cache(python, words, session_cache is not None),
-            # On this machine, a relative path means what it means in the script.
-            "directory": None if is_elsewhere or self._moves_files else os.getcwd(),
+            "is_packed": bool(take(words, "--environment", removes=False)),
+            "only_computes": not any(usage.libraries for usage in usages),
+            "calls": self._prepare_calls(python, working_directory, words, session_cache is not None),
+            "directory": working_directory,
             "environment": None
             if is_remote
             else _write(directory, "environment.json", json.dumps(_environment()).encode()),
@@ -147,34 +192,39 @@ class Shipment:
         shipped = [f"--file={os.path.join(files, each)}#{each}" for each in sorted(os.listdir(files))]
         return ["--plan", _write(directory, "plan.json", _text.dumps(plan)), *shipped, *words]
 
-    def _prepare_cache(self, python: str, words: list[str], is_of_session: bool) -> dict | None:
-        """Completes the nodes before each cache, and returns the settings with which tasks find what they read."""
-        if self._volatile and not is_of_session and take(words, "--cache", removes=False):
-            raise DefinitionError(
-                f"{self._volatile}, so the cache cannot tell when its results are out of date: pass the value from"
-                ' outside the function, or give the cache a version, as in cache(version="1")'
-            )
-        interpreter = self._reach.digest((python or sys.executable, sys.version, sorted(_reach.library_paths())))
-        for node in self._plan.nodes:
-            if node.get("functions") in self._paths:
+    def _prepare_calls(self, python: str, directory: str | None, words: list[str], is_of_session: bool) -> list[dict]:
+        """Completes the nodes with what their place decides, and returns the settings of each chain for its tasks."""
+        cached = self._plan.before_caches()
+        interpreter = _identity.digest((python or sys.executable, sys.version, sorted(_modules.library_paths())))
+        calls = []
+        for index, identity in self._identities.items():
+            node, usage = self._plan.nodes[index], identity.usage
+            if usage.libraries:  # The functions may open a file by a relative path.
+                node["directory"] = _identity.digest(directory)
+            if index in cached:
                 node["interpreter"] = interpreter
-            elif node["op"] == "cache" and is_of_session:
-                node["version"] = f"session {node['version']}"  # Within a session, a service may be used.
-        is_packed = bool(take(words, "--environment", removes=False))
-        has_cache = any(node["op"] == "cache" for node in self._plan.nodes)
-        return {"paths": self._paths, "is_packed": is_packed, "is_of_session": is_of_session} if has_cache else None
+                if usage.volatile and not (cached[index] or is_of_session) and take(words, "--cache", removes=False):
+                    raise DefinitionError(
+                        f"{usage.volatile}, so the cache cannot tell when its results are out of date: pass the value"
+                        ' from outside the function, or give the cache a version, as in cache(version="1")'
+                    )
+            calls.append({"libraries": usage.names(), "has_version": cached.get(index, False)})
+        for node in (each for each in self._plan.nodes if each["op"] == "cache" and is_of_session):
+            node["version"] = f"session {node['version']}"  # Within a session, a service may be used.
+        return calls
 
     def _check_variables(self, passed: list[str]) -> None:
-        for name, function in self._reach.variables.items():
-            if name in os.environ and name not in passed and not _reach.OF_THE_MACHINE.fullmatch(name):
-                raise DefinitionError(
-                    f"{function} reads the environment variable {name}, which tasks on a cluster do not get from you:"
-                    f" read it outside the function, or add --env {name} to use the worker's value"
-                )
+        for usage in (each.usage for each in self._identities.values() if each.usage.environment):
+            for name in sorted(usage.named_variables()):
+                if name in os.environ and name not in passed and not _usage.OF_THE_MACHINE.fullmatch(name):
+                    raise DefinitionError(
+                        f"{usage.environment} reads the environment variable {name}, which tasks on a cluster do not"
+                        f" get from you: read it outside the function, or add --env {name} to use the worker's value"
+                    )
 
     def _link_modules(self, files: str) -> None:
-        for module, path in self._reach.modules.items():
-            package = self._reach.package(module)
+        for module, path in self._code.modules.paths.items():
+            package = self._code.modules.package(module)
             target = os.path.join(files, *(package[0] if package else module).split("."))
             if package and package[0] == module:
                 _link_package(package[1], target)
@@ -187,6 +237,15 @@ class Shipment:
 def _is_here(path: str) -> bool:
     """Returns whether a file that is shipped has the same name in a task as in the working directory."""
     return os.path.dirname(os.path.abspath(path)) == os.getcwd()
+
+
+def _sources(node: dict) -> list[int]:
+    return [*node["inputs"], *node.get("side_inputs", ())]
+
+
+def _unpickles(usage: _usage.Usage) -> bool:
+    words = usage.words
+    return "read_pickle" in words or bool(words & {"load", "loads", "Unpickler"} and words & _PICKLERS)
 
 
 def _script_classes() -> list[type]:
@@ -218,15 +277,10 @@ exec python3 "$@"
     return ".jangada/python"
 
 
-def _identity(caller: Any, reach: _reach.Reach, shipped: tuple) -> str:
-    """Names the results of a function.
-
-    With a version, they stay valid when the code changes, so only its name counts.
-    """
-    if caller.remember is True:
-        return reach.digest((caller.function, shipped))
+def _versioned(caller: _calls.Caller) -> str:
+    """Names the results of a function with a version. They outlive a change of its code, so only its name counts."""
     function = _calls.callee(caller.function)
-    return reach.digest((caller.remember, getattr(function, "__qualname__", type(function).__qualname__)))
+    return _identity.digest((caller.remember, getattr(function, "__qualname__", type(function).__qualname__)))
 
 
 def _is_installed(name: str) -> bool:
@@ -261,5 +315,5 @@ def _link(source: str, target: str) -> None:
 
 
 def _link_package(directory: str, target: str) -> None:
-    for file in _reach.package_files(directory):
+    for file in _modules.package_files(directory):
         _link(file, os.path.join(target, os.path.relpath(file, directory)))

@@ -29,6 +29,8 @@ _MAX_REJECT_LENGTH = 10_000
 _STORE_SECONDS = 2.0
 _STORE_BYTES = 4 << 20
 _CACHED_ENTRIES = 2
+#: The key under which an entry lists the files that its results depend on. No record has it.
+_FILES = b""
 #: The flags CO_COROUTINE and CO_ASYNC_GENERATOR of the module inspect.
 _ASYNC_FLAGS = 0x80 | 0x200
 _UNITS = {"": 1, "k": 10**3, "m": 10**6, "g": 10**9, "t": 10**12, "ki": 2**10, "mi": 2**20, "gi": 2**30, "ti": 2**40}
@@ -68,8 +70,9 @@ class Options(Needs, total=False):
         on_error: With ``"skip"``, a record whose last call fails is left out and listed in the output ``_rejects``.
         max_errors: The job fails if the operator skips more records than this. The default is 1,000.
         remember: Stores each result, so that later attempts and a resumed job do not repeat the call for an equal
-            record. With True, the function's code must be the same too. With a version such as ``"v1"``, only the
-            version and the function's name must, so results outlive a fix. Change the version if they should not.
+            record. With True, the function's code and the files that it opens must be the same too. With a version
+            such as ``"v1"``, only the version and the function's name must, so results outlive a fix. Change the
+            version if they should not.
     """
 
     retries: int
@@ -417,12 +420,13 @@ class _Memory:
 
     The names of the entries follow from the task's first key. Each attempt gets its records in the same order, so it
     reads the entries in order, and appends to them. A failed call is stored without a result, so that the search stops
-    there.
+    there. Without a version, an entry is valid only while the files that the process had read are unchanged.
     """
 
     def __init__(self, caller: Caller, sides: tuple) -> None:
         self._identity = caller.identity, _digest(sides)
         self._store = _task.current().store
+        self._reads = _task.current().reads if caller.remember is True else None
         self._name = ""
         self._next = 0
         self._has_more = True
@@ -440,7 +444,7 @@ class _Memory:
             self._has_more = content is not None
             if content is not None:
                 self._next += 1
-                self._cached.append(_values.unpack(content))
+                self._cached.extend(filter(None, [self._decode(content)]))
         known = (
             next((entry[key] for entry in self._cached if entry.get(key)), None)
             or self._new.get(key)
@@ -452,13 +456,22 @@ class _Memory:
 
     def _retried(self, key: bytes) -> bytes | None:
         """Returns the result of a call that failed at first. It has an entry of its own, because it is out of order."""
-        return self._store(f"{self._name}-{key.hex()}", None) if any(key in entry for entry in self._cached) else None
+        content = self._store(f"{self._name}-{key.hex()}", None) if any(key in each for each in self._cached) else None
+        return self._decode(content).get(key) if content and self._reads else content
+
+    def _encode(self, results: Mapping[bytes, bytes | None]) -> bytes:
+        return _values.pack({**results, _FILES: self._reads.known()} if self._reads else results)
+
+    def _decode(self, content: bytes) -> dict:
+        entry = _values.unpack(content)
+        files = entry.pop(_FILES, {})
+        return entry if not self._reads or self._reads.adopt(files) else {}
 
     def add(self, key: bytes, outcome: _Outcome) -> None:
         result = None if outcome.error else _values.pack(outcome.result)
         if any(key in entry for entry in self._cached):
             if result:
-                self._store(f"{self._name}-{key.hex()}", result)
+                self._store(f"{self._name}-{key.hex()}", self._encode({key: result}) if self._reads else result)
             return
         self._new[key] = result
         self._size += len(key) + len(result or b"")
@@ -466,7 +479,7 @@ class _Memory:
             self.store()
 
     def store(self) -> None:
-        content = _values.pack(self._new)
+        content = self._encode(self._new)
         while self._new:
             if (
                 self._store(f"{self._name}-{self._next}", content) == content

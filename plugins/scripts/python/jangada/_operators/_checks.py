@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import itertools
 import math
+import types
 from typing import Any, Callable, Iterable, Iterator, NamedTuple
 
 from .._errors import DefinitionError, describe
@@ -123,15 +124,18 @@ def state(
                 yield record
 
         def result(sample: tuple) -> Any:
-            return _copies.data(outcome(copy(*before.fork().copy(sample), *side_copies)))
+            return _copies.data(outcome(_awaited(copy(*before.fork().copy(sample), *side_copies))))
+
+        def differing(sample: tuple) -> tuple | None:
+            try:
+                pair = result(sample), result(sample)
+                return pair if _differ(*pair) else None
+            except Exception:  # The job may skip such a record.
+                return None
 
         def tail() -> Iterator[Any]:
-            try:
-                changed = samples if _has_changed(before, (function, tuple(sides))) else ()
-                results = ((result(sample), result(sample)) for sample in changed)
-                found = next((pair for pair in results if _differ(*pair)), None)
-            except Exception:
-                return
+            changed = samples if _has_changed(before, (function, tuple(sides))) else ()
+            found = next(filter(None, map(differing, changed)), None)
             if found:
                 raise refusal(
                     "STATE",
@@ -144,6 +148,16 @@ def state(
         return itertools.chain(head(), records, tail()) if before.has_state else records
 
     return Watch("STATE", watch)
+
+
+def _awaited(result: Any) -> Any:
+    """Returns the value of a coroutine. A copied function has nothing that it could wait for."""
+    if type(result) is types.CoroutineType:
+        try:
+            result.send(None)
+        except StopIteration as end:
+            return end.value
+    return result
 
 
 def _differ(first: Any, second: Any) -> bool:

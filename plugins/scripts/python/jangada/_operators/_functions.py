@@ -56,13 +56,11 @@ class Chain(NamedTuple):
     Attributes:
         reads: The form of the input records, which is a key of `DECODERS`.
         labels: The operator and line of each function.
-        is_checked: Whether the watches run.
     """
 
     reads: str
     functions: tuple
     labels: tuple
-    is_checked: bool
 
     def run(
         self, batches: Iterable[tuple[list, Sequence[int]]], sides: Sequence[list], samples: dict
@@ -79,9 +77,9 @@ class Chain(NamedTuple):
         side_records = iter(sides)
         for function, label in zip(self.functions, self.labels):
             values = [convert(next(side_records)) for convert in function.sides]
-            if function.watch is not None and self.is_checked:
+            if function.watch is not None:
                 records = function.watch.run(_checks.Context(label, samples), records, values)
-            records = iter(function.stage(task.watch(records) if function.caller else records, *values))
+            records = iter(function.stage(records, *values))
             stages.append(records)
         pack = self.functions[-1].pack
         try:

@@ -1,254 +1,321 @@
-"""Finds what the functions of a process read beyond their records, so that a cache knows when a result is stale.
+"""Finds what the functions of a process read beyond their records. A cache and a resume then know what is stale.
 
-The member ``reads`` of the end frame reports it; see docs/internals/formats/scripts.md.
+The end frame reports it; see docs/internals/formats/scripts.md.
 """
 
 from __future__ import annotations
 
 import contextlib
 import functools
-import itertools
+import hashlib
+import importlib.util
 import os
 import re
 import sys
 import time
-from typing import Any, Iterable, Iterator
+from typing import Any, Callable, Iterator, Mapping
 
 from .. import _package
-from .._errors import DefinitionError
+from . import _libraries
 
 #: An entry of the cache lists each file, and every later job checks them all.
 MAX_FILES = 1000
-
-#: A string that may name a file, even one that does not exist yet.
-PATH = re.compile(r"(?!.*://)(?:[^\0\n]{0,1000}/[^\0\n/]{1,255}/?|[^\0\n/]{1,250}\.[A-Za-z]\w{0,11})")
 
 #: These have no lasting state.
 _DEVICES = re.compile(r"/(proc|sys|dev(?!/shm/)|run(?!/media/))(/|$)")
 #: Libraries read these, and each host has its own. They count only if the job's own code reads them.
 _SYSTEM = ("/etc/", "/lib/", "/lib64/", "/usr/lib/", "/usr/lib64/", "/usr/share/zoneinfo/")
 _STANDARD = os.path.join(os.path.dirname(os.__file__), "")
+_TOKENIZE = os.path.join(_STANDARD, "tokenize.py")
 _LIBRARY = re.compile(r"(.*/(?:site|dist)-packages)/([^/.]+)")
 #: The modules through which code reaches files and programs.
 _WRAPPERS = frozenset("subprocess os genericpath posixpath pathlib glob configparser".split())
 #: The audit events of PEP 578 whose first argument is a path that is read.
-_READS = frozenset(("open", "os.listdir", "os.scandir", "sqlite3.connect"))
-_STARTS = frozenset(("subprocess.Popen", "os.system", "os.posix_spawn", "os.spawn"))
+_READS = frozenset(("open", "os.listdir", "os.scandir", "os.getxattr", "sqlite3.connect"))
+_STARTS = frozenset(("subprocess.Popen", "os.system", "os.posix_spawn", "os.spawn", "os.fork", "os.forkpty", "import"))
 _EVENTS = _READS | _STARTS | {"socket.connect", "socket.sendto", "os.mkdir"}
-#: If none of the first records of a task names a file, the others are not examined.
-_SAMPLED_RECORDS = 50
+#: The functions of the module os that examine a path, and have no audit event.
+_PROBES = ("stat", "lstat", "access", "readlink")
+_RESOLVERS = ("realpath", "_joinrealpath", "_resolve", "readlink")
 #: A change within one tick of the kernel's clock leaves the times of a file as they are.
 _TICK_SECONDS = 0.02
-_stat = os.stat
+_CHANGING = "changing"
+#: No file has a longer path.
+_MAX_PATH_LENGTH = 4096
+_stat, _readlink = os.stat, os.readlink
 
 
 def stamp(path: str) -> str:
-    """Returns the state of a file as the engine's FileStamp does."""
+    """Returns the state of a file as the engine's FileStamp does, or one that it never has if it is still changing."""
     try:
         found = _stat(path)
-        if abs(time.time() - found.st_ctime) < _TICK_SECONDS:
-            time.sleep(_TICK_SECONDS)
-    except OSError:
+    except (OSError, ValueError):
         return "none"
+    if abs(time.time() - found.st_ctime) < _TICK_SECONDS:
+        return _CHANGING
     return f"{found.st_size} {found.st_mtime_ns // 1000} {found.st_ctime_ns // 1000}"
 
 
 class Reads:
     """What a process has read since its start. A function may keep what it has read for later tasks.
 
-    Python reports the files that it opens, but native libraries do not. So a path in the code or in a record counts as
-    read, too, unless the process has written there.
+    Python reports the files that it opens, but native code and other programs do not.
 
     Attributes:
-        service: Describes something that the process has used and that has no state to check, or is empty.
+        uses_network: Whether the process has used a service, which has no state to check.
+        has_children: Whether it has started a process.
     """
 
     def __init__(self, shipped: str, is_packed: bool) -> None:
-        self.service = ""
+        self.uses_network = False
+        self.has_children = False
         self._ignored = (_STANDARD, *(os.path.join(each, "") for each in (shipped, _package.DIRECTORY)))
         self._is_packed = is_packed
         self._files: dict[str, str] = {}
-        self._named: dict[str, str] = {}
-        self._directories: dict[str, dict[str, str]] = {}
         self._probed: dict[str, str] = {}
         self._written: set[str] = set()
-        self._created: set[str] = set()
+        #: The files whose whole content this process has written, and the directories that it has created.
+        self._own: set[str] = set()
+        self._unpickled: set[str] = set()
         self._is_paused = False
-        self._distributions: dict[str, dict[str, list[str]]] = {}
-        #: The imported modules at the last search, and its result.
-        self._libraries: tuple[set[str], list[list[str]]] = set(), []
-        sys.addaudithook(self._audit)
-        self._watch_stat()
+        self._is_loading = False
+        self._distributions: dict[str, dict[str, list[list[str]]]] = {}
+        #: The imported modules at the last search, and its results. A task may take less time than a search.
+        self._modules: set[str] = set()
+        self._libraries: list[list[str]] | None = None
+        self._unobserved: dict[str, str] = {}
 
-    def _watch_stat(self) -> None:
-        """Notes the paths whose existence or size the job's own code tests. That has no audit event."""
+    def observe(self) -> None:
+        """Starts to follow the use of files. This cannot be undone, and slows some built-in functions a little."""
 
-        @functools.wraps(_stat)
-        def stat(path: Any, **options: Any) -> os.stat_result:
-            if isinstance(path, (str, os.PathLike)) and not options.get("dir_fd") and _is_called_by_user():
-                self._add(self._probed, os.path.abspath(os.fsdecode(path)))
-            return _stat(path, **options)
+        def hook(event: str, arguments: tuple) -> None:  # It runs several times for each record.
+            if event == "pickle.find_class":
+                if not self._is_loading:
+                    self._unpickled.add(arguments[0])
+            elif event in _EVENTS and not self._is_paused:
+                self._audit(event, arguments)
 
-        for supported in (os.supports_dir_fd, os.supports_fd, os.supports_follow_symlinks):
-            supported.update([stat] if _stat in supported else [])
-        os.stat = stat  # type: ignore[assignment]
+        sys.addaudithook(hook)
+        probes = {getattr(os, name): self._probe(getattr(os, name)) for name in _PROBES}
+        for original, probe in probes.items():
+            setattr(os, original.__name__, probe)
+            for supported in (
+                os.supports_dir_fd,
+                os.supports_fd,
+                os.supports_follow_symlinks,
+                os.supports_effective_ids,
+            ):
+                supported.update([probe] if original in supported else [])
+        # Some versions of these modules copy the functions into a class.
+        members = [
+            each for name in ("pathlib", "glob") if name in sys.modules for each in vars(sys.modules[name]).values()
+        ]
+        for kind in (each for each in members if isinstance(each, type)):
+            for name in vars(kind).keys() & _PROBES:
+                if getattr(kind, name) in probes:
+                    setattr(kind, name, staticmethod(probes[getattr(kind, name)]))
+
+    def _probe(self, original: Callable) -> Callable:
+        """Returns a function that notes the paths whose existence or size the job's own code tests."""
+
+        @functools.wraps(original)
+        def probe(path: Any, *arguments: Any, **options: Any) -> Any:
+            if isinstance(path, (str, bytes, os.PathLike)) and not options.get("dir_fd") and _is_called_by_user(2):
+                # To resolve a path, they examine each directory above it. Only the links among these matter.
+                if sys._getframe(1).f_code.co_name not in _RESOLVERS or _is_link(path):
+                    self._add(self._probed, _absolute(path))
+            return original(path, *arguments, **options)
+
+        return probe
 
     def _audit(self, event: str, arguments: tuple) -> None:
-        if event not in _EVENTS or self._is_paused:
-            return
         if event in _STARTS:
-            self.service = self.service or ("starts a program" if _is_called_by_user() else "")
+            # The module multiprocessing has no event of its own. A library may examine its machine when it is imported.
+            if event != "import" or arguments[0].startswith("multiprocessing.popen_"):
+                self.has_children = self.has_children or not _is_library_import()
         elif event == "os.mkdir":
-            self._add_created(arguments[0])
+            if not isinstance(arguments[0], int) and stamp(arguments[0]) == "none":
+                self._add_written(_absolute(arguments[0]), True)
         elif event not in _READS:
-            self.service = self.service or "uses the network"
-        elif not isinstance(arguments[0], int) and not _is_importing():
-            name = os.fsdecode(arguments[0] or ".")
-            path = os.path.abspath(re.sub(r"^file:(//)?|\?.*", "", name) if event == "sqlite3.connect" else name)
-            flags = arguments[2] if event == "open" else 0
-            if flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL):
-                self._add_written(path)
-            elif not self._is_own(path, event) and (not path.startswith(_SYSTEM) or _is_called_by_user()):
-                self._add(self._files, path)
-                if event == "sqlite3.connect":  # It has the commits that are not yet in the database file.
-                    self._add(self._files, path + "-wal")
+            self.uses_network = True
+        elif not isinstance(arguments[0], int):
+            self._add_opened(event, os.fsdecode(arguments[0] or "."), arguments[2] if event == "open" else 0)
 
-    def _is_own(self, path: str, event: str) -> bool:
-        """Returns whether this process has produced a path. Others may add files to a directory in which it writes."""
-        return path in (self._created if event in ("os.listdir", "os.scandir") else self._written)
+    def _add_opened(self, event: str, name: str, flags: int) -> None:
+        caller = sys._getframe(3).f_code.co_filename
+        if caller.startswith(("<frozen importlib", "<frozen zipimport")):
+            if event == "open" and not flags & os.O_WRONLY:  # A module that is neither shipped nor installed counts.
+                self._add(self._files, _absolute(_source_of(name)))
+            return
+        if caller == _TOKENIZE:  # A warning or a traceback shows a line of the script.
+            return
+        if event == "sqlite3.connect" and name.startswith("file:"):
+            name = importlib.import_module("urllib.parse").unquote(re.sub(r"^file:(//[^/]*)?|[?#].*", "", name))
+        path = _absolute(name)
+        if flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL):
+            self._add_written(path, bool(flags & (os.O_TRUNC | os.O_EXCL)) and not os.path.isdir(path))
+        elif path not in self._own and (not path.startswith(_SYSTEM) or _is_called_by_user(4)):
+            self._add(self._files, path)
+            if event == "sqlite3.connect":  # It has the commits that are not yet in the database file.
+                self._add(self._files, path + "-wal")
+            elif event == "os.scandir" and _is_users(caller):  # Its entries give the sizes and times of their files.
+                with self._paused(), contextlib.suppress(OSError):
+                    for entry in os.listdir(path):
+                        self._add(self._probed, os.path.join(path, entry))
 
-    def _add_created(self, name: Any) -> None:
-        if len(self._created) >= 100 * MAX_FILES:
-            self._created.clear()
-        if not isinstance(name, int) and stamp(name) == "none":
-            self._created.add(os.path.abspath(os.fsdecode(name)))
-
-    def _add_written(self, path: str) -> None:
+    def _add_written(self, path: str, is_own: bool) -> None:
         if len(self._written) >= 100 * MAX_FILES:
             self._written.clear()
+            self._own.clear()
+        self._own.update([path] if is_own else [])
         while path not in self._written:
             self._written.add(path)
             path = os.path.dirname(path)
 
     def _add(self, files: dict[str, str], path: str) -> None:
-        if path not in files and len(files) <= MAX_FILES:
+        if path not in files and len(files) <= MAX_FILES and len(path) <= _MAX_PATH_LENGTH:
             if not (os.path.join(path, "").startswith(self._ignored) or _LIBRARY.match(path) or _DEVICES.match(path)):
                 files[path] = stamp(path)
 
     @contextlib.contextmanager
-    def paused(self) -> Iterator[None]:
+    def _paused(self) -> Iterator[None]:
         self._is_paused = True
         try:
             yield
         finally:
             self._is_paused = False
 
-    def start(self, names: Iterable[str]) -> None:
-        """Starts a task whose code contains some strings that may name files or directories."""
-        self._named, self._directories = {}, {}
-        with self.paused():
-            for path in map(os.path.abspath, names):
-                if not os.path.isdir(path):
-                    self._add(self._named, path)
-                elif path.count(os.sep) > 1 and not _is_below(os.getcwd(), path):  # These hold everything.
-                    self._directories[path] = self._list(path)
+    @contextlib.contextmanager
+    def loading(self) -> Iterator[None]:
+        """Marks the unpickling of the job, which also has the objects of other calls."""
+        self._is_loading = True
+        try:
+            yield
+        finally:
+            self._is_loading = False
 
-    def _list(self, root: str) -> dict[str, str]:
-        found: dict[str, str] = {}
-        for directory, _, files in os.walk(root):
-            for file in (directory, *(os.path.join(directory, each) for each in files)):
-                self._add(found, file)
-            if not 0 < len(found) <= MAX_FILES:
-                break
-        return found
+    def known(self) -> dict[str, str]:
+        """Returns the state in which each file was read, up to the limit."""
+        probed = {path: state for path, state in self._probed.copy().items() if path not in self._written}
+        return {**probed, **self._files}
 
-    def watch(self, records: Iterator[Any]) -> Iterator[Any]:
-        """Passes on the records for a function, and notes the files that they name."""
-        has_files = False
-        for record in itertools.islice(records, _SAMPLED_RECORDS):
-            has_files |= self._add_named_by(record)
-            yield record
-        for record in records if has_files else ():
-            self._add_named_by(record)
-            yield record
-        yield from records
-
-    def _add_named_by(self, record: Any) -> bool:
-        values = record.values() if type(record) is dict else record if isinstance(record, tuple) else (record,)
-        texts = (str(each) for each in values if isinstance(each, (str, os.PathLike)))
-        files = [text for text in texts if len(text) < 1024 and PATH.fullmatch(text) and os.path.isfile(text)]
-        for file in files:
-            self._add(self._named, os.path.abspath(file))
-        return bool(files)
-
-    def check(self) -> None:
-        """Refuses to let a cache without a version hold the results of the task."""
-        if self.service:
-            raise DefinitionError(
-                f"a function before cache {self.service}, so the cache cannot tell when its results are out of date:"
-                ' give it a version, and change that when they are, as in cache(version="1")'
-            )
+    def adopt(self, files: Mapping[str, str]) -> bool:
+        """Returns whether the files that another process has read are unchanged. They then count as read here too."""
+        if any(state == _CHANGING or stamp(path) != state for path, state in files.items()):
+            return False
+        for path in files:
+            self._add(self._files, path)
+        return True
 
     def files(self) -> list[list[str]] | None:
         """Returns the files as dependencies, or None if there are too many."""
-        guessed = {**self._named, **self._probed}
-        for directory, found in self._directories.items():
-            used = {os.path.dirname(each) for each in self._files if _is_below(each, directory)}
-            if used:  # The rest may be the job's inputs and outputs. Native code may read the weights beside a setting.
-                found = {path: found[path] for path in found if os.path.dirname(path) in used and os.path.isfile(path)}
-            if used or directory not in self._written:  # One in which the job only writes would differ in every run.
-                guessed.update(found)
-        files = {**{path: state for path, state in guessed.items() if path not in self._written}, **self._files}
-        is_cut = any(len(each) > MAX_FILES for each in (files, self._named, self._probed))
-        return None if is_cut else [["file", *each] for each in files.items()]
+        files = self.known()
+        if max(len(files), len(self._probed)) > MAX_FILES:
+            return None
+        return [
+            # The engine cannot name a file whose path is not UTF-8, and prints the others.
+            ["file", path, state] if path.isprintable() else ["file", ascii(path), _CHANGING]
+            for path, state in files.items()
+        ]
+
+    def native(self, names: Mapping[str, str]) -> str:
+        """Says which native code may have read files unnoticed, or returns an empty string.
+
+        Args:
+            names: What the functions use of libraries, each with a function that does so; see `_libraries`.
+        """
+        self._notice_imports()
+        others = (each for each in sorted(self._unpickled) if not _libraries.is_known(each) and each != "__main__")
+        for name, owner in {**{each: "a function" for each in others if not self._is_shipped(each)}, **names}.items():
+            if name not in self._unobserved:
+                with self._paused():
+                    self._unobserved[name] = _libraries.unobserved(name)
+            if self._unobserved[name]:
+                return f"{owner} may read files through the native code of {self._unobserved[name]}"
+        return ""
+
+    def _is_shipped(self, module: str) -> bool:
+        file = getattr(sys.modules.get(module), "__file__", None) or ""
+        return file.startswith(self._ignored[1])
+
+    def _notice_imports(self) -> None:
+        if self._modules != sys.modules.keys():
+            self._modules, self._libraries, self._unobserved = set(sys.modules), None, {}
 
     def libraries(self) -> list[list[str]]:
         """Returns the installed distributions of the imported modules as dependencies."""
         if self._is_packed:  # The version of the archive is part of the job's identity.
             return []
-        if self._libraries[0] != sys.modules.keys():  # A task may take less time than the search.
-            self._libraries = set(sys.modules), self._find_libraries()
-        return self._libraries[1]
+        self._notice_imports()
+        if self._libraries is None:
+            with self._paused():
+                self._libraries = self._find_libraries()
+        return self._libraries
 
     def _find_libraries(self) -> list[list[str]]:
         places = (getattr(module, "__dict__", {}).get("__file__") for module in list(sys.modules.values()))
-        found: set[str] = set()
-        for site, top in {match.groups() for place in places if (match := _LIBRARY.match(str(place)))}:
+        found: list[list[str]] = []
+        for site, top in sorted({match.groups() for place in places if (match := _LIBRARY.match(str(place)))}):
             if site not in self._distributions:
-                with self.paused():
-                    self._distributions[site] = _distributions(site)
-            found.update(self._distributions[site].get(top, ()))
-        return [["library", each, ""] for each in sorted(found)]
+                self._distributions[site] = _distributions(site)
+            found += (each for each in self._distributions[site].get(top, ()) if each not in found)
+        return found
 
 
-def _is_below(path: str, directory: str) -> bool:
-    return os.path.join(path, "").startswith(os.path.join(directory, ""))
+def _absolute(path: Any) -> str:
+    """Unlike ``abspath``, this does not remove a link that two dots follow."""
+    name = os.fsdecode(path)
+    return os.path.join(os.getcwd(), name) if ".." in name else os.path.abspath(name)
 
 
-def _distributions(site: str) -> dict[str, list[str]]:
-    """Returns the metadata directories that install each top-level module. Their names include a version."""
-    found: dict[str, list[str]] = {}
-    for name in os.listdir(site):
-        if name.endswith((".dist-info", ".egg-info")):
-            tops = {name.partition("-")[0].lower()}
-            for listing in ("top_level.txt", "RECORD"):
-                with contextlib.suppress(OSError), open(os.path.join(site, name, listing), errors="replace") as file:
-                    tops.update(re.findall(r"^\w+", file.read(), re.MULTILINE))
-                    break
-            for top in tops:
-                found.setdefault(top, []).append(os.path.join(site, name))
+def _is_link(path: Any) -> bool:
+    try:
+        return bool(_readlink(path))
+    except OSError:
+        return False
+
+
+def _source_of(file: str) -> str:
+    try:
+        return importlib.util.source_from_cache(file)
+    except ValueError:
+        return file
+
+
+def _distributions(site: str) -> dict[str, list[list[str]]]:
+    """Returns the metadata directories that install each top-level module, as dependencies.
+
+    Their names include a version. A package may be installed again under that version, but its RECORD then has other
+    hashes.
+    """
+    found: dict[str, list[list[str]]] = {}
+    for name in (each for each in os.listdir(site) if each.endswith((".dist-info", ".egg-info"))):
+        listings = {}
+        for listing in ("top_level.txt", "RECORD"):
+            with contextlib.suppress(OSError), open(os.path.join(site, name, listing), "rb") as file:
+                listings[listing] = file.read()
+        state = hashlib.sha256(listings["RECORD"]).hexdigest() if "RECORD" in listings else ""
+        tops = re.findall(rb"^\w+", next(iter(listings.values()), b""), re.MULTILINE)
+        for top in {name.partition("-")[0].lower(), *map(bytes.decode, tops)}:
+            found.setdefault(top, []).append(["library", os.path.join(site, name), state])
     return found
 
 
-def _is_importing() -> bool:
-    """Returns whether the import system has raised the present event. Modules are hashed or have a version."""
-    return sys._getframe(2).f_code.co_filename.startswith(("<frozen importlib", "<frozen zipimport"))
+def _is_users(file: str) -> bool:
+    return not (file.startswith((_STANDARD, "<frozen")) or _LIBRARY.match(file) or _package.contains(file))
 
 
-def _is_called_by_user() -> bool:
-    """Returns whether the job's own code has raised the present event. Libraries probe their machine in many ways."""
-    frame: Any = sys._getframe(2)
+def _is_library_import() -> bool:
+    """Returns whether the import of a library has raised the present event."""
+    frame: Any = sys._getframe()
+    while frame is not None and frame.f_code.co_name != "<module>":
+        frame = frame.f_back
+    return frame is not None and bool(_LIBRARY.match(frame.f_code.co_filename)) and frame.f_back is not None
+
+
+def _is_called_by_user(depth: int) -> bool:
+    """Returns whether the job's own code has made a call, so many frames up. Libraries probe their machine."""
+    frame: Any = sys._getframe(depth)
     while frame.f_back is not None and frame.f_globals.get("__name__", "").partition(".")[0] in _WRAPPERS:
         frame = frame.f_back
-    file = frame.f_code.co_filename
-    return not (file.startswith((_STANDARD, "<frozen")) or _LIBRARY.match(file) or _package.contains(file))
+    return _is_users(frame.f_code.co_filename)

@@ -7,6 +7,7 @@ import threading
 from typing import Any, Callable, Iterator, NamedTuple, Optional, Sequence
 
 from .._errors import DefinitionError, describe
+from ._reads import Reads
 
 #: Reads the entry with a name, or creates it if a content is given. Returns the content of the entry, or None.
 Store = Callable[[str, Optional[bytes]], Optional[bytes]]
@@ -41,7 +42,7 @@ class Task:
         first_row: The index in that file of the first row of the current Arrow table.
         code: The hash of the task's functions.
         column_types: The types of the columns of the table that the task reads, by their names.
-        watch: Passes on the records for a function of the user.
+        reads: What the process has read, if that is observed.
         has_failed_calls: Whether a record was skipped because a function has failed.
         has_bad_rows: Whether a record was skipped because it could not be read.
     """
@@ -54,7 +55,7 @@ class Task:
         self.instances = instances
         self.counters: dict[str, int] = {}
         self.rejects: list[tuple[Any, dict]] = []
-        self.watch: Callable[[Iterator[Any]], Iterator[Any]] = iter
+        self.reads: Reads | None = None
         self.has_failed_calls = False
         self.has_bad_rows = False
         self.ticks = 0

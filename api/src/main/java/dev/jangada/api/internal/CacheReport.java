@@ -56,6 +56,7 @@ public final class CacheReport {
         SKIPPED("a function failed on some records, and may succeed next time"),
         STORE("the code uses the write-once store"),
         FILES("the code reads too many files to check: pass version= to cache"),
+        NATIVE("the code may read files through native code: pass version= to cache"),
         UNIDENTIFIED("the input is a named data set, or is changing");
 
         private final String clause;

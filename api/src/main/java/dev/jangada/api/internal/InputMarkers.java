@@ -147,7 +147,9 @@ public final class InputMarkers {
 
     private static List<String> probes(String directory, boolean isColumnar) {
         List<String> probes = new ArrayList<>();
-        if (directory.substring(directory.lastIndexOf('/', directory.length() - 2) + 1).matches(HIVE)) {
+        if (directory
+                .substring(directory.lastIndexOf('/', directory.length() - 2) + 1)
+                .matches(HIVE)) {
             probes.add(directory);
         }
         boolean isPartition = true;

@@ -8,13 +8,18 @@ import dev.jangada.scripts.streaming.BuiltInReducers;
 import dev.jangada.scripts.streaming.StreamingJob;
 import dev.jangada.scripts.streaming.StreamingOptions;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +27,9 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code stream} and {@code plan} that describe a streaming job. */
 final class StreamOptions {
+    /** A larger shipped file is taken for data, which refers to no other file. */
+    private static final long MAX_SCRIPT_BYTES = 16 << 20;
+
     @Option(names = "--mapper", paramLabel = "CMD", description = "the command that maps the input lines")
     private @Nullable String mapper;
 
@@ -92,21 +100,60 @@ final class StreamOptions {
         return Stream.of(mapper, combiner, reducer).filter(Objects::nonNull).toList();
     }
 
-    /** Adds hashes of the shipped files to a job. A file that only the reducer names counts for no other command. */
+    /** Adds hashes of the shipped files to a job. */
     Job withHashes(Job job) {
-        Map<String, Path> all = JobSettings.of(job).files();
-        Map<String, Path> shared = new TreeMap<>(all);
-        shared.keySet().removeIf(file -> names(reducer, file) && !names(mapper, file) && !names(combiner, file));
-        Job hashed = job.arg(StreamingOptions.PREFIX + "files", hash(shared));
-        return shared.equals(all) ? hashed : hashed.arg(StreamingOptions.PREFIX + "all-files", hash(all));
-    }
-
-    private static String hash(Map<String, Path> files) {
         try {
-            return UUID.nameUUIDFromBytes(ShippedFiles.pack(files)).toString();
+            Map<String, Path> all = JobSettings.of(job).files();
+            Map<String, Path> shared = filesOfMaps(all);
+            Job hashed = job.arg(StreamingOptions.PREFIX + "files", hash(shared));
+            return shared.equals(all) ? hashed : hashed.arg(StreamingOptions.PREFIX + "all-files", hash(all));
         } catch (IOException e) {
             throw CommandException.usage(String.valueOf(e.getMessage()));
         }
+    }
+
+    /**
+     * Leaves out each file that the reducer names, unless a command or a file of the map tasks mentions it. An import
+     * mentions it without its extension.
+     */
+    private Map<String, Path> filesOfMaps(Map<String, Path> all) throws IOException {
+        String commands = mapper + " " + combiner;
+        Map<String, Path> shared = new TreeMap<>(all);
+        shared.keySet().removeIf(file -> names(reducer, file) && !commands.contains("*"));
+        for (int before = -1; before < shared.size(); ) {
+            before = shared.size();
+            for (Map.Entry<String, Path> file : all.entrySet()) {
+                String stem = Pattern.quote(file.getKey().replaceFirst("(?<=.)\\.\\w+$", ""));
+                Pattern word = Pattern.compile("(?<!\\w)" + stem + "(?!\\w)");
+                if (!shared.containsKey(file.getKey())
+                        && (word.matcher(commands).find() || mention(shared.values(), word))) {
+                    shared.put(file.getKey(), file.getValue());
+                }
+            }
+        }
+        return shared;
+    }
+
+    /** Returns whether some files or directories have a word outside their comment lines. */
+    private static boolean mention(Collection<Path> shipped, Pattern word) throws IOException {
+        for (Path root : shipped) {
+            try (Stream<Path> tree = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
+                for (Path file : tree.filter(Files::isRegularFile).toList()) {
+                    if (Files.size(file) <= MAX_SCRIPT_BYTES
+                            && Files.readString(file, StandardCharsets.ISO_8859_1)
+                                    .lines()
+                                    .anyMatch(line -> !line.stripLeading().startsWith("# ")
+                                            && word.matcher(line).find())) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
+    private static String hash(Map<String, Path> files) throws IOException {
+        return UUID.nameUUIDFromBytes(ShippedFiles.pack(files)).toString();
     }
 
     private static boolean names(@Nullable String command, String file) {

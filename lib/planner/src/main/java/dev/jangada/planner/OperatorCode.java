@@ -68,7 +68,12 @@ public record OperatorCode(
         Optional<String> doubt = Optional.empty();
         if (graph.traits().statedCode().isPresent()) {
             operators = sites.stream()
-                    .map(site -> JobHashes.Result.of(digest(site.code())))
+                    .map(CallSite::code)
+                    .map(code -> new JobHashes.Result(
+                            digest(code),
+                            digest(code),
+                            graph.traits().statedCode().get().filesOf(code),
+                            Optional.empty()))
                     .toList();
             settings.put(Setting.SETUP, digest(loopConditions(graph)));
             general.keySet().removeIf(graph.traits().statedCode().get()::covers);

@@ -13,6 +13,7 @@ import dev.jangada.api.type.JsonValue;
 import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.CommandScope;
 import dev.jangada.pipe.RunningCommand;
+import dev.jangada.planner.graph.AttemptReads;
 import dev.jangada.planner.graph.UnitScope;
 import dev.jangada.scripts.json.JsonStrings;
 import java.nio.ByteBuffer;
@@ -207,21 +208,25 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
                 .map(JsonValue::members)
                 .orElse(Map.of())
                 .forEach((name, amount) -> out.context().count(name, PlanNode.integer(amount)));
-        UnitScope.current().ifPresent(unit -> addDependencies(last, unit));
+        addDependencies(last);
         isReusable = last.flag("reusable");
         isShared = last.flag("shared");
         hasEnded = true;
     }
 
-    private static void addDependencies(PlanNode last, UnitScope unit) {
+    private static void addDependencies(PlanNode last) {
         for (JsonValue each : last.find("reads").map(JsonValue::elements).orElse(List.of())) {
             List<String> words = each.elements().stream().map(JsonValue::text).toList();
             UnitScope.Kind kind = UnitScope.Kind.valueOf(words.get(0).toUpperCase(Locale.ROOT));
-            unit.add(new UnitScope.Dependency(kind, words.get(1), words.get(2)));
+            UnitScope.Dependency dependency = new UnitScope.Dependency(kind, words.get(1), words.get(2));
+            UnitScope.current().ifPresent(unit -> unit.add(dependency));
+            AttemptReads.current().ifPresent(reads -> reads.add(dependency));
         }
+        last.find("unobserved")
+                .ifPresent(clause -> AttemptReads.current().ifPresent(reads -> reads.addDoubt(clause.text())));
         last.find("unstored")
                 .map(reason -> CacheReport.Obstacle.valueOf(reason.text().toUpperCase(Locale.ROOT)))
-                .ifPresent(unit::doNotStore);
+                .ifPresent(reason -> UnitScope.current().ifPresent(unit -> unit.doNotStore(reason)));
     }
 
     private CommandException violation(String what) {

@@ -38,6 +38,8 @@ final class PlanInterpreter {
     /** The small values that functions and conditions can read. */
     private final Map<Integer, SideInput<?>> sideInputs = new HashMap<>();
 
+    private final Map<String, Map<String, String>> modules = new HashMap<>();
+
     private int next;
     private @Nullable Iteration iteration;
 
@@ -54,10 +56,12 @@ final class PlanInterpreter {
         this.nodes = plan.nodes();
     }
 
-    void run() {
+    /** Defines the job, and returns the modules of each node by its code. */
+    Map<String, Map<String, String>> run() {
         if (runUntilEnd().isPresent()) {
             throw new IllegalArgumentException("a loop ends that has not begun");
         }
+        return modules;
     }
 
     /** Interprets nodes up to the end of the plan, or up to an {@code end} node, which it returns. */
@@ -69,6 +73,7 @@ final class PlanInterpreter {
             }
             // The id of a query's operator covers its members, so a resume may keep some of its stages.
             String code = node.op().equals("query") ? node.op() : code(node);
+            modules.put(code, node.modules());
             CallSite.as(node.method(), node.line(), () -> CallSite.withCode(code, () -> interpret(node)))
                     .ifPresent(result -> results.put(node.id(), result));
         }

@@ -88,6 +88,15 @@ record PlanNode(int id, Map<String, JsonValue> members) {
                 .collect(Collectors.joining(" "));
     }
 
+    /** Returns the hashes of the modules that the node's code covers, by subjects that name them. */
+    SortedMap<String, String> modules() {
+        SortedMap<String, String> modules = new TreeMap<>();
+        if (find("modules").isPresent()) {
+            texts("modules").forEach((name, hash) -> modules.put("the module " + name, hash));
+        }
+        return modules;
+    }
+
     /** Returns what each task of a call needs, if it needs anything. */
     Optional<Resources> resources() {
         return find("resources").map(needs -> {

@@ -15,6 +15,7 @@ import dev.jangada.pipe.CommandScope;
 import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.graph.AttemptReads;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.protocol.v1.Assignment;
@@ -56,6 +57,7 @@ import dev.jangada.worker.task.report.ProgressThrottle;
 import dev.jangada.worker.task.report.RetryCounts;
 import dev.jangada.worker.task.report.UsageMeter;
 import dev.jangada.worker.task.resume.CheckAttempt;
+import dev.jangada.worker.task.resume.OpenedFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -227,7 +229,8 @@ public final class AttemptRunner {
         boolean needsFiles = !graph.isMapOnly() && (!graph.isOneStep() || attempt.getStage() != TaskStage.PLAN);
         Path work = needsFiles ? job.makeWork(attempt) : job.directory().makeIdleWork();
         try (RecordSkipping skips = RecordSkipping.of(job, assignment);
-                CommandScope unused = commands.enter()) {
+                CommandScope unused = commands.enter();
+                AttemptReads reads = new AttemptReads()) {
             PackedEnvironments.prepare(job, commands);
             JobListing listing = new JobListing(job, graph);
             TaskEnvironment environment = new TaskEnvironment(
@@ -240,7 +243,11 @@ public final class AttemptRunner {
                     skips.mode(),
                     sources,
                     job.context().cache());
-            return runStep(graph, graphs, listing, environment);
+            AttemptOutcome outcome = runStep(graph, graphs, listing, environment);
+            if (graph.writes()) { // A job without an output is never held.
+                new OpenedFiles(job).record(reads, attempt.getStage());
+            }
+            return outcome;
         } finally {
             if (needsFiles) {
                 UntrustedFiles.deleteTree(work);

@@ -126,10 +126,17 @@ final class Dependencies {
         try {
             Path path = Path.of(dependency.name());
             return dependency.kind() == Kind.LIBRARY
-                    ? Files.exists(path)
+                    ? isInstalled(path, dependency.state())
                     : FileStamp.of(path).equals(dependency.state());
         } catch (IOException | InvalidPathException e) {
             return false;
         }
+    }
+
+    private static boolean isInstalled(Path library, String state) throws IOException {
+        return state.isEmpty()
+                ? Files.exists(library)
+                : OperatorCode.digest(Files.readString(library.resolve("RECORD")))
+                        .equals(state);
     }
 }

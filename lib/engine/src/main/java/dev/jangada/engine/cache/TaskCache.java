@@ -12,6 +12,7 @@ import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.AttemptReads;
 import dev.jangada.planner.graph.UnitScope;
 import dev.jangada.planner.loader.LibraryReads;
 import dev.jangada.planner.physical.PlanCursor;
@@ -87,6 +88,7 @@ public final class TaskCache {
         Lookup lookup = unit.content().isEmpty() ? Lookup.missed(Miss.NEW, "") : fetch(unit, copy);
         if (lookup.found().isPresent()) {
             CacheEntry entry = lookup.found().get().entry();
+            AttemptReads.current().ifPresent(reads -> entry.dependencies().forEach(reads::add));
             return new Result(RunFile.open(copy), entry.counters(), entry.name(), entry.bodyDigest())
                     .plus(ChainCache.count(lookup));
         }

@@ -21,7 +21,10 @@ public final class UnitScope implements AutoCloseable {
     public enum Kind {
         /** A file on the worker. Its state is its length and its times of modification and change, in microseconds. */
         FILE,
-        /** A directory whose name has the version of an installed library. It must exist. */
+        /**
+         * A directory whose name has the version of an installed library. It must exist. Its state is the SHA-256 of
+         * its file {@code RECORD}, if it has one.
+         */
         LIBRARY,
         /** The records of a broadcast variable. */
         BROADCAST,

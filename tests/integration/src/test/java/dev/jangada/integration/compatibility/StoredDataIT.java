@@ -56,8 +56,9 @@ class StoredDataIT {
 
         jangada("run", Files.writeString(directory.resolve("Join.java"), JOIN), "--output", output, "--overwrite");
         assertThat(String.join("", Parts.of(output).values()).lines())
-                .containsExactlyInAnyOrderElementsOf(
-                        IntStream.range(0, 40).mapToObj(n -> n + "\t1\t" + n + " " + 2 * n).toList());
+                .containsExactlyInAnyOrderElementsOf(IntStream.range(0, 40)
+                        .mapToObj(n -> n + "\t1\t" + n + " " + 2 * n)
+                        .toList());
 
         Path samples = directory.resolve("Samples.java");
         jangada("run", samples, directory.resolve("second"), "--arg", "kind=points", "--arg", "round=second");

@@ -208,8 +208,7 @@ class ResumeEqualsFreshRunIT {
         assertThat(resumeAndCompare("", """
                         Broadcast<WriteOnceStore> store = job.writeOnceStore();
                         sales.countByValue().values().countByValue()
-                            .map((count, n) -> check(store.get().create("rate", new byte[] {<<1~2>>})[0], true))"""))
-                .contains("the write-once store may have entries of the old code");
+                            .map((count, n) -> check(store.get().create("rate", new byte[] {<<1~2>>})[0], true))""")).contains("the write-once store may have entries of the old code");
     }
 
     @Test

@@ -36,7 +36,8 @@ class PythonIT {
 
     @Test
     void unitTestsPass() {
-        assertThat(tests("test_imports test_local test_values test_versions")).contains("OK");
+        assertThat(tests("test_identity test_imports test_local test_values test_versions"))
+                .contains("OK");
     }
 
     @Test

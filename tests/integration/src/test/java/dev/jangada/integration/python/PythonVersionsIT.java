@@ -42,7 +42,7 @@ class PythonVersionsIT {
     @Test
     void packageWorksWithTheOldestVersions() {
         String printed = shell(Tool.PYTHON_OLDEST)
-                .succeed(UNITTEST + "test_local test_values test_versions test_engine.OperatorsTest"
+                .succeed(UNITTEST + "test_identity test_local test_values test_versions test_engine.OperatorsTest"
                         + " test_session.ActionsTest test_session.BadDataTest test_session.ArrowTest"
                         + " test_session.SqlTest");
 

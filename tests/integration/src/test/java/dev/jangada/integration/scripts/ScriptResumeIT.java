@@ -128,6 +128,16 @@ class ScriptResumeIT {
     }
 
     @Test
+    void scriptOfTheReducerCountsForAMapperThatUsesIt() throws IOException {
+        write("map.sh", "cat; head -c 3 reduce.sh; echo");
+        String resume = failAndFix();
+
+        assertThat(stream(0, resume)).contains("keeps no results", "the code of mapper");
+
+        assertEqualsFreshRun();
+    }
+
+    @Test
     @LongForm
     void fileThatNoCommandNamesCountsForAll() throws IOException {
         String resume = failAndFix();

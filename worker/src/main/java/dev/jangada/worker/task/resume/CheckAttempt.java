@@ -72,6 +72,9 @@ public final class CheckAttempt {
         PlanIdentity identity = job.classes().identity(graph, job.request());
         JobCache.of(job.request()).ifPresent(cache -> cache.check(identity));
         compareCode(identity);
+        if (graph.writes() && !planned.history().isEmpty()) {
+            changes.addAll(new OpenedFiles(job).changes(kept.getStepNumber(), control));
+        }
         ChangedInputs inputs = new ChangedInputs(job, graph, kept, planned.paths(), control);
         List<WorkChange> ofInputs = inputs.compare();
         changes.addAll(ofInputs);

@@ -124,7 +124,9 @@ public final class JobHashes {
         this.sites = sites;
         this.arguments = arguments;
         this.doubts = doubts;
-        this.outside = doubts == Doubts.NONE ? Optional.empty() : Optional.of(new OutsideReads(code, loader, doubts == Doubts.FILES));
+        this.outside = doubts == Doubts.NONE
+                ? Optional.empty()
+                : Optional.of(new OutsideReads(code, loader, doubts == Doubts.FILES));
         this.passesArguments =
                 code.define().flatMap(code::slices).map(Slices::passesArguments).orElse(true);
         this.named = new Reach(code);
@@ -265,7 +267,9 @@ public final class JobHashes {
 
     private Optional<String> doubt(List<Piece> roots, Set<String> candidates, Predicate<String> hasCallbacks) {
         Calls found = new Calls(code, roots, candidates, hasCallbacks);
-        return doubts == Doubts.ALL && found.suppressesHostCheck() ? Optional.of(READS_HOST) : outside.orElseThrow().of(found);
+        return doubts == Doubts.ALL && found.suppressesHostCheck()
+                ? Optional.of(READS_HOST)
+                : outside.orElseThrow().of(found);
     }
 
     /** The shared code may create a function or a format. What it reads counts for the operator that gets it. */

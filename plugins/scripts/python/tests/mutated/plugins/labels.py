@@ -1,0 +1,2 @@
+def of(score):
+    return "high " if score > 40 else "low "

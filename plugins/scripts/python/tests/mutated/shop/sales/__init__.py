@@ -1,0 +1,1 @@
+CURRENCY_STEP = 2
