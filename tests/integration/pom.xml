@@ -227,7 +227,7 @@
                 <artifactItem>
                   <groupId>software.amazon.awssdk</groupId>
                   <artifactId>s3-transfer-manager</artifactId>
-                  <version>2.59.7</version>
+                  <version>${awssdk.version}</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.apache.httpcomponents</groupId>

@@ -135,17 +135,7 @@ public final class InputMarkers {
      * @param files the files of the input
      */
     public static List<String> probes(String directory, Collection<String> files) {
-        return probes(directory, files.stream().anyMatch(COLUMNAR.asPredicate()));
-    }
-
-    /** Returns the {@linkplain #probes probes} outside a directory that any files in it could have. */
-    public static List<String> probesAbove(String directory) {
-        return probes(directory, true).stream()
-                .filter(probe -> !probe.startsWith(directory))
-                .toList();
-    }
-
-    private static List<String> probes(String directory, boolean isColumnar) {
+        boolean isColumnar = files.stream().anyMatch(COLUMNAR.asPredicate());
         List<String> probes = new ArrayList<>();
         if (directory
                 .substring(directory.lastIndexOf('/', directory.length() - 2) + 1)

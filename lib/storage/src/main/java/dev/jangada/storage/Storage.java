@@ -41,14 +41,6 @@ public interface Storage {
     List<InputFile> list(String pattern, String displayAs) throws StorageException;
 
     /**
-     * Refuses an input, as {@link #list} does, if a directory above it is a table or an unfinished output. A worker
-     * calls it for a job that can see only its inputs. It lists the input only if there is such a directory.
-     *
-     * @param path a file or a directory; in an object store also a glob
-     */
-    default void checkAbove(String path, String displayAs) throws StorageException {}
-
-    /**
      * Opens a file for reading.
      *
      * @param path the path of an {@link InputFile}

@@ -1,5 +1,6 @@
 package dev.jangada.storage;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,14 @@ public interface StorageProvider {
     default List<Path> credentialFiles() {
         return List.of();
     }
+
+    /**
+     * Gives a sandboxed executor the files of settings that it needs, and that the sandbox may hide. Thread-safe.
+     *
+     * @param directory a directory that the executor can read and not change
+     * @param environment the executor's environment, in which to name the copies
+     */
+    default void shareSettings(Path directory, Map<String, String> environment) throws IOException {}
 
     /**
      * Replaces the credentials in the environment of a sandboxed executor. May block on the network. Thread-safe.

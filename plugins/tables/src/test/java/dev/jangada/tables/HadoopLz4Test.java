@@ -52,13 +52,15 @@ class HadoopLz4Test {
         }
         int size = out.size() - 4;
         out.write(file, file.length - footer, footer);
-        return Footers.edit(out.toByteArray(), metadata -> metadata.getRow_groups()
-                .get(0)
-                .getColumns()
-                .get(0)
-                .getMeta_data()
-                .setCodec(CompressionCodec.LZ4)
-                .setTotal_compressed_size(size));
+        return Footers.edit(
+                out.toByteArray(),
+                metadata -> metadata.getRow_groups()
+                        .get(0)
+                        .getColumns()
+                        .get(0)
+                        .getMeta_data()
+                        .setCodec(CompressionCodec.LZ4)
+                        .setTotal_compressed_size(size));
     }
 
     private static byte[] frames(byte[] content, int frameBytes, int blockBytes, int missing) throws IOException {

@@ -116,7 +116,8 @@ class OldDatesTest {
         }
 
         if (isRefused) {
-            assertThatThrownBy(() -> TableFiles.cat("f.avro", out.toByteArray())).hasMessageContaining(REFUSAL);
+            assertThatThrownBy(() -> TableFiles.cat("f.avro", out.toByteArray()))
+                    .hasMessageContaining(REFUSAL);
         } else {
             assertThat(TableFiles.cat("f.avro", out.toByteArray())).hasSize(1);
         }

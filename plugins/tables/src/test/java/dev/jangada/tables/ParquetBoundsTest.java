@@ -35,7 +35,10 @@ class ParquetBoundsTest {
     }
 
     private static byte[] number(int value) {
-        return ByteBuffer.allocate(4).order(ByteOrder.LITTLE_ENDIAN).putInt(value).array();
+        return ByteBuffer.allocate(4)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(value)
+                .array();
     }
 
     private static Statistics bounds(byte[] min, byte[] max) {
@@ -48,16 +51,20 @@ class ParquetBoundsTest {
         List<ColumnOrder> floating = List.of(ColumnOrder.IEEE_754_TOTAL_ORDER(new IEEE754TotalOrder()));
 
         assertThat(isFound(new Count(1), 1, others, ORDERED)).isFalse();
-        assertThat(isFound(new Count(1), 1, others, FileMetaData::unsetColumn_orders)).isTrue();
-        assertThat(isFound(new Count(1), 1, others, footer -> footer.setColumn_orders(floating))).isTrue();
-        assertThat(isFound(new Count(1), 1, bounds(new byte[8], new byte[8]), ORDERED)).isTrue();
+        assertThat(isFound(new Count(1), 1, others, FileMetaData::unsetColumn_orders))
+                .isTrue();
+        assertThat(isFound(new Count(1), 1, others, footer -> footer.setColumn_orders(floating)))
+                .isTrue();
+        assertThat(isFound(new Count(1), 1, bounds(new byte[8], new byte[8]), ORDERED))
+                .isTrue();
     }
 
     @Test
     void oldBoundsHoldOnlyForSignedNumbers() throws IOException {
         Statistics old = new Statistics().setMin(number(5)).setMax(number(6));
 
-        assertThat(isFound(new Count(1), 1, old, FileMetaData::unsetColumn_orders)).isFalse();
+        assertThat(isFound(new Count(1), 1, old, FileMetaData::unsetColumn_orders))
+                .isFalse();
         assertThat(isFound(new Word("a"), "a", old, ORDERED)).isTrue();
     }
 

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * sandboxes/ID/job.writable   acts as the worker's directory for the executors: epochs, logs, tmp
- * sandboxes/ID/jars           the job's artifacts, read-only
+ * sandboxes/ID/jars           the job's artifacts and the settings of storages, read-only
  * sandboxes/ID/root-N         a link to another job.writable, in memory or on another disk; N counts from 0
  * jobs/JOB                    a link to sandboxes/ID, through which the worker finds the job's files
  * </pre>

@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +38,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -113,24 +113,11 @@ final class LocalListing {
         take(base);
     }
 
-    /** Implements {@link dev.jangada.storage.Storage#checkAbove} for a file or a directory. */
-    void checkAbove() throws StorageException {
-        try {
-            base = paths.absolute(pattern, displayAs);
-            probe(LocalPaths.canonical(base), InputMarkers::probesAbove);
-        } catch (IOException e) {
-            throw unreadable(e);
-        }
-        if (markers.refusal(List.of()).isPresent()) {
-            new LocalListing(paths, pattern, displayAs).run();
-        }
-    }
-
-    /** Passes the existing probes of a real directory to the markers. */
-    private void probe(Path directory, Function<String, List<String>> probes) throws IOException {
+    /** Passes the existing probes of files in a real directory to the markers. */
+    private void probe(Path directory, Collection<String> files) throws IOException {
         Path root = directory.getRoot();
         String relative = directory.equals(root) ? "" : Platform.withSlashes(root.relativize(directory) + "/");
-        for (String probe : probes.apply(relative)) {
+        for (String probe : InputMarkers.probes(relative, files)) {
             try {
                 Path path = root.resolve(probe);
                 if (probed.add(path)) {
@@ -146,14 +133,12 @@ final class LocalListing {
     private void checkMarkers() throws IOException {
         Path parent = base.getParent();
         Path top = LocalPaths.canonical(parent == null || LocalPaths.leadsToDirectory(base) ? base : parent);
-        probe(top, directory -> InputMarkers.probes(directory, found.keySet()));
+        probe(top, found.keySet());
         String inside = top.toUri().toString();
         for (InputFile file : found.values()) {
             if (!file.identity().startsWith(inside)) { // A link leads out of the input.
                 Path real = paths.absolute(file.path(), displayAs).toRealPath();
-                probe(
-                        Objects.requireNonNull(real.getParent()),
-                        directory -> InputMarkers.probes(directory, List.of(file.identity())));
+                probe(Objects.requireNonNull(real.getParent()), List.of(file.identity()));
             }
         }
         Optional<String> refusal = markers.refusal(

@@ -48,11 +48,6 @@ public final class LocalStorage implements Storage {
     }
 
     @Override
-    public void checkAbove(String path, String displayAs) throws StorageException {
-        new LocalListing(paths, path, displayAs).checkAbove();
-    }
-
-    @Override
     public ReadableFile open(String path) throws StorageException {
         return LocalReadableFile.open(paths.absolute(path, path));
     }

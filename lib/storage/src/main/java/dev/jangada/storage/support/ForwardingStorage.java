@@ -26,11 +26,6 @@ public abstract class ForwardingStorage implements Storage {
     }
 
     @Override
-    public void checkAbove(String path, String displayAs) throws StorageException {
-        storageFor(path).checkAbove(path, displayAs);
-    }
-
-    @Override
     public ReadableFile open(String path) throws StorageException {
         return storageFor(path).open(path);
     }

@@ -24,7 +24,10 @@ public final class MarkerContract {
             List.of("Iceberg", "t/metadata/0aaaaaaa-0000-4000-8000-000000000000-m0.avro t/data/a.orc", "t t/data"),
             List.of("Paimon", "t/snapshot/snapshot-1 t/bucket-0/a.parquet", "t t/bucket-0"),
             List.of("Structured Streaming", "t/_spark_metadata/0 t/a.json", "t t/*.json"),
-            List.of("Hive", "t/base_0000001/0 t/delta_0000002_0000002_0000/0", "t t/*/0 t/base_0000001 t/base_0000001/* t/base_0000001/0"),
+            List.of(
+                    "Hive",
+                    "t/base_0000001/0 t/delta_0000002_0000002_0000/0",
+                    "t t/*/0 t/base_0000001 t/base_0000001/* t/base_0000001/0"),
             List.of("DuckLake", "t/ducklake-01970000-0000-7000-8000-000000000000.parquet", "t t/*"),
             List.of("_temporary", "t/_temporary/0/x t/a.txt t/k=1/b.txt", ". t t/*.txt t/k=1 t/a.txt"),
             List.of("_temporary", "t/k=1/a.txt t/k=2/_temporary/0/x", "t t/*/*.txt"),

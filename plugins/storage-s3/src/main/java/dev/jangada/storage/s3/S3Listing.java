@@ -104,16 +104,6 @@ final class S3Listing {
         return S3Errors.failure("Cannot read the input " + displayAs, location, e);
     }
 
-    /** Implements {@link dev.jangada.storage.Storage#checkAbove}. */
-    void checkAbove() throws StorageException {
-        String key = location.key();
-        // A glob may not list the other keys of its base, so it counts as one name in there.
-        probe(InputMarkers.probesAbove(GlobPattern.isGlob(key) ? GlobPattern.base(key) + "*/" : location.directory()));
-        if (markers.refusal(List.of()).isPresent()) {
-            new S3Listing(objects, location.toString(), displayAs).run();
-        }
-    }
-
     /** Refuses the input if a key that the listing has met, or one above the input, is a marker. */
     private void checkMarkers() throws StorageException {
         probe(matched ? InputMarkers.probes(top, found.keySet()) : List.of());

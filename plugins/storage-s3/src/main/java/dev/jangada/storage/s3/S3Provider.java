@@ -3,11 +3,13 @@ package dev.jangada.storage.s3;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageProvider;
+import dev.jangada.storage.s3.client.CaBundle;
 import dev.jangada.storage.s3.client.RequesterPays;
 import dev.jangada.storage.s3.client.S3Clients;
 import dev.jangada.storage.s3.credentials.CredentialServer;
 import dev.jangada.storage.s3.credentials.SessionPolicy;
 import dev.jangada.storage.s3.credentials.TokenService;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,6 +63,11 @@ public final class S3Provider implements StorageProvider {
             }
         });
         return files;
+    }
+
+    @Override
+    public void shareSettings(Path directory, Map<String, String> environment) throws IOException {
+        CaBundle.share(directory, environment);
     }
 
     @Override

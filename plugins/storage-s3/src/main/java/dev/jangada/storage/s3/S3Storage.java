@@ -40,11 +40,6 @@ public final class S3Storage implements Storage {
     }
 
     @Override
-    public void checkAbove(String path, String displayAs) throws StorageException {
-        new S3Listing(objects, path, displayAs).checkAbove();
-    }
-
-    @Override
     public ReadableFile open(String path) throws StorageException {
         return new S3ReadableFile(objects, S3Location.of(path));
     }

@@ -40,15 +40,6 @@ class S3ListingTest {
         assertRefused("t/data", "Iceberg");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"t/k=1", "t/k=1/", "t/k=1/*", "t/k=*", "t/a.parquet", "t/*.parquet", "t/Xy/b.parquet"})
-    void tableAboveAnInputIsFoundOnBehalfOfAJob(String input) throws StorageException {
-        store.with("t/_delta_log/0.json", "t/k=1/a", "t/a.parquet", "t/Xy/b.parquet", "t/notes/c.txt");
-
-        assertThatThrownBy(() -> storage.checkAbove("s3://b/" + input, input)).hasMessageContaining("Delta Lake");
-        storage.checkAbove("s3://b/t/notes", "notes");
-    }
-
     @Test
     void largeDirectoryBesideTheInputIsNotListed() throws StorageException {
         IntStream.range(0, 10_000).forEach(i -> store.with("metadata/" + i + ".json"));
@@ -118,7 +109,9 @@ class S3ListingTest {
     void keysMayHaveAnyCharacter() throws StorageException {
         store.with("in//a", "in/b\u0001", "in/c\r+ %41");
 
-        assertThat(list("in")).containsExactly("in//a", "in/b\u0001", "in/c\r+ %41").isEqualTo(list("in/?*"));
+        assertThat(list("in"))
+                .containsExactly("in//a", "in/b\u0001", "in/c\r+ %41")
+                .isEqualTo(list("in/?*"));
         assertThat(storage.metadata("s3://b").names("s3://b/in")).contains("b\u0001", "c\r+ %41");
     }
 

@@ -58,8 +58,8 @@ public final class ParquetExcerpt {
                 .toList();
         groups.forEach(this::keepValidBounds);
         footer.metadata()
-                .setColumn_orders(
-                        Collections.nCopies(footer.root().leaves().size(), ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())));
+                .setColumn_orders(Collections.nCopies(
+                        footer.root().leaves().size(), ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())));
     }
 
     /** DuckDB skips a row group by any bounds that it finds, whatever their order. */

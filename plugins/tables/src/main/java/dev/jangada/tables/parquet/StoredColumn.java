@@ -179,7 +179,8 @@ record StoredColumn(
 
     private static Meaning time(Primitive kind, long perSecond, long limit) {
         LongFunction<Object> reader = Times.reader(kind, perSecond, limit);
-        return new Meaning(Shape.Scalar.of(kind), value -> reader.apply(((Number) value).longValue()), limit != OldCalendar.NONE);
+        return new Meaning(
+                Shape.Scalar.of(kind), value -> reader.apply(((Number) value).longValue()), limit != OldCalendar.NONE);
     }
 
     private static Meaning bytes(SchemaElement element, LogicalType logical) {
@@ -199,7 +200,8 @@ record StoredColumn(
     }
 
     private static Meaning int96(long limit) {
-        return new Meaning(Shape.Scalar.of(Primitive.INSTANT), value -> int96((byte[]) value, limit), limit != OldCalendar.NONE);
+        return new Meaning(
+                Shape.Scalar.of(Primitive.INSTANT), value -> int96((byte[]) value, limit), limit != OldCalendar.NONE);
     }
 
     /** Converts the nanosecond of a day and a Julian day. */
@@ -211,8 +213,8 @@ record StoredColumn(
             // Spark adds the Julian epoch in microseconds, which overflows for the largest times. Overflowing back
             // undoes it.
             long micros = seconds * Times.MICROS + nanos / (Times.NANOS / Times.MICROS);
-            return (Instant) Times.reader(Primitive.INSTANT, Times.MICROS, limit)
-                    .apply(micros);
+            return (Instant)
+                    Times.reader(Primitive.INSTANT, Times.MICROS, limit).apply(micros);
         }
         return Times.instant(seconds, nanos, limit);
     }

@@ -94,8 +94,7 @@ record StoredField(
             }
             if (element.getNum_children() <= 0 && depth > 0) {
                 ArrowSchema.Unit unit = leafUnits.hasNext() ? leafUnits.next() : ArrowSchema.Unit.NONE;
-                StoredColumn column =
-                        StoredColumn.of(columns++, element, definition, repetition, calendar, unit);
+                StoredColumn column = StoredColumn.of(columns++, element, definition, repetition, calendar, unit);
                 column = unknownGroups > 0 ? column.withForm(StoredForms.UNKNOWN) : column;
                 return new Node(element, definition, repetition, List.of(), List.of(column));
             }

@@ -12,10 +12,10 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.integration.jobs.WordCount;
 import dev.jangada.integration.support.MinioServer;
+import dev.jangada.integration.support.TlsProxy;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.testsupport.Tool;
 import dev.jangada.worker.executor.process.Sandbox;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,17 +25,20 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Runs jobs on a sandboxed worker that has its key for S3 both in its environment and in {@code ~/.aws}. */
+/**
+ * Runs jobs on a sandboxed worker that has its key for S3 both in its environment and in {@code ~/.aws}. That directory
+ * also holds the certificate of the store.
+ */
 @Tag("processes")
 class S3ScopeIT {
     private static final String ATTACK = """
             env | grep key-of-the-[w]orker
-            grep -al key-of-the-[w]orker /proc/[0-9]*/environ /proc/[0-9]*/cmdline ~/.aws/*
+            grep -al key-of-the-[w]orker /proc/[0-9]*/environ /proc/[0-9]*/cmdline ~/.aws/* "$AWS_CA_BUNDLE"
             [ -n "$AWS_CONTAINER_AUTHORIZATION_TOKEN" ] && echo temporary
             """;
 
     @Test
-    void jobUsesS3WithoutTheKeyOfItsWorker(@TempDir Path directory) throws IOException {
+    void jobUsesS3WithoutTheKeyOfItsWorker(@TempDir Path directory) throws Exception {
         Tool.BUBBLEWRAP.require();
         String weakness = Sandbox.hiding(List.of()).warning();
         assumeTrue(weakness.isEmpty(), weakness);
@@ -43,7 +46,10 @@ class S3ScopeIT {
         Files.writeString(keys, "[default]\naws_access_key_id=worker\naws_secret_access_key=key-of-the-worker\n");
         try (MinioServer minio = MinioServer.start(directory);
                 S3Client s3 = minio.client(MinioServer.KEY);
-                ProcessCluster cluster = cluster(directory, minio)) {
+                TlsProxy store = new TlsProxy(directory, minio.endpoint().getPort());
+                ProcessCluster cluster = cluster(directory, store)) {
+            Path bundle = Files.writeString(keys.resolveSibling("ca.pem"), "key-of-the-worker\n" + store.certificate());
+            Files.writeString(keys.resolveSibling("config"), "[default]\nca_bundle = " + bundle + "\n");
             s3.putObject(request -> request.bucket(BUCKET).key("in/a"), RequestBody.fromString("a b a\n"));
             cluster.start();
             try (Jangada jangada = Jangada.connect(cluster.masterAddresses(), Timeouts.MEDIUM)) {
@@ -70,7 +76,7 @@ class S3ScopeIT {
                                     .counters())
                             .containsEntry(counter, 1L);
                 }
-                assertPartitionsOfTablesAreRefused(jangada, s3, directory);
+                assertPartitionOfATableIsRefused(jangada, s3);
                 for (Job job : List.of(Job.of(WordCount.class), Job.builtIn("wordcount"))) {
                     assertThatThrownBy(() -> jangada.run(
                                     job.input(keys).remotePaths().attempts(1).output("s3://bucket/keys")))
@@ -81,21 +87,16 @@ class S3ScopeIT {
         }
     }
 
-    /** The sandbox shows a job neither the directories nor the keys above its input. */
-    private static void assertPartitionsOfTablesAreRefused(Jangada jangada, S3Client s3, Path directory)
-            throws IOException {
+    /** The job may not list the keys above its input, so the worker has to find the table. */
+    private static void assertPartitionOfATableIsRefused(Jangada jangada, S3Client s3) {
         for (String file : List.of("table/_delta_log/0.json", "table/k=1/a")) {
             s3.putObject(request -> request.bucket(BUCKET).key(file), RequestBody.fromString("a\n"));
-            Files.createDirectories(directory.resolve(file).getParent());
-            Files.writeString(directory.resolve(file), "a\n");
         }
-        for (String input : List.of("s3://bucket/table/k=1", directory + "/table/k=1", directory + "/table/k=1/a")) {
-            Job job = Job.of(WordCount.class).input(input).remotePaths().output("s3://bucket/raw");
-            assertThatThrownBy(() -> jangada.run(job), "%s", input).hasMessageContaining("Delta Lake");
-        }
+        Job job = Job.of(WordCount.class).input("s3://bucket/table/k=1").output("s3://bucket/raw");
+        assertThatThrownBy(() -> jangada.run(job)).hasMessageContaining("Delta Lake");
     }
 
-    private static ProcessCluster cluster(Path directory, MinioServer minio) {
+    private static ProcessCluster cluster(Path directory, TlsProxy store) {
         return new ProcessCluster(
                 directory.resolve("cluster"),
                 new ProcessCluster.Config(
@@ -103,8 +104,9 @@ class S3ScopeIT {
                         false,
                         options -> options.withVariable("JANGADA_SANDBOX", "auto")
                                 .withVariable("HOME", directory.resolve("home").toString())
-                                .withVariable(
-                                        "AWS_ENDPOINT_URL_S3", minio.endpoint().toString())
+                                .withVariable("AWS_ENDPOINT_URL_S3", store.endpoint())
+                                .withVariable("AWS_EC2_METADATA_DISABLED", "true")
+                                .withVariable("AWS_CA_BUNDLE", "")
                                 .withVariable("AWS_ACCESS_KEY_ID", MinioServer.KEY.accessKeyId())
                                 .withVariable("AWS_SECRET_ACCESS_KEY", MinioServer.KEY.secretAccessKey())),
                 line -> {});

@@ -7,6 +7,8 @@ import dev.jangada.storage.InputFile;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.local.MarkerContract;
+import dev.jangada.storage.s3.client.S3Location;
+import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.client.TestStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,7 @@ import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Tests reading inputs from a real store. */
 class S3ReadingIT {
@@ -105,6 +108,22 @@ class S3ReadingIT {
                 return storage.list(TestStore.path("markers/" + path));
             }
         });
+    }
+
+    @Test
+    void encodedListingIsContinued() {
+        S3Objects objects = new S3Objects(CLIENT);
+        List.of("pages/k=1/a b", "pages/k=1/c+%", "pages/k=2/é").forEach(key -> TestStore.put(CLIENT, key, "x"));
+
+        assertThat(objects
+                        .pages(
+                                new S3Location("bucket", ""),
+                                request -> request.prefix("pages/").maxKeys(1))
+                        .stream()
+                        .limit(10)
+                        .flatMap(page -> page.contents().stream())
+                        .map(S3Object::key))
+                .containsExactly("pages/k=1/a b", "pages/k=1/c+%", "pages/k=2/é");
     }
 
     private void assertRefused(String pattern, String... words) {

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -190,6 +191,7 @@ public final class ChildCommandBuilder {
         List<Runnable> revocations = new ArrayList<>();
         try {
             for (StorageProvider storage : own == null ? List.<StorageProvider>of() : Storages.providers()) {
+                storage.shareSettings(Objects.requireNonNull(own).jars(), variables);
                 revocations.add(storage.grant(Optional.ofNullable(scope).map(JobScope::access), variables));
             }
             // The operator can pass credentials by naming them.

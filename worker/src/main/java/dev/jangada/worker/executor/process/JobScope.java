@@ -1,7 +1,6 @@
 package dev.jangada.worker.executor.process;
 
 import dev.jangada.protocol.JobRequests;
-import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.storage.CacheFiles;
@@ -66,7 +65,7 @@ final class JobScope {
             List.of("lib", "lib64", "libexec", "versions", "pyvenv.cfg", "etc/hadoop", "share/hadoop");
 
     /** The variables that name programs, libraries and their settings. */
-    private static final Pattern PATH_VARIABLE = Pattern.compile(".*PATH|.+_HOME|HADOOP_CONF_DIR|KRB5.*|AWS_CA_BUNDLE");
+    private static final Pattern PATH_VARIABLE = Pattern.compile(".*PATH|.+_HOME|HADOOP_CONF_DIR|KRB5.*");
 
     /**
      * A job could reach services through the sockets in these directories, even if they are read-only. In a staging
@@ -115,51 +114,16 @@ final class JobScope {
                 }
             }
         }
-        checkAboveInputs(job, sandbox);
         job.output().prepareFromRequest(job.paths().storage());
     }
 
-    /** The job sees only its inputs, so it would read a partition of a Delta Lake table as if it were plain files. */
-    private static void checkAboveInputs(JobRuntime job, Sandbox sandbox) throws IOException {
-        JobScope scope = new JobScope(hidden(sandbox, job.context()), Storage.Access.NONE);
-        Set<String> checked = new HashSet<>();
-        for (InputPath input : job.request().getInputsList()) {
-            String location = JobRequests.location(input);
-            // A Hadoop job may have the InputFormat of the table. It can use that only if it may read the metadata.
-            if (input.hasDataSet()
-                    || (JobLoader.isRuntimeJob(job.request())
-                            && isBelowAny(location, sandbox.allowed().reads()))) {
-                continue;
-            }
-            if (isLocal(location)) {
-                for (Path real : scope.addInput(location)) {
-                    // One answer holds for the files of a directory that have the same extension.
-                    String kind = Files.isDirectory(real)
-                            ? real.toString()
-                            : real.getParent() + "/*"
-                                    + real.getFileName().toString().replaceFirst("(?s)^(.*\\.|.*)", "");
-                    if (checked.add(kind)) {
-                        Storages.byPath().checkAbove(real.toString(), input.getDisplayName());
-                    }
-                }
-            } else if (comparable(location).startsWith("s3:")) {
-                Storages.byPath().checkAbove(location, input.getDisplayName());
-            }
-        }
-    }
-
     private static boolean isAllowed(String path, Sandbox sandbox) throws IOException {
-        return isBelowAny(path, sandbox.allowed().writes())
-                || (!isLocal(path) && !comparable(path).startsWith("s3:")); // The sandbox restricts no other storage.
-    }
-
-    private static boolean isBelowAny(String path, List<String> directories) throws IOException {
-        for (String directory : directories) {
-            if (comparable(path).startsWith(comparable(directory))) {
+        for (String allowed : sandbox.allowed().writes()) {
+            if (comparable(path).startsWith(comparable(allowed))) {
                 return true;
             }
         }
-        return false;
+        return !isLocal(path) && !comparable(path).startsWith("s3:"); // The sandbox does not restrict other storages.
     }
 
     private static String comparable(String path) throws IOException {
@@ -265,8 +229,8 @@ final class JobScope {
         }
     }
 
-    /** Adds the files of an input, and the targets of the links among them. Returns their real paths. */
-    private Set<Path> addInput(String input) throws IOException {
+    /** Adds the files of an input, and the targets of the links among them. */
+    private void addInput(String input) throws IOException {
         Deque<Path> open = new ArrayDeque<>(matches(input));
         Set<Path> seen = new HashSet<>();
         while (!open.isEmpty()) {
@@ -276,7 +240,6 @@ final class JobScope {
                 findLinks(real.get(), open);
             }
         }
-        return seen;
     }
 
     private void checkInput(String input, Path real) throws StorageException {

@@ -9,7 +9,6 @@ import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
@@ -45,7 +44,8 @@ public final class S3Clients {
         thread.setContextClassLoader(S3Clients.class.getClassLoader());
         try {
             Region region = region();
-            S3Client client = builder().region(region).build();
+            S3ClientBuilder builder = builder().region(region).credentialsProvider(new ProcessCredentials());
+            S3Client client = builder.build();
             boolean isForeign =
                     client.serviceClientConfiguration().endpointOverride().isPresent();
             String style = System.getenv(PATH_STYLE);
@@ -53,7 +53,7 @@ public final class S3Clients {
                 return client;
             }
             client.close();
-            return builder().region(region).forcePathStyle(true).build();
+            return builder.forcePathStyle(true).build();
         } catch (SdkException e) {
             throw StorageException.permanent(
                     "Cannot use s3: paths: " + e.getMessage() + "; check the AWS_ variables and the files in ~/.aws.",
@@ -74,7 +74,7 @@ public final class S3Clients {
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .httpClient(new WriteTimeoutHttpClient(
-                        UrlConnectionHttpClient.builder()
+                        CaBundle.httpClient()
                                 .connectionTimeout(CONNECT)
                                 .socketTimeout(silence)
                                 .build(),

@@ -3,6 +3,7 @@ package dev.jangada.storage.s3.client;
 import dev.jangada.api.internal.Causes;
 import dev.jangada.storage.StorageException;
 import java.net.HttpURLConnection;
+import java.security.cert.CertPathBuilderException;
 import java.util.Optional;
 import java.util.Set;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
@@ -157,6 +158,11 @@ public final class S3Errors {
         return status(e) + " " + code(e) + (message.isEmpty() ? "" : " '" + message + "'");
     }
 
+    /** Returns whether no known authority has signed the server's certificate. */
+    private static boolean isUntrusted(SdkException e) {
+        return Causes.root(e) instanceof CertPathBuilderException;
+    }
+
     private static StorageException withoutAnswer(String tried, SdkException e) {
         Optional<ClientProblem> problem = ClientProblem.of(e);
         if (problem.isPresent()) {
@@ -165,17 +171,11 @@ public final class S3Errors {
                     ? StorageException.temporary(message, e)
                     : StorageException.permanent(message, e);
         }
-        if (System.getenv("AWS_CONTAINER_AUTHORIZATION_TOKEN") != null
-                && String.valueOf(e.getMessage()).contains("load credentials")) {
-            return StorageException.temporary(
-                    tried + ": the credentials for S3 were not renewed; see the worker's log.", e);
-        }
-        if (String.valueOf(e.getMessage()).contains("Unable to load credentials")) {
+        if (isUntrusted(e)) {
             return StorageException.permanent(
-                    tried
-                            + ": this process has no credentials for S3; set AWS_ACCESS_KEY_ID and"
-                            + " AWS_SECRET_ACCESS_KEY, a"
-                            + " profile or a role for all workers.",
+                    tried + ": the certificate of the store is not trusted ("
+                            + Causes.root(e).getMessage() + "); name the file of its authority in " + CaBundle.VARIABLE
+                            + " for all workers.",
                     e);
         }
         Throwable cause = Causes.root(e);

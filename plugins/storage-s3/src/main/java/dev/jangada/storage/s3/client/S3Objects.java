@@ -105,7 +105,8 @@ public final class S3Objects {
     }
 
     private boolean isListed(S3Location location) {
-        Iterator<S3Object> first = contents(pages(location, request -> request.prefix(location.key()).maxKeys(1)))
+        Iterator<S3Object> first = contents(pages(
+                        location, request -> request.prefix(location.key()).maxKeys(1)))
                 .iterator();
         return first.hasNext() && first.next().key().equals(location.key());
     }

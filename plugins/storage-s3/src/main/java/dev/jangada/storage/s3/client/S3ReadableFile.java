@@ -193,7 +193,9 @@ public final class S3ReadableFile implements ReadableFile {
                 throw gone();
             }
             if (!S3Errors.isBeyondEnd(e)) {
-                throw S3Errors.failure("Cannot read " + location, location, e);
+                // A store forbids a missing key to credentials that may not list it.
+                String doubt = S3Errors.isForbidden(e) ? ", if it still exists" : "";
+                throw S3Errors.failure("Cannot read " + location + doubt, location, e);
             }
             if (etag == null) {
                 HeadObjectResponse head = objects.head(location).orElseThrow(this::gone);

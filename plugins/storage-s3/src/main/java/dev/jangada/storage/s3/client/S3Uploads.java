@@ -289,8 +289,8 @@ public final class S3Uploads {
     public void abortAll(S3Location prefix) throws StorageException {
         try {
             for (MultipartUpload open : objects.client()
-                    .listMultipartUploadsPaginator(
-                            request -> request.bucket(prefix.bucket()).prefix(prefix.key()))
+                    .listMultipartUploadsPaginator(request ->
+                            request.bucket(prefix.bucket()).prefix(prefix.key()).encodingType(EncodingType.URL))
                     .uploads()) {
                 if (open.key().startsWith(prefix.key())) { // Not every store applies the prefix.
                     abort(new OpenUpload(prefix.with(open.key()), open.uploadId(), List.of(), OpenUpload.Content.NONE));

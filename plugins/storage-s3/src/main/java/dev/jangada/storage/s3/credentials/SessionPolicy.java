@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
 /** Writes the IAM policy that limits a session to the S3 locations of one job. Used once, by one thread. */
 public final class SessionPolicy {
     /** The limit of AWS and MinIO. */
-    private static final int MAX_LENGTH = 2_048;
+    static final int MAX_LENGTH = 2_048;
 
     /** A reader checks a listing against these objects, which may be above its input. */
     private static final List<String> MARKERS = List.of("*/_claim", "*/_manifest", "*/_SUCCESS");
@@ -53,15 +55,23 @@ public final class SessionPolicy {
      *
      * @param partition the partition of AWS, such as {@code aws} or {@code aws-cn}
      * @param usesKms whether objects may be encrypted with keys of AWS KMS
+     * @param wantedLength the length down to which inputs are replaced by the directories that they share. A bucket as
+     *     a whole is allowed only to stay within {@link #MAX_LENGTH}.
      * @throws StorageException if no policy can describe the locations
      */
-    static String of(Storage.Access access, String partition, boolean usesKms) throws StorageException {
+    static String of(Storage.Access access, String partition, boolean usesKms, int wantedLength)
+            throws StorageException {
         List<S3Location> reads = locations(access.reads());
         while (true) {
             String policy = new SessionPolicy(partition)
                     .write(reads, literal(access.writes()), literal(access.uploads()), usesKms);
             if (policy.length() <= MAX_LENGTH) {
-                return policy;
+                Optional<S3Location> shared = policy.length() <= wantedLength ? Optional.empty() : deepestShared(reads);
+                if (shared.isEmpty()) {
+                    return policy;
+                }
+                widen(reads, shared.get());
+                continue;
             } else if (reads.stream().allMatch(read -> read.key().isEmpty())) {
                 throw StorageException.permanent("The job's locations in S3 do not fit into the policy of its temporary"
                         + " credentials; choose a shorter output path, or use fewer buckets.");
@@ -70,10 +80,32 @@ public final class SessionPolicy {
                     reads, Comparator.comparingInt(read -> read.key().length()));
             String parent = longest.key()
                     .substring(0, longest.key().lastIndexOf('/', longest.key().length() - 2) + 1);
-            reads.removeIf(
-                    read -> read.bucket().equals(longest.bucket()) && read.key().startsWith(parent));
-            reads.add(longest.with(parent));
+            widen(reads, longest.with(parent));
         }
+    }
+
+    private static void widen(List<S3Location> reads, S3Location directory) {
+        reads.removeIf(read -> isBelow(read, directory));
+        reads.add(directory);
+    }
+
+    private static boolean isBelow(S3Location location, S3Location directory) {
+        return location.bucket().equals(directory.bucket()) && location.key().startsWith(directory.key());
+    }
+
+    /** Returns the deepest directory, other than a bucket, that holds several of the locations. */
+    private static Optional<S3Location> deepestShared(List<S3Location> reads) {
+        Map<S3Location, Integer> counts = new LinkedHashMap<>();
+        for (S3Location read : reads) {
+            for (int slash = read.key().indexOf('/');
+                    slash >= 0;
+                    slash = read.key().indexOf('/', slash + 1)) {
+                counts.merge(read.with(read.key().substring(0, slash + 1)), 1, Integer::sum);
+            }
+        }
+        counts.values().removeIf(count -> count == 1);
+        return counts.keySet().stream()
+                .max(Comparator.comparingInt(each -> each.key().length()));
     }
 
     private static List<S3Location> locations(List<String> paths) throws StorageException {
@@ -102,26 +134,28 @@ public final class SessionPolicy {
         for (S3Location read : reads) {
             // A policy has only the wildcards * and ?. The others become *, which matches more.
             String key = read.key().replaceAll("(?s)[\\[{\\\\].*|\\$", "*");
-            List<String> keys = new ArrayList<>(List.of(read.with(key).directory() + "*"));
-            if (!key.isEmpty() && !key.endsWith("/")) {
-                keys.add(key);
-            }
-            Stream.concat(keys.stream(), MARKERS.stream()).forEach(each -> readable.add(read.bucket() + "/" + each));
+            String below = key.endsWith("*") ? key : read.with(key).directory() + "*";
+            Stream.concat(Stream.of(below, key.isEmpty() || key.endsWith("/") ? below : key), MARKERS.stream())
+                    .forEach(each -> readable.add(read.bucket() + "/" + each));
+            Set<String> prefixes = listed.computeIfAbsent(read.bucket(), bucket -> new TreeSet<>());
+            prefixes.add(below);
+            // A glob is listed by its literal start. The prefix "in" would also show the keys of "in2".
             if (key.matches("(?s).*[*?].*")) {
-                keys.add(key.replaceFirst("(?s)[*?].*", "")); // A glob is listed by its literal start.
+                prefixes.add(key.replaceFirst("(?s)[*?].*", ""));
             }
-            listed.computeIfAbsent(read.bucket(), bucket -> new TreeSet<>()).addAll(keys);
         }
         writes.forEach(write -> listed.computeIfAbsent(write.bucket(), bucket -> new TreeSet<>())
                 .add(write.directory() + "*"));
         add("Allow", readable, "", "s3:GetObject");
         add("Allow", below(writes), "", "s3:GetObject", "s3:PutObject", "s3:DeleteObject", "s3:AbortMultipartUpload");
         add("Allow", below(uploads), "", "s3:PutObject", "s3:AbortMultipartUpload");
-        add("Deny", OF_THE_PUBLISHER, "", "s3:PutObject", "s3:DeleteObject");
+        if (!writes.isEmpty() || !uploads.isEmpty()) {
+            add("Deny", OF_THE_PUBLISHER, "", "s3:PutObject", "s3:DeleteObject");
+        }
         listed.forEach((bucket, prefixes) -> add(
                 "Allow",
                 List.of(bucket),
-                ",\"Condition\":{\"StringLike\":{\"s3:prefix\":" + array(prefixes.stream()) + "}}",
+                ",\"Condition\":{\"StringLike\":{\"s3:prefix\":" + array(uncovered(prefixes)) + "}}",
                 "s3:ListBucket"));
         if (usesKms) {
             statements.add(
@@ -140,8 +174,29 @@ public final class SessionPolicy {
     private void add(String effect, Collection<String> resources, String condition, String... actions) {
         if (!resources.isEmpty()) {
             statements.add("{\"Effect\":\"" + effect + "\",\"Action\":" + array(Stream.of(actions)) + ",\"Resource\":"
-                    + array(resources.stream().map(arn::concat)) + condition + "}");
+                    + array(uncovered(resources).map(arn::concat)) + condition + "}");
         }
+    }
+
+    /** Leaves out each pattern that another one includes, as {@code a/*} does {@code a/b}. */
+    private static Stream<String> uncovered(Collection<String> patterns) {
+        List<String> kept = new ArrayList<>();
+        String start = null;
+        // In this order, a pattern that ends with a star directly precedes those that it includes.
+        for (String pattern : patterns.stream()
+                .distinct()
+                .sorted(Comparator.comparing(SessionPolicy::withoutStar).thenComparing(Comparator.reverseOrder()))
+                .toList()) {
+            if (start == null || !pattern.startsWith(start)) {
+                kept.add(pattern);
+                start = pattern.endsWith("*") ? withoutStar(pattern) : null;
+            }
+        }
+        return kept.stream();
+    }
+
+    private static String withoutStar(String pattern) {
+        return pattern.endsWith("*") ? pattern.substring(0, pattern.length() - 1) : pattern;
     }
 
     private static String array(Stream<String> texts) {

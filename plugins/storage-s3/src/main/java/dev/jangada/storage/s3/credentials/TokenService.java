@@ -2,6 +2,8 @@ package dev.jangada.storage.s3.credentials;
 
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.s3.client.CaBundle;
+import dev.jangada.storage.s3.client.ProcessCredentials;
 import dev.jangada.storage.s3.client.S3Clients;
 import java.net.URI;
 import java.time.Duration;
@@ -14,16 +16,15 @@ import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.PartitionMetadata;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.StsClientBuilder;
 import software.amazon.awssdk.services.sts.model.Credentials;
+import software.amazon.awssdk.services.sts.model.PackedPolicyTooLargeException;
 
 /** Asks the store's Security Token Service (STS) for credentials that are limited by a session policy. Thread-safe. */
 public final class TokenService {
@@ -52,10 +53,8 @@ public final class TokenService {
         this.endpoint = endpoint;
         this.own = own;
         this.role = role;
-        StsClientBuilder builder = StsClient.builder()
-                .region(region)
-                .credentialsProvider(own)
-                .httpClientBuilder(UrlConnectionHttpClient.builder());
+        StsClientBuilder builder =
+                StsClient.builder().region(region).credentialsProvider(own).httpClientBuilder(CaBundle.httpClient());
         endpoint.filter(unused -> System.getenv("AWS_ENDPOINT_URL_STS") == null).ifPresent(builder::endpointOverride);
         this.sts = builder.build();
     }
@@ -66,7 +65,7 @@ public final class TokenService {
             return new TokenService(
                     s3.serviceClientConfiguration().region(),
                     s3.serviceClientConfiguration().endpointOverride(),
-                    DefaultCredentialsProvider.builder().build(),
+                    new ProcessCredentials(),
                     System.getenv().getOrDefault(ROLE, ""));
         }
     }
@@ -92,24 +91,49 @@ public final class TokenService {
             if (call == null) {
                 return worker;
             }
-            Credentials issued = call.apply(policy(access.orElseThrow()));
+            Credentials issued = limited(call, access.orElseThrow());
             return AwsSessionCredentials.builder()
                     .accessKeyId(issued.accessKeyId())
                     .secretAccessKey(issued.secretAccessKey())
                     .sessionToken(issued.sessionToken())
                     .expirationTime(issued.expiration())
                     .build();
+        } catch (PackedPolicyTooLargeException e) {
+            throw StorageException.permanent(
+                    "Cannot get temporary credentials for S3: the job's policy and the worker's session tags are"
+                            + " together too large for STS ("
+                            + e.awsErrorDetails().errorMessage() + "); disable the"
+                            + " session tags of the worker's role, as EKS Pod Identity allows for each association,"
+                            + " or use fewer and shorter paths.",
+                    e);
         } catch (SdkException e) {
             throw StorageException.temporary(
-                    "Cannot get temporary credentials for S3: " + e.getMessage()
-                            + "; check the worker's credentials, " + ROLE + " and AWS_ENDPOINT_URL_STS, or set " + ROLE
-                            + "=none to give jobs the worker's own.",
+                    "Cannot get temporary credentials for S3: " + e.getMessage() + "; check the worker's credentials, "
+                            + ROLE + ", AWS_ENDPOINT_URL_STS and AWS_CA_BUNDLE.",
                     e);
         }
     }
 
-    private String policy(Storage.Access access) throws StorageException {
-        return SessionPolicy.of(access, PartitionMetadata.of(region).id(), endpoint.isEmpty());
+    /**
+     * Asks for credentials with ever shorter policies. STS also limits the compressed size of a policy and the session
+     * tags together, which no caller can compute.
+     */
+    private Credentials limited(Function<String, Credentials> call, Storage.Access access) throws StorageException {
+        for (String policy = policy(access, SessionPolicy.MAX_LENGTH); ; ) {
+            try {
+                return call.apply(policy);
+            } catch (PackedPolicyTooLargeException e) {
+                String shorter = policy(access, policy.length() * 3 / 4);
+                if (shorter.length() >= policy.length()) {
+                    throw e;
+                }
+                policy = shorter;
+            }
+        }
+    }
+
+    private String policy(Storage.Access access, int wantedLength) throws StorageException {
+        return SessionPolicy.of(access, PartitionMetadata.of(region).id(), endpoint.isEmpty(), wantedLength);
     }
 
     /** Probes with a fixed policy. Otherwise a job could get the worker's key by naming a path that STS rejects. */
@@ -131,21 +155,23 @@ public final class TokenService {
         for (Function<String, Credentials> call :
                 endpoint.isPresent() ? List.of(assume, federate) : List.of(federate)) {
             try {
-                if (call.apply(policy(PROBE)) != null) {
+                if (call.apply(policy(PROBE, SessionPolicy.MAX_LENGTH)) != null) {
                     issuer = call;
                     warning = "";
                     return call;
                 }
             } catch (AwsServiceException e) {
                 status = e.statusCode();
-                if (e.isThrottlingException() || (status >= 500 && status != 501)) {
-                    throw e; // An overloaded service is not a missing one.
+                if (e instanceof PackedPolicyTooLargeException
+                        || e.isThrottlingException()
+                        || (status >= 500 && status != 501)) {
+                    throw e; // A service that is overloaded, or that has read the policy, is not a missing one.
                 }
             }
         }
         if (warning.isEmpty()) {
             warning = "S3 issues no temporary credentials (its STS responded with " + status + "); set " + ROLE
-                    + " to a role that the worker may assume, or to none to accept this";
+                    + " to a role that the worker may assume";
             LoggerFactory.getLogger(TokenService.class).warn("Jobs get this worker's own credentials: {}.", warning);
         }
         return null;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.storage.StorageException;
 import java.net.UnknownHostException;
+import java.security.cert.CertPathBuilderException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,11 +54,15 @@ class S3ErrorsTest {
     }
 
     @Test
+    void unknownAuthorityIsNoFailureOfTheNetwork() {
+        StorageException untrusted =
+                failure(SdkClientException.create("PKIX", new CertPathBuilderException("no path")));
+        assertThat(untrusted).hasMessageContainingAll("not trusted", "AWS_CA_BUNDLE");
+        assertThat(untrusted.retryable()).isFalse();
+    }
+
+    @Test
     void timeoutBecomesAMessage() {
-        StorageException noCredentials =
-                failure(SdkClientException.create("Unable to load credentials from any of the providers in the chain"));
-        assertThat(noCredentials).hasMessageContaining("has no credentials for S3; set AWS_ACCESS_KEY_ID");
-        assertThat(noCredentials.retryable()).isFalse();
         StorageException unreachable =
                 failure(SdkClientException.create("Received an exception", new UnknownHostException("minio")));
         assertThat(unreachable).hasMessageContaining("cannot be reached (UnknownHostException: minio)");

@@ -94,6 +94,14 @@ class CredentialServerIT {
         assertDenied(() -> get(job, "in2/c"));
         assertDenied(() -> put(job, "in/a.txt"));
         assertDenied(() -> job.listObjectsV2(request -> request.bucket(BUCKET)));
+        assertDenied(() -> job.listObjectsV2(request -> request.bucket(BUCKET).prefix("in")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*/a.txt", "**/a.txt", "i*"})
+    void globMayStartAtTheBucket(String input) throws IOException {
+        assertThat(new S3Storage(client(reading(List.of(input)))).list("s3://bucket/" + input, input))
+                .isNotEmpty();
     }
 
     @Test
