@@ -1,12 +1,13 @@
 package dev.jangada.integration.storage;
 
+import static dev.jangada.integration.support.MinioServer.BUCKET;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.jangada.integration.support.MinioServer;
 import dev.jangada.integration.support.TlsProxy;
-import dev.jangada.storage.s3.client.TestStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +19,8 @@ import java.util.HexFormat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** Reads S3 with the profile of {@code aws sso login}, where a private authority has signed all certificates. */
 class S3ProfilesIT {
@@ -37,7 +40,7 @@ class S3ProfilesIT {
     private static void issue(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] body = """
-                    {"roleCredentials": {"accessKeyId": "test", "secretAccessKey": "secret", "sessionToken": "", "expiration": %d}}
+                    {"roleCredentials": {"accessKeyId": "worker", "secretAccessKey": "key-of-the-worker", "sessionToken": "", "expiration": %d}}
                     """.formatted(Instant.now().plusSeconds(3_600).toEpochMilli())
                     .getBytes(UTF_8);
             boolean isKnown = "of-ana".equals(exchange.getRequestHeaders().getFirst("x-amz-sso_bearer_token"));
@@ -48,12 +51,14 @@ class S3ProfilesIT {
 
     @Test
     void profileWorksAfterLoginAndSaysWhyNotBefore(@TempDir Path home) throws Exception {
-        TestStore.put(TestStore.client(), "profiles/a.csv", "word,n\nsail,1\n");
         HttpServer sso = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         sso.createContext("/", S3ProfilesIT::issue);
         sso.start();
-        try (TlsProxy store = new TlsProxy(home, TestStore.port());
+        try (MinioServer minio = MinioServer.start(home);
+                S3Client s3 = minio.client(MinioServer.KEY);
+                TlsProxy store = new TlsProxy(home, minio.endpoint().getPort());
                 TlsProxy portal = new TlsProxy(home, sso.getAddress().getPort())) {
+            s3.putObject(request -> request.bucket(BUCKET).key("a.csv"), RequestBody.fromString("word,n\nsail,1\n"));
             Path cache = Files.createDirectories(home.resolve(".aws/sso/cache"));
             Files.writeString(home.resolve(".aws/config"), CONFIG);
             Path bundle = Files.writeString(home.resolve("ca.pem"), "no certificate");
@@ -65,7 +70,7 @@ class S3ProfilesIT {
                             "AWS_ENDPOINT_URL", portal.endpoint(),
                             "AWS_ENDPOINT_URL_S3", store.endpoint(),
                             "AWS_EC2_METADATA_DISABLED", "true"));
-            String input = TestStore.path("profiles/a.csv");
+            String input = "s3://bucket/a.csv";
 
             assertThat(commands.run("cat", input)).isNotZero();
             assertThat(commands.said()).contains("CA bundle " + bundle);
