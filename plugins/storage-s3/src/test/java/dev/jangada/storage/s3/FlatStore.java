@@ -36,7 +36,7 @@ final class FlatStore implements SdkHttpClient {
     /** Whether each listing starts with an empty page, as it does among many delete markers. */
     boolean startsEmpty;
 
-    /** Whether truncated pages have a token. They have none in a store that knows only the first version of listings. */
+    /** Whether truncated pages have a token. They have none in a store without ListObjectsV2. */
     boolean continues = true;
 
     /** Whether a missing key is forbidden, as in Ceph for credentials that may list only some prefixes. */
