@@ -111,7 +111,8 @@ class S3InterruptionsIT {
             });
             // It may repair the later job too, which changes nothing.
             succeeds(() -> out.area(TestOutput.nextJob(), pause).repair());
-            out.assertAlone(result.get());
+            assertResult(out, result);
+            assertThat(out.names()).isEqualTo(out.visibleNames());
             return pause.hasHappened();
         });
     }
@@ -142,7 +143,8 @@ class S3InterruptionsIT {
 
     private static void forEachRequest(Follower follower, int least, Trial trial) throws IOException {
         if (!Tier.isLongForm()) {
-            assertThat(run(trial, least - 6 * follower.ordinal())).isTrue();
+            int request = least - 6 * List.of(Follower.values()).indexOf(follower);
+            assertThat(run(trial, request)).isTrue();
             return;
         }
         int first = 1;
