@@ -16,6 +16,7 @@ import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.AttemptReads;
+import dev.jangada.planner.loader.LibraryReads;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.protocol.v1.Assignment;
@@ -245,6 +246,7 @@ public final class AttemptRunner {
                     job.context().cache());
             AttemptOutcome outcome = runStep(graph, graphs, listing, environment);
             if (graph.writes()) { // A job without an output is never held.
+                LibraryReads.current().flatMap(LibraryReads::ofFiles).ifPresent(reads::addDoubt);
                 new OpenedFiles(job).record(reads, attempt.getStage());
             }
             return outcome;

@@ -102,8 +102,8 @@ class JavaCacheIT extends CacheContract {
         assertThat(summary).contains(changed);
     }
 
-    @Test
-    void libraryThatReadsAFileBehindAnInterfaceIsNotCached() throws IOException {
+    /** Builds a library that reads the file {@code rate} behind an interface, and returns the call of it. */
+    private String rate() throws IOException {
         shell().write("Rates.java", """
                 package org.rates;
                 import java.nio.file.*;
@@ -119,7 +119,26 @@ class JavaCacheIT extends CacheContract {
                 .isZero();
         assertThat(tool("jar", "cf", directory + "/rates.jar", "-C", directory + "/rates", "."))
                 .isZero();
-        String job = source("numbers.map(n -> n * org.rates.Rates.of(\"%s/rate\").rate()).cache()".formatted(directory))
+        return "org.rates.Rates.of(\"%s/rate\").rate()".formatted(directory);
+    }
+
+    @Test
+    void resumeRepeatsAStepWhoseLibraryHasReadAFile() throws IOException {
+        String job = source("numbers.map(n -> n * %s).countByValue().keys().countByValue().map((n, count) -> 18 / n)"
+                .formatted(rate()));
+        shell().write("rate", "0");
+        shell().fail(job + " few --library=rates.jar --output=out --reduce-tasks=2 --attempts=1 --state-dir=state");
+
+        shell().write("rate", "3");
+
+        assertThat(shell().succeed("jangada jobs resume job-1 --state-dir=state"))
+                .contains("org.rates.Rates$InFile calls Files.readString");
+        assertThat(shell().lines("out")).containsExactlyInAnyOrder("6", "3", "2");
+    }
+
+    @Test
+    void libraryThatReadsAFileBehindAnInterfaceIsNotCached() throws IOException {
+        String job = source("numbers.map(n -> n * %s).cache()".formatted(rate()))
                 + " few --library=rates.jar --cache=cache --overwrite --output=out";
         shell().write("rate", "2");
         assertThat(shell().succeed(job)).contains("has not stored 2 results, because a library uses a file");
