@@ -88,8 +88,9 @@ class IdentitySimTest {
 
         assertThat(missed).isEmpty();
         assertThat(count("another output")).isGreaterThanOrEqualTo(Tier.isLongForm() ? 1_000 : SAMPLE / 4);
-        assertThat(count("after cache, kept")).isPositive().isGreaterThanOrEqualTo(count("after cache") * 2 / 3);
-        assertThat(count("later step, kept")).isPositive().isGreaterThanOrEqualTo(count("later step") / 2);
+        int share = Tier.isLongForm() ? 80 : 50; // A sample has few of these.
+        assertThat(count("after cache, kept")).isPositive().isGreaterThanOrEqualTo(count("after cache") * share / 100);
+        assertThat(count("later step, kept")).isPositive().isGreaterThanOrEqualTo(count("later step") * share / 100);
     }
 
     private int count(String name) {
