@@ -129,9 +129,9 @@ class ResumeIT {
 
     @Test
     void jobWithOtherOperatorsKeepsTheStepsBeforeThem() throws IOException {
-        String id = held(code -> ResumableJob.BUG.apply(code).replace("-> count)", "-> count).filter(n -> n > 7)"));
+        String id = held(code -> ResumableJob.BUG.apply(code).replace(".writeText", ".filter(s -> false).writeText"));
 
-        assertThat(jobs(0, "resume", id, "--jar", job.source(identity()))).contains("keeps the results of step 1.");
+        assertThat(jobs(0, "resume", id, "--jar", job.source(identity()))).contains("the results of steps 1 to 2");
 
         assertEqualsFreshRun();
     }
