@@ -44,7 +44,7 @@ final class LogVersionCheck {
     /** Returns whether the bytes have the envelope that a leader writes, around commands that cannot be parsed. */
     private static boolean hasForeignCommands(ByteString bytes) {
         try {
-            LogEntry.parseFrom(bytes);
+            var unused = LogEntry.parseFrom(bytes);
             return false;
         } catch (InvalidProtocolBufferException e) {
             return hasEnvelope(bytes);
