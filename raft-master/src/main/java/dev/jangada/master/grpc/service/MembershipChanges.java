@@ -138,7 +138,10 @@ public final class MembershipChanges {
                 return isSuccessor ? makeRoom(replaces) : collision(master, added);
             }
         }
-        return begin("add " + added.id(), new Replacement(replaces, added.id()), () -> group.addMaster(added, memberId.get()))
+        return begin(
+                        "add " + added.id(),
+                        new Replacement(replaces, added.id()),
+                        () -> group.addMaster(added, memberId.get()))
                 .thenApply(begun -> new Progress(false, "master " + added.id() + " is catching up"));
     }
 
@@ -284,7 +287,8 @@ public final class MembershipChanges {
                         .toList());
     }
 
-    private synchronized CompletableFuture<Void> begin(String name, @Nullable Replacement replacement, Supplier<CompletableFuture<Void>> change) {
+    private synchronized CompletableFuture<Void> begin(
+            String name, @Nullable Replacement replacement, Supplier<CompletableFuture<Void>> change) {
         RunningChange current = running;
         if (current != null && !current.change().isDone()) {
             return current.name().equals(name)
