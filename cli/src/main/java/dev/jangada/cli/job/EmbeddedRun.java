@@ -189,7 +189,7 @@ public final class EmbeddedRun implements AutoCloseable {
         }
         if (!isRefused) {
             JobWaiter.printResumeCommand(
-                    terminal, StatusDecoder.job(info), " --state-dir " + ShellWords.quote(directory));
+                    terminal, StatusDecoder.job(info), " --state-dir " + ShellWords.quote(String.valueOf(directory)));
         }
     }
 

@@ -165,7 +165,7 @@ record StoredColumn(
     }
 
     static boolean isUnsigned(SchemaElement element) {
-        return element.isSetLogicalType() && element.getLogicalType().isSetINTEGER()
+        return (element.isSetLogicalType() && element.getLogicalType().isSetINTEGER())
                 ? !element.getLogicalType().getINTEGER().isIsSigned()
                 : String.valueOf(element.getConverted_type()).startsWith("UINT_");
     }

@@ -87,7 +87,7 @@ class MembershipChangesTest {
         assertThat(group.asked).isEmpty();
     }
 
-    /** Whoever asks removes the old master once the new one is reported as a member. */
+    /** A client removes the old master once the new one is reported as a member. */
     @Test
     void memberCannotReplaceAnotherMember() {
         core.join(GONE);
