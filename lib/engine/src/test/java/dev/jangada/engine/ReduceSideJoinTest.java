@@ -7,6 +7,8 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Text;
+import dev.jangada.api.annotation.Check;
+import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PlanPrinter;
 import dev.jangada.storage.memory.InMemoryStorage;
@@ -131,6 +133,7 @@ class ReduceSideJoinTest {
     record Seen(List<Long> numbers) {}
 
     @Test
+    @SuppressCheck(Check.STATE) // The function changes a value that it has already returned.
     void valuesAreCopiedBeforeTheyAreHeld() throws Exception {
         InMemoryStorage storage = new InMemoryStorage().with("in", "1\n3\n");
         JobDefinition definition = job -> {

@@ -28,7 +28,7 @@ class PortabilityTest {
                 "\"/(proc|sys|dev)[/\"]",
                 "Path.of(\"/proc/uptime\")",
                 "ContainerMemory FileVersion HostId HostMemory HostName HostUsage LibraryReads"
-                        + " MemoryWatch MountNamespace Mounts StartedProcesses Terminal Worker"),
+                        + " MemoryWatch Mount MountNamespace Mounts StartedProcesses Terminal Worker"),
         POSIX_ATTRIBUTES(
                 "PosixFile|\"(unix|posix):",
                 "Files.getPosixFilePermissions(file)",

@@ -1,6 +1,7 @@
 package dev.jangada.worker.job;
 
 import dev.jangada.api.Arguments;
+import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
 import dev.jangada.pipe.StartedProcesses;
@@ -102,6 +103,7 @@ public final class JobClasses implements Closeable {
             return retries.next();
         } else if (request.getOptions().getFailureBudget() != 1
                 && !request.getProgram().hasBuiltIn()
+                && JobDefinition.class.isAssignableFrom(type)
                 && !UserClassLoader.isShared(type.getName())) {
             retries = new RetryClasses(type);
         }

@@ -39,7 +39,7 @@ public final class CaBundle {
 
     private CaBundle() {}
 
-    /** Returns the builder of an HTTP client that trusts the bundle. Throws an {@code SdkException} if that is invalid. */
+    /** Returns the builder of an HTTP client that trusts the bundle. An invalid one throws {@code SdkException}. */
     public static UrlConnectionHttpClient.Builder httpClient() {
         UrlConnectionHttpClient.Builder builder = UrlConnectionHttpClient.builder();
         file().map(CaBundle::trustManagers).ifPresent(trusted -> builder.tlsTrustManagersProvider(() -> trusted));
