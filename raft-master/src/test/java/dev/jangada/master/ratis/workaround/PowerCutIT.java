@@ -192,7 +192,7 @@ class PowerCutIT {
                 storage,
                 storage.resolveSibling(
                         RaftPeers.groupId(group.clusterId, 1).getUuid().toString()));
-        assertRefused("was interrupted: run 'jangada masters recover");
+        assertRefused("was interrupted: run this again: jangada masters recover");
         try (QuorumRecovery recovery = QuorumRecovery.prepare(group.directory("m1"))) {
             assertThat(recovery.lastIndex()).isEqualTo(WORKERS);
             recovery.run();
