@@ -79,14 +79,16 @@
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
+    <!-- Hadoop before 3.4.3 needs an older Java. The modules that run in its JVM are compiled for this release. -->
+    <hadoop.java.release>17</hadoop.java.release>
 
     <!-- Libraries. docs/decisions/0001-dependencies.md gives the reason for each. -->
     <asm.version>9.11.1</asm.version>
-    <awssdk.version>2.59.7</awssdk.version>
+    <awssdk.version>2.61.10</awssdk.version>
     <hadoop.version>3.5.0</hadoop.version>
-    <duckdb.version>2.0.0.1</duckdb.version>
-    <byte-buddy.version>1.18.17</byte-buddy.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
     <grpc.version>1.86.0</grpc.version>
     <jackson.version>2.23.1</jackson.version>
     <jetty.version>12.1.16</jetty.version>
@@ -103,33 +105,35 @@
     <slf4j.version>2.0.20</slf4j.version>
 
     <!-- Test libraries. -->
-    <archunit.version>1.5.0</archunit.version>
-    <fabric8.version>7.3.1</fabric8.version>
-    <jazzer.version>0.24.0</jazzer.version>
+    <archunit.version>1.5.1</archunit.version>
+    <fabric8.version>8.0.0</fabric8.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <junit.version>5.14.4</junit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <junit.version>6.1.3</junit.version>
 
-    <!-- Static checks. Error Prone 2.42.0 is the last release that runs on JDK 17. It also runs on JDK 25. -->
-    <enforcer-plugin.version>3.6.3</enforcer-plugin.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <!-- Static checks. -->
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
-    <spotless-plugin.version>3.11.0</spotless-plugin.version>
+    <spotless-plugin.version>3.12.0</spotless-plugin.version>
     <checks.skip>false</checks.skip>
-    <!-- Lints to turn off in newer compilers, so that every JDK gives the same result. Starts with a comma. -->
-    <checks.lint.newer/>
     <!-- Lints to turn off in one module. Starts with a comma. -->
     <checks.lint.module/>
-    <!-- NullAway checks generics only on JDK 22 or newer, with -Dchecks.jspecify-mode=true. -->
+    <!-- NullAway checks generics only with -Dchecks.jspecify-mode=true. -->
     <checks.jspecify-mode>false</checks.jspecify-mode>
     <!--
       Off in Error Prone:
         MissingSummary  a method whose Javadoc is one @return line says enough
+        IfChainToSwitch  a switch over types generates a class at its first use, which slows down short processes
+        UnnamedVariable  the name of an unused variable can tell the reader what it is
         StringSplitter  proposes a library that we do not use
+        ReferenceEquality  we compare mutable entities, graph nodes and constants by identity on purpose
+        MixedMutabilityReturnType  callers do not change the collections that they get
       Generated protobuf code is exempt, and its packages count as unannotated for NullAway.
     -->
-    <checks.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.jangada -XepOpt:NullAway:UnannotatedSubPackages=dev\.jangada\.protocol\.v[0-9]+ -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${checks.jspecify-mode}</checks.errorprone>
+    <checks.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:IfChainToSwitch:OFF -Xep:UnnamedVariable:OFF -Xep:StringSplitter:OFF -Xep:ReferenceEquality:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.jangada -XepOpt:NullAway:UnannotatedSubPackages=dev\.jangada\.protocol\.v[0-9]+ -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${checks.jspecify-mode}</checks.errorprone>
     <!-- Error Prone checks tests only in the long form of a suite, because loading it for each module takes longer than most tests. -->
     <checks.errorprone.tests>-proc:none</checks.errorprone.tests>
 
@@ -137,16 +141,16 @@
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
-    <deploy-plugin.version>3.1.4</deploy-plugin.version>
-    <exec-plugin.version>3.6.4</exec-plugin.version>
-    <flatten-plugin.version>1.8.0</flatten-plugin.version>
-    <install-plugin.version>3.1.4</install-plugin.version>
+    <deploy-plugin.version>3.2.0</deploy-plugin.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
+    <flatten-plugin.version>1.10.2</flatten-plugin.version>
+    <install-plugin.version>3.2.0</install-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
-    <protobuf-plugin.version>3.10.3</protobuf-plugin.version>
+    <protobuf-plugin.version>5.1.14</protobuf-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>
-    <surefire-plugin.version>3.6.0</surefire-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
@@ -162,7 +166,7 @@
          only the C1 compiler, later compilation, no bytecode verification, no archive relocation, and no performance counters.
          The code cache is enlarged for the mutation tests. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:ReservedCodeCacheSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0 -XX:-UsePerfData</test.jvm>
-    <!-- Options for every JVM that runs tests. The fuzzer loads an agent. Since JDK 21, that prints a warning unless it is allowed,
+    <!-- Options for every JVM that runs tests. The fuzzer loads an agent. That prints a warning unless it is allowed,
          and Surefire fails on output from the thread that prints it. -->
     <test.runner.jvm>-XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading</test.runner.jvm>
     <argLine>${test.jvm} -XX:+UseSerialGC ${test.runner.jvm}</argLine>
@@ -482,7 +486,7 @@
       <dependency>
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
-        <version>4.4.0</version>
+        <version>4.4.1</version>
       </dependency>
       <dependency>
         <groupId>org.apache.parquet</groupId>
@@ -512,7 +516,7 @@
       <dependency>
         <groupId>io.trino.tpch</groupId>
         <artifactId>tpch</artifactId>
-        <version>1.2</version>
+        <version>1.4</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>
@@ -633,7 +637,7 @@
       <dependency>
         <groupId>org.webjars.npm</groupId>
         <artifactId>d3-hierarchy</artifactId>
-        <version>3.1.2</version>
+        <version>3.1.3</version>
       </dependency>
       <!-- Version 0.12.1 needs org.eclipse.xtext.xbase.lib at run time, but does not declare it. -->
       <dependency>
@@ -672,12 +676,12 @@
       <dependency>
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
-        <version>4.53.0</version>
+        <version>4.55.0</version>
       </dependency>
       <dependency>
         <groupId>com.deque.html.axe-core</groupId>
         <artifactId>selenium</artifactId>
-        <version>4.10.1</version>
+        <version>4.14.1</version>
         <exclusions>
           <!-- Only its axe.min.js is used. -->
           <exclusion>
@@ -689,7 +693,7 @@
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
-        <version>2.0.8</version>
+        <version>3.0.9</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry.proto</groupId>
@@ -727,7 +731,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.50.0</version>
+        <version>2.54.0</version>
         <scope>provided</scope>
       </dependency>
       <dependency>
@@ -769,7 +773,7 @@
       <dependency>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>animal-sniffer-annotations</artifactId>
-        <version>1.27</version>
+        <version>1.30.1</version>
         <scope>provided</scope>
       </dependency>
       <!-- We use none of Google's API types, which take 3 MB. -->
@@ -809,7 +813,7 @@
       <dependency>
         <groupId>io.trino.tpcds</groupId>
         <artifactId>tpcds</artifactId>
-        <version>1.4</version>
+        <version>1.7</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>
@@ -1034,7 +1038,7 @@
         <plugin>
           <groupId>org.jreleaser</groupId>
           <artifactId>jreleaser-maven-plugin</artifactId>
-          <version>1.23.0</version>
+          <version>1.26.0</version>
           <configuration>
             <configFile>${maven.multiModuleProjectDirectory}/release/jreleaser.yml</configFile>
           </configuration>
@@ -1187,7 +1191,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <goals>
@@ -1373,8 +1377,9 @@
                       classfile   libraries refer to annotations that they do not ship
                       serial      nothing here is ever serialised by Java
                       try         a resource may be opened for its scope alone (a lock, a span)
+                      this-escape our constructors call only methods of classes that we extend ourselves
                   -->
-                  <arg>-Xlint:all,-processing,-classfile,-serial,-try${checks.lint.newer}${checks.lint.module}</arg>
+                  <arg>-Xlint:all,-processing,-classfile,-serial,-try,-this-escape${checks.lint.module}</arg>
                   <arg>-Werror</arg>
                   <arg>-Xmaxwarns</arg>
                   <arg>1000</arg>
@@ -1427,10 +1432,10 @@
                 <configuration>
                   <rules>
                     <requireJavaVersion>
-                      <version>[17,)</version>
+                      <version>[25,)</version>
                     </requireJavaVersion>
                     <requireMavenVersion>
-                      <version>[3.8.7,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <dependencyConvergence/>
                     <requireReleaseDeps>
@@ -1441,7 +1446,7 @@
                       </excludes>
                     </requireReleaseDeps>
                     <bannedDependencies>
-                      <message>Log through SLF4J, test with JUnit 5 and fakes; lz4-java is unmaintained.</message>
+                      <message>Log through SLF4J, test with JUnit Jupiter and fakes; lz4-java is unmaintained.</message>
                       <excludes>
                         <exclude>commons-logging</exclude>
                         <exclude>junit</exclude>
@@ -1520,24 +1525,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>lint-since-21</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <checks.lint.newer>,-this-escape</checks.lint.newer>
-      </properties>
-    </profile>
-    <profile>
-      <id>lint-since-23</id>
-      <activation>
-        <jdk>[23,)</jdk>
-      </activation>
-      <properties>
-        <checks.lint.newer>,-this-escape,-dangling-doc-comments</checks.lint.newer>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -13,6 +13,7 @@
   <description>The API that jobs are compiled against</description>
 
   <properties>
+    <maven.compiler.release>${hadoop.java.release}</maven.compiler.release>
     <!-- Nearly all other modules wait for the tests of this module. -->
     <forkCount>2</forkCount>
     <release.packages>**/*.java</release.packages>

@@ -23,13 +23,12 @@ if not exist "%JAVA%" goto wrongJava
 
 rem A java.exe on the PATH may be a stub without a release file. Its version is then unknown.
 for %%J in ("%JAVA%") do set "RELEASE=%%~dpJ..\release"
-set "FEATURE=17"
+set "FEATURE=25"
 if exist "%RELEASE%" for /f "usebackq tokens=1,2 delims==.-+" %%A in ("%RELEASE%") do if "%%A"=="JAVA_VERSION" set "FEATURE=%%B"
 set FEATURE=%FEATURE:"=%
-if %FEATURE% LSS 17 goto oldJava
+if %FEATURE% LSS 25 goto oldJava
 
-set "OPTS=-Xlog:disable -Xlog:all=error:stderr -Dio.netty.jfr.enabled=false"
-if %FEATURE% GEQ 24 set "OPTS=%OPTS% --sun-misc-unsafe-memory-access=allow"
+set "OPTS=-Xlog:disable -Xlog:all=error:stderr -Dio.netty.jfr.enabled=false --sun-misc-unsafe-memory-access=allow"
 "%JAVA%" "-Djangada.home=%HOME_DIR%" %OPTS% %JANGADA_JAVA_OPTS% -jar "%DIST%\lib\jangada-cli.jar" %*
 exit /b %ERRORLEVEL%
 
@@ -38,13 +37,13 @@ exit /b %ERRORLEVEL%
 exit /b 1
 
 :noJava
->&2 echo jangada: no Java found: install a JDK 17 or newer, or set JAVA_HOME to one
+>&2 echo jangada: no Java found: install a JDK 25 or newer, or set JAVA_HOME to one
 exit /b 1
 
 :wrongJava
->&2 echo jangada: "%JAVA%" does not exist: set JANGADA_JAVA_HOME or JAVA_HOME to a JDK 17 or newer
+>&2 echo jangada: "%JAVA%" does not exist: set JANGADA_JAVA_HOME or JAVA_HOME to a JDK 25 or newer
 exit /b 1
 
 :oldJava
->&2 echo jangada: Java 17 or newer is required, but "%JAVA%" is older: install a JDK 17 or newer, or set JANGADA_JAVA_HOME to one
+>&2 echo jangada: Java 25 or newer is required, but "%JAVA%" is older: install a JDK 25 or newer, or set JANGADA_JAVA_HOME to one
 exit /b 1

@@ -223,7 +223,7 @@
               <mainClass>dev.jangada.cli.JangadaCommand</mainClass>
             </manifest>
             <manifestEntries>
-              <!-- Netty and other libraries use native code. Without this entry, JDK 24 and newer print a warning. -->
+              <!-- Netty and other libraries use native code. Without this entry, the JVM prints a warning. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>

@@ -71,8 +71,6 @@
               <!-- Every build checks the Javadoc of the public package. -->
               <compilerArgs combine.children="append">
                 <arg>-Xdoclint:all/protected</arg>
-                <!-- JDK 17 would demand the @param tags of a record again on its compact constructor. -->
-                <arg>-Xdoclint:-missing</arg>
                 <arg>-Xdoclint/package:dev.jangada.client</arg>
               </compilerArgs>
             </configuration>

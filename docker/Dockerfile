@@ -13,7 +13,7 @@ RUN /runtime.sh /out
 FROM ${BASE}
 COPY --from=build /out/ /
 # The sandbox needs bubblewrap, and the upgrade Job of the Helm chart needs curl and jq.
-# PACKAGES adds Debian packages, such as "python3 nodejs". A base without apt-get must already contain them all.
+# PACKAGES adds Debian packages, such as "python3 python3-numpy". A base without apt-get must already contain them all.
 ARG PACKAGES=
 RUN ! command -v apt-get \
  || { apt-get update -q && apt-get install -q -y --no-install-recommends bubblewrap curl jq $PACKAGES && rm -rf /var/lib/apt/lists/*; }

@@ -13,12 +13,12 @@ set -euo pipefail
 base=${1:-jangada-base}
 packages=${2:-}
 build=jangada-build
-suite=${JANGADA_BASE_SUITE:-bookworm}
-java_package=${JANGADA_BASE_JAVA:-openjdk-17-jdk-headless}
+suite=${JANGADA_BASE_SUITE:-trixie}
+java_package=${JANGADA_BASE_JAVA:-openjdk-25-jdk-headless}
 
 # Packages that Jangada containers never use. They are purged together, so the order does not matter.
-unneeded="apt gpgv debian-archive-keyring adduser e2fsprogs logsave login passwd mount util-linux util-linux-extra
-  perl-base libapt-pkg6.0 libext2fs2 libdb5.3 tar gzip"
+unneeded="apt sqv debian-archive-keyring adduser e2fsprogs logsave login passwd mount util-linux util-linux-extra
+  perl-base libapt-pkg7.0 libdb5.3t64 tar gzip"
 
 fail() { echo "base-image: $1" >&2; exit 1; }
 exists() { docker image inspect "$1" >/dev/null 2>&1; }
@@ -34,7 +34,7 @@ command -v debootstrap >/dev/null || fail "debootstrap is not installed: apt-get
 
 # Use the same mirror as this machine's apt, or debootstrap's default.
 # shellcheck disable=SC2016 # apt-get expands $(SITE).
-mirror=${JANGADA_DEBIAN_MIRROR:-$(apt-get indextargets --format '$(SITE)' 'Codename: '"$suite" 2>/dev/null | head -n 1)}
+mirror=${JANGADA_DEBIAN_MIRROR:-$(apt-get indextargets --format '$(SITE)' 'Origin: Debian' 'Label: Debian' 2>/dev/null | head -n 1)}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir "$work/cache"

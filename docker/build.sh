@@ -5,8 +5,9 @@
 # The other options go to "docker build". Requires a Docker engine.
 #
 #   JANGADA_IMAGE           the only tag of the image, instead of those above
-#   JANGADA_BASE_IMAGE      the base image. The default is debian:bookworm-slim. If root runs this script and debootstrap
-#                           is installed, base-image.sh creates a base instead, and no registry is needed
+#   JANGADA_BASE_IMAGE      the base image. The default is debian:trixie-slim. If root runs this script and debootstrap
+#                           is installed, base-image.sh creates a base instead, and no registry is needed.
+#                           With --scripts, the default is node:26-trixie-slim, because Debian's Node is too old
 #   JANGADA_BUILD_IMAGE     the image that supplies the JDK (default: the base image, with Debian's JDK)
 #   JANGADA_BASE_PACKAGES   further Debian packages, separated by commas
 set -euo pipefail
@@ -16,7 +17,8 @@ fail() { echo "build: $1" >&2; exit 1; }
 
 suffix='' newest=latest packages=${JANGADA_BASE_PACKAGES:-}
 if [ "${1:-}" = --scripts ]; then
-  suffix=-scripts newest=scripts packages=${packages:-python3,python3-cloudpickle,nodejs,ca-certificates}
+  suffix=-scripts newest=scripts packages=${packages:-python3,python3-cloudpickle,ca-certificates}
+  JANGADA_BASE_IMAGE=${JANGADA_BASE_IMAGE:-node:26-trixie-slim}
   shift
 fi
 command -v docker >/dev/null || fail "docker is not installed"
@@ -26,7 +28,7 @@ version=$("$home/bin/jangada" --version | cut -d ' ' -f 2)
 tags=(-t "jangada:$version$suffix" -t "jangada:$newest")
 [ -z "${JANGADA_IMAGE:-}" ] || tags=(-t "$JANGADA_IMAGE")
 
-base=${JANGADA_BASE_IMAGE:-debian:bookworm-slim}
+base=${JANGADA_BASE_IMAGE:-debian:trixie-slim}
 build=$base
 if [ -z "${JANGADA_BASE_IMAGE:-}" ] && [ "$(id -u)" = 0 ] && command -v debootstrap >/dev/null; then
   base=jangada-base$suffix build=jangada-build

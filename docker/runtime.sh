@@ -11,17 +11,14 @@ require() {
     fail "$1 is not in BUILD_BASE, and the package $2 cannot be installed there"
 }
 mkdir -p /usr/share/man/man1 # Debian's JDK needs this directory, and slim images omit it.
-require jlink default-jdk-headless
+require jlink openjdk-25-jdk-headless
 require tini tini
 
 modules=$(grep -v '^#' "$(dirname "$0")/java-modules.txt" | tr -d '\n')
 
 mkdir -p "$out"/usr/{bin,lib/jvm}
-feature=$(jlink --version | cut -d. -f1)
-compress=zip-6
-[ "$feature" -ge 21 ] || compress=2
 jlink --add-modules "$modules" --strip-java-debug-attributes --no-header-files --no-man-pages \
-  --compress="$compress" --output "$out/usr/lib/jvm/jangada"
+  --compress=zip-6 --output "$out/usr/lib/jvm/jangada"
 # In Debian's JDK, cacerts is a symbolic link to a file outside the JDK. Replace the link with a copy.
 certificates=$(readlink -f "$(dirname "$(readlink -f "$(command -v jlink)")")/../lib/security/cacerts" || true)
 if [ -f "$certificates" ]; then

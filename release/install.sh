@@ -5,7 +5,7 @@
 #
 #   --from             where the files of the release are (default: beside this script, or else the project's releases)
 #   --prefix           unpacks into PREFIX/lib/jangada, and links PREFIX/bin/jangada (default: ~/.local)
-#   --without-runtime  installs the smaller archive, which needs a JDK 17 or later
+#   --without-runtime  installs the smaller archive, which needs a JDK 25 or later
 #   --with-sql         also installs the native library that SQL needs
 #
 # Everything is in functions, so that a download that ends early runs nothing.
@@ -118,7 +118,7 @@ main() {
     fetch SHA256SUMS
     archive=jangada-$version-$(platform).tar.gz
     if [ -n "$runtime" ] && [ -z "$(listed "$archive")" ]; then
-        echo "This release has no Java runtime for $(platform), so Jangada will need a JDK 17 or later."
+        echo "This release has no Java runtime for $(platform), so Jangada will need a JDK 25 or later."
         runtime=''
     fi
     [ -n "$runtime" ] || archive=jangada-$version.tar.gz

@@ -27,22 +27,15 @@ jobs:
   verify:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 25]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
-      - name: Use the oldest Maven that we declare, with the oldest Java
-        if: matrix.java == 17
-        run: |
-          mvn -B -q -N dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.8.7:tar.gz:bin "-DoutputDirectory=$RUNNER_TEMP"
-          echo "$RUNNER_TEMP/apache-maven-3.8.7/bin" >>"$GITHUB_PATH"
+      - run: .ci/install-maven
+        shell: bash
       - uses: mamba-org/setup-micromamba@v2
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
@@ -52,7 +45,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports-java-${{ matrix.java }}
+          name: test-reports
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports
@@ -65,7 +58,6 @@ jobs:
       fail-fast: false
       matrix:
         system: [macos-15, windows-2025]
-        java: [17, 25]
     defaults:
       run:
         shell: bash
@@ -74,8 +66,10 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
+      - run: .ci/install-maven
+        shell: bash
       - name: Give Python jobs their library
         if: runner.os == 'macOS'
         run: |
@@ -91,7 +85,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports-${{ matrix.system }}-java-${{ matrix.java }}
+          name: test-reports-${{ matrix.system }}
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports

@@ -27,14 +27,15 @@ jobs:
       fail-fast: false
       matrix:
         suite: ${{ fromJSON(needs.list.outputs.suites) }}
-        java: [17, 25]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
+      - run: .ci/install-maven
+        shell: bash
       - uses: mamba-org/setup-micromamba@v2
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
@@ -49,7 +50,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports-${{ matrix.suite }}-java-${{ matrix.java }}
+          name: test-reports-${{ matrix.suite }}
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports

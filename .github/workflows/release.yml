@@ -26,6 +26,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: .ci/install-maven
+        shell: bash
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - uses: mamba-org/setup-micromamba@v2
@@ -46,6 +48,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: .ci/install-maven
+        shell: bash
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 && sudo apt-get update && sudo apt-get install -y bubblewrap
       - run: release/check
 
@@ -64,6 +68,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: .ci/install-maven
+        shell: bash
       - run: >-
           mvn -B -ntp -Prelease -Dchecks.skip=true "-Drelease.repository=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
           "-Drelease.developer=$DEVELOPER" "-Drelease.email=$EMAIL"
@@ -91,6 +97,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: .ci/install-maven
+        shell: bash
       - uses: actions/download-artifact@v4
         with:
           pattern: files-*
@@ -116,7 +124,7 @@ jobs:
       - if: vars.PUBLISH_NPM == 'true'
         uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - if: vars.PUBLISH_NPM == 'true'
         run: npm publish ./release/target/files/jangada-mr-*.tgz --tag ${{ contains(github.ref_name, '-rc.') && 'next' || 'latest' }}
       - if: vars.IMAGE != ''

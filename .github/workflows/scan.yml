@@ -20,6 +20,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: .ci/install-maven
+        shell: bash
       - run: mvn -B -ntp -Prelease -Dchecks.skip=true
       # It scans the jars and not the bill of materials, which cannot list the libraries inside the jar of Ratis.
       - uses: anchore/scan-action@v6

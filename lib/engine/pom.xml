@@ -14,6 +14,7 @@
   <description>The data path, without network</description>
 
   <properties>
+    <maven.compiler.release>${hadoop.java.release}</maven.compiler.release>
     <!-- Most modules wait for this one, and a core would be idle. -->
     <forkCount>2</forkCount>
   </properties>

@@ -13,6 +13,10 @@
   <name>Jangada Planner</name>
   <description>Compiles a job definition into the steps that workers run</description>
 
+  <properties>
+    <maven.compiler.release>${hadoop.java.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>

@@ -13,6 +13,10 @@
   <name>Jangada Hadoop</name>
   <description>Runs compiled Hadoop MapReduce programs, using the jars of a Hadoop installation</description>
 
+  <properties>
+    <maven.compiler.release>${hadoop.java.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>

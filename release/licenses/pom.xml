@@ -15,7 +15,7 @@
   <description>The parent of the modules that redistribute libraries, which collects their licenses</description>
 
   <properties>
-    <license-plugin.version>2.7.1</license-plugin.version>
+    <license-plugin.version>2.11.1</license-plugin.version>
     <licenses.directory>${project.build.outputDirectory}/META-INF/licenses</licenses.directory>
   </properties>
 

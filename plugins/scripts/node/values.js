@@ -2,10 +2,9 @@
 // Converts values to and from the JSON that passes through the engine. A value comes back as it was sent, or it is refused.
 
 // Both the submitter and its tasks load this file. package.json declares the same version.
-const OLDEST_NODE = [18, 3];
-const [major, minor] = process.versions.node.split('.').map(Number);
-if (major < OLDEST_NODE[0] || (major === OLDEST_NODE[0] && minor < OLDEST_NODE[1])) {
-  throw new Error(`jangada-mr needs Node ${OLDEST_NODE.join('.')} or later, but ${process.execPath} is Node ${process.versions.node}: upgrade it`);
+const OLDEST_NODE = 26;
+if (Number.parseInt(process.versions.node, 10) < OLDEST_NODE) {
+  throw new Error(`jangada-mr needs Node ${OLDEST_NODE} or later, but ${process.execPath} is Node ${process.versions.node}: upgrade it`);
 }
 
 const {inspect} = require('node:util');

@@ -1,4 +1,4 @@
-"""An installation of Jangada inside a wheel. It provides the command ``jangada``, and needs Java 17 or later."""
+"""An installation of Jangada inside a wheel. It provides the command ``jangada``, and needs Java 25 or later."""
 
 import os
 import subprocess

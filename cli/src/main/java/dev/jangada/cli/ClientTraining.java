@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The training run for the class data sharing archive of client commands. It runs common commands against the cluster
  * that {@link ArchiveTraining} started, and loads no server classes.
  *
- * <p>From Java 25 on, a JVM loads all classes of its archive before {@code main}. With 5,800 classes instead of the
+ * <p>A JVM loads all classes of its archive before {@code main}. With 5,800 classes instead of the
  * servers' 12,500, a tiny job on a warm cluster took 0.56 s instead of 0.65 s.
  */
 final class ClientTraining {

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The training run for the class data archive of embedded runs. From Java 25 on, the JVM loads every archived class
+ * The training run for the class data archive of embedded runs. The JVM loads every archived class
  * when it starts, and an embedded run needs neither Ratis nor Netty.
  */
 final class EmbeddedTraining {

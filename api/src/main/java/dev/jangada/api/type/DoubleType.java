@@ -2,7 +2,6 @@ package dev.jangada.api.type;
 
 import dev.jangada.api.internal.codec.DoubleParser;
 import dev.jangada.api.internal.codec.OrderedNumbers;
-import dev.jangada.api.internal.text.ShortestDigits;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.util.Locale;
@@ -56,7 +55,7 @@ final class DoubleType extends ScalarType<Double> {
 
     @Override
     public void render(byte[] bytes, int offset, int length, ByteSink out) {
-        out.writeAscii(ShortestDigits.of(read(bytes, offset, length)));
+        out.writeAscii(Double.toString(read(bytes, offset, length)));
     }
 
     @Override

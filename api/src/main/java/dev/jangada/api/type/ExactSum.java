@@ -1,7 +1,6 @@
 package dev.jangada.api.type;
 
 import dev.jangada.api.internal.codec.ExactAccumulator;
-import dev.jangada.api.internal.text.ShortestDigits;
 import java.util.Arrays;
 
 /**
@@ -122,6 +121,6 @@ public final class ExactSum implements Comparable<ExactSum> {
     /** Formats the rounded {@link #value()} as {@link Double#toString(double)} does. */
     @Override
     public String toString() {
-        return ShortestDigits.of(value());
+        return Double.toString(value());
     }
 }

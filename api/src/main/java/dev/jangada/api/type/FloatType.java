@@ -1,7 +1,6 @@
 package dev.jangada.api.type;
 
 import dev.jangada.api.internal.codec.OrderedNumbers;
-import dev.jangada.api.internal.text.ShortestDigits;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 
@@ -43,7 +42,7 @@ final class FloatType extends ScalarType<Float> {
 
     @Override
     public void render(byte[] bytes, int offset, int length, ByteSink out) {
-        out.writeAscii(ShortestDigits.of(read(bytes, offset, length)));
+        out.writeAscii(Float.toString(read(bytes, offset, length)));
     }
 
     /** Checks the syntax as for a {@code double}, but rounds only once. */

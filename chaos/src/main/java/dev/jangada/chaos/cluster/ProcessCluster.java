@@ -104,7 +104,7 @@ public final class ProcessCluster implements AutoCloseable {
                 new ArrayList<>(FreePorts.find(nodes.size() + workers().size(), cluster.directory()));
         free.removeAll(nodes.keySet());
         for (String worker : workers()) {
-            int port = free.remove(0);
+            int port = free.removeFirst();
             shufflePorts.put(worker, port);
             nodes.put(port, worker);
         }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * A JUnit 5 extension that runs a cluster of real processes and lets a test inject faults. As a static field it runs
+ * A JUnit extension that runs a cluster of real processes and lets a test inject faults. As a static field it runs
  * one cluster for the class, and as an instance field one for each test.
  *
  * <pre>{@code

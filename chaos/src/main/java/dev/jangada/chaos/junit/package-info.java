@@ -1,5 +1,5 @@
 /**
- * A JUnit 5 extension that runs a cluster of real processes, for testing jobs under faults. A test can inject faults
+ * A JUnit extension that runs a cluster of real processes, for testing jobs under faults. A test can inject faults
  * itself or use a seeded schedule.
  */
 @NullMarked

@@ -81,7 +81,7 @@ class HookAgentIT {
     private void listen(Process process) {
         try (BufferedReader out =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            // JDK 24 and later warn about APIs that Byte Buddy uses.
+            // The JDK warns about APIs that Byte Buddy uses.
             out.lines().filter(line -> !line.startsWith("WARNING: ")).forEach(said::add);
         } catch (UncheckedIOException | IOException e) {
             said.add(String.valueOf(e.getMessage()));

@@ -35,21 +35,20 @@ class LauncherIT {
         Files.copy(Path.of("..", "bin", "jangada"), home.resolve("bin/jangada"));
         Files.createDirectories(home.resolve("lib"));
         Files.createFile(home.resolve("lib/jangada-cli.jar"));
-        archive = home.resolve("jangada-17.0.15.jsa");
+        archive = home.resolve("jangada-25.0.3.jsa");
         Path java = Files.createDirectories(home.resolve("jdk/bin")).resolve("java");
         Files.writeString(java, """
                 #!/bin/bash
                 echo "$@"
                 for word; do
-                    case $word in -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*)
+                    case $word in -XX:AOTCacheOutput=*)
                         while [ -e "${0%/*}/busy" ]; do sleep 0.05; done
-                        echo "${word%%=*}" >"${0%/*}/dumped"
                         echo "masters: $JANGADA_MASTERS" >"${word#*=}" ;;
                     esac
                 done
                 """);
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"17.0.15\"\n");
+        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25.0.3\"\n");
     }
 
     /**
@@ -133,6 +132,8 @@ class LauncherIT {
                 .contains("JAVA_HOME=/missing is not a Java installation");
         Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"1.8.0_392\"\n");
         assertThat(shell("JAVA_HOME=$JDK bash $L status")).contains("JAVA_HOME", "1.8.0_392", "set JANGADA_JAVA_HOME");
+        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"21.0.8\"\n");
+        assertThat(shell("JAVA_HOME=$JDK bash $L status")).contains("Java 25 or newer is required", "21.0.8");
     }
 
     @Test
@@ -179,25 +180,15 @@ class LauncherIT {
 
     @Test
     void preparingMakesAnArchiveAndLeavesTheClusterOfTheUserAlone() throws Exception {
-        assertThat(listJobs()).contains("-XX:SharedArchiveFile=" + archive).endsWith(" jobs list\n");
+        assertThat(start("m1:7101", "worker"))
+                .contains("-XX:SharedArchiveFile=" + archive)
+                .endsWith(" worker\n");
         assertThat(archive).hasContent("masters: ");
-    }
-
-    /** An older JVM refuses to start with an unknown option or log tag. */
-    @Test
-    void onlyJava25AndNewerLinkClassesAheadOfTime() throws Exception {
-        Path dumped = home.resolve("jdk/bin/dumped");
-        assertThat(listJobs()).doesNotContain("aot");
-        assertThat(dumped).hasContent("-XX:ArchiveClassesAtExit");
-        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25.0.3\"\n");
-        listJobs();
-        assertThat(dumped).hasContent("-XX:AOTCacheOutput");
     }
 
     /** Java 25 loads all classes of its archive at the start. */
     @Test
-    void onJava25ClientsHaveAnArchiveOfTheirOwn() throws Exception {
-        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25.0.3\"\n");
+    void clientsHaveAnArchiveOfTheirOwn() throws Exception {
         String ofClients = "-XX:SharedArchiveFile=" + home.resolve("jangada-25.0.3-client.jsa");
         String ofAll = "-XX:SharedArchiveFile=" + home.resolve("jangada-25.0.3.jsa");
         assertThat(listJobs()).contains(ofClients);
@@ -253,7 +244,7 @@ class LauncherIT {
     void anArchiveThatWasMovedWithItsInstallationIsMadeAgain() throws Exception {
         listJobs();
         Files.writeString(archive, "old");
-        Path place = home.resolve("jangada-17.0.15.jsa.place");
+        Path place = home.resolve("jangada-25.0.3.jsa.place");
         assertThat(place).hasContent(home.toRealPath().toString());
         Files.writeString(place, "/somewhere/else\n");
         listJobs();
@@ -270,7 +261,8 @@ class LauncherIT {
         assertThat(start("", "master", "--id", "m1")).contains(firstOnly, "-XX:+DisableAttachMechanism");
         assertThat(start("", "run", "wordcount", "in")).doesNotContain(firstOnly);
         assertThat(start("", "stream", "in")).doesNotContain(firstOnly);
-        assertThat(start("", "session")).isEqualTo(start("", "run").replace(" run\n", " session\n"));
+        assertThat(start("", "session"))
+                .isEqualTo(start("", "run").replace(" run\n", " session\n").replace("-embedded.jsa", ".jsa"));
         assertThat(start("m1:7101", "session")).contains(firstOnly);
         assertThat(start("", "session", "--masters", "m1:7101")).contains(firstOnly);
         assertThat(start("m1:7101", "worker")).doesNotContain(firstOnly);

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class Completions implements AutoCloseable {
     private static final long PAUSE_MILLIS = 200;
 
+    @SuppressWarnings("UndefinedEquals") // The futures are ours, and are compared by identity.
     private final Map<CompletableFuture<JobStatus>, ClusterJobHandle> pending = new ConcurrentHashMap<>();
     private final ScheduledExecutorService thread = DaemonThreads.scheduler("jangada-completions");
     private boolean isStarted;

@@ -16,7 +16,7 @@ final class ConsoleFiles {
             "/preact.js", "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js",
             "/uplot.js", "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.esm.js",
             "/uplot.css", "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.min.css",
-            "/d3-hierarchy.js", "/META-INF/resources/webjars/d3-hierarchy/3.1.2/dist/d3-hierarchy.min.js");
+            "/d3-hierarchy.js", "/META-INF/resources/webjars/d3-hierarchy/3.1.3/dist/d3-hierarchy.min.js");
 
     private static final Map<String, String> TYPES =
             Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");

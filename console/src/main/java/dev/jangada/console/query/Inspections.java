@@ -179,7 +179,7 @@ final class Inspections {
                 .filter(attempt -> attempt.task().id().job().equals(job.id()))
                 .filter(attempt -> name.isEmpty() || prefixes.stream().anyMatch((attempt + "/")::startsWith))
                 .min(Comparator.comparing((Attempt attempt) -> attempt.startedMillis() == 0)
-                        .thenComparing(Attempt::assignedMillis))
+                        .thenComparingLong(Attempt::assignedMillis))
                 .map(attempt ->
                         new Target(attempt.id(), attempt.worker().worker().value(), at.header()))
                 .orElseThrow(() -> Errors.exception(

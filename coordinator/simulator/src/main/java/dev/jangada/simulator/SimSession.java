@@ -1,6 +1,5 @@
 package dev.jangada.simulator;
 
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Directive;
 import dev.jangada.protocol.v1.ErrorCode;
@@ -32,23 +31,6 @@ import org.jspecify.annotations.Nullable;
  * worker.
  */
 final class SimSession implements SimStream.Caller {
-    private static final TypeSwitch.Statement<SimSession, Instruction> INSTRUCTIONS = new TypeSwitch.Statement<
-                    SimSession, Instruction>(Instruction.class)
-            .on(Instruction.Attach.class, SimSession::attach)
-            .on(Instruction.Describe.class, (session, it) -> session.current().describe(it.job()))
-            .on(
-                    Instruction.UpdateMapOutputs.class,
-                    (session, it) -> session.current().learn(it.changes()))
-            .on(Instruction.Start.class, (session, it) -> session.current().start(it.assignment()))
-            .on(Instruction.Stop.class, (session, it) -> session.current().stop(it.attempt()))
-            .on(
-                    Instruction.GrantCommit.class,
-                    (session, it) -> session.current().grantCommit(it.attempt()))
-            .on(Instruction.Forget.class, SimSession::forget)
-            .on(Instruction.Abandon.class, SimSession::abandon)
-            .ignore(Instruction.Reconnect.class) // The connection has already reconnected.
-            .on(Instruction.End.class, SimSession::end)
-            .exhaustive();
 
     private static final long NANOS_PER_MICRO = 1_000;
     /** How long a draining worker lets its attempts run before it releases them. */
@@ -202,7 +184,18 @@ final class SimSession implements SimStream.Caller {
         }
         for (Instruction instruction : instructions) {
             if (isRunning) {
-                INSTRUCTIONS.run(this, instruction);
+                switch (instruction) {
+                    case Instruction.Attach it -> attach(it);
+                    case Instruction.Describe it -> current().describe(it.job());
+                    case Instruction.UpdateMapOutputs it -> current().learn(it.changes());
+                    case Instruction.Start it -> current().start(it.assignment());
+                    case Instruction.Stop it -> current().stop(it.attempt());
+                    case Instruction.GrantCommit it -> current().grantCommit(it.attempt());
+                    case Instruction.Forget it -> forget(it);
+                    case Instruction.Abandon it -> abandon(it);
+                    case Instruction.Reconnect _ -> {} // The connection has already reconnected.
+                    case Instruction.End it -> end(it);
+                }
             }
         }
         if (isRunning && core.isAttached()) {

@@ -13,7 +13,6 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Text;
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.text.ShortestDigits;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.planner.PhysicalStep;
@@ -88,7 +87,7 @@ class BuiltInReductionsTest {
     void averageIsExact(long memory) throws Exception {
         assertThat(run(KeyedDataSet::average, memory)).isEqualTo(expected(values -> {
             BigDecimal sum = values.stream().map(BigDecimal::valueOf).reduce(BigDecimal.ZERO, BigDecimal::add);
-            return List.of(ShortestDigits.of(sum.divide(BigDecimal.valueOf(values.size()), MathContext.DECIMAL128)
+            return List.of(Double.toString(sum.divide(BigDecimal.valueOf(values.size()), MathContext.DECIMAL128)
                     .doubleValue()));
         }));
     }

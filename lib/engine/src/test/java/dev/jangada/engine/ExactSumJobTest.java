@@ -8,7 +8,6 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Tsv;
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.text.ShortestDigits;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
 import dev.jangada.testsupport.Slow;
@@ -82,17 +81,17 @@ class ExactSumJobTest {
     void sumsAndMeansAreThoseOfBigDecimal(int keys, int splitBytes) throws Exception {
         write(keys);
         assertThat(run(job -> read(job).sum(), splitBytes))
-                .isEqualTo(expected(all -> ShortestDigits.of(sum(all).doubleValue())));
+                .isEqualTo(expected(all -> Double.toString(sum(all).doubleValue())));
         assertThat(run(job -> read(job).average(), splitBytes))
                 .isEqualTo(expected(
-                        all -> ShortestDigits.of(sum(all).divide(BigDecimal.valueOf(all.size()), MathContext.DECIMAL128)
+                        all -> Double.toString(sum(all).divide(BigDecimal.valueOf(all.size()), MathContext.DECIMAL128)
                                 .doubleValue())));
         assertThat(run(
                         job -> read(job)
                                 .mapValues(number -> new Amount(number, 1, number.intValue() & 1))
                                 .sum(),
                         splitBytes))
-                .isEqualTo(expected(all -> ShortestDigits.of(sum(all).doubleValue()) + "\t" + all.size() + "\t"
+                .isEqualTo(expected(all -> Double.toString(sum(all).doubleValue()) + "\t" + all.size() + "\t"
                         + all.stream().mapToInt(number -> number.intValue() & 1).sum()));
     }
 

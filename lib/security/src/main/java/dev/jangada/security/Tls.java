@@ -82,7 +82,7 @@ public final class Tls {
             context.init(new KeyManager[] {showing(own)}, new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Java 17 always supports TLS 1.3", e);
+            throw new IllegalStateException("every JDK supports TLS 1.3", e);
         }
     }
 

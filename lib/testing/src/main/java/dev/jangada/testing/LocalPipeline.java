@@ -30,7 +30,7 @@ final class LocalPipeline {
      * @param node the number of its node, which determines the broadcast variables that it may read
      * @param transform finds the transform in a task's own copy of the graph
      */
-    private record Link(int node, Function<LocalTask, Transform> transform) {}
+    record Link(int node, Function<LocalTask, Transform> transform) {}
 
     /** Returns a pipeline without transforms. */
     static LocalPipeline into(Operator<Object, Object> sink) {

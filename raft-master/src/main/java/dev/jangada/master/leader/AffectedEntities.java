@@ -5,7 +5,6 @@ import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.event.Event;
@@ -20,79 +19,6 @@ import java.util.Set;
  * sessions and watchers concerned. An instance is used once, on the leader loop.
  */
 final class AffectedEntities {
-    private static final TypeSwitch.Statement<AffectedEntities, Event> ADD = new TypeSwitch.Statement<
-                    AffectedEntities, Event>(Event.class)
-            // Workers and clients discover the leader by connecting to it.
-            .ignore(Event.TermBegan.class)
-            // This affects only masters.
-            .ignore(Event.FormatRaised.class)
-            .ignore(Event.QuotaChanged.class)
-            // The incarnation is sent with the descriptions of later jobs.
-            .ignore(Event.IncarnationBegan.class)
-            .on(Event.JobSubmitted.class, (all, event) -> all.jobs.add(event.job()))
-            .on(Event.JobStateChanged.class, (all, event) -> all.moved(event.job()))
-            .on(Event.PriorityChanged.class, (all, event) -> all.jobs.add(event.job()))
-            .on(Event.OfSuspension.class, (all, event) -> all.moved(event.job()))
-            // Workers and watches are done with a job that has ended.
-            .ignore(Event.JobSummarized.class)
-            // This affects no worker and no job.
-            .ignore(Event.TimeRecorded.class)
-            .on(Event.JobForgotten.class, (all, event) -> all.moved(event.job()))
-            // Splits are not needed until the plan is committed.
-            .ignore(Event.SplitsAdded.class)
-            .on(Event.StepPlanned.class, (all, event) -> all.changed(event.step()))
-            .on(Event.ReducesSized.class, (all, event) -> all.changed(event.step()))
-            .on(Event.StageReady.class, (all, event) -> all.changed(event.step()))
-            .on(Event.StageBlocked.class, (all, event) -> all.changed(event.step()))
-            .on(Event.TasksDropped.class, (all, event) -> all.announce(StepId.first(event.job())))
-            .on(Event.CleanupQueued.class, (all, event) -> all.jobs.add(event.job()))
-            .on(Event.CleanupSkipped.class, (all, event) -> all.jobs.add(event.job()))
-            .on(Event.AttemptAssigned.class, AffectedEntities::attemptAssigned)
-            .on(Event.AttemptStarted.class, (all, event) -> all.changed(event.attempt()))
-            .on(
-                    Event.CommitGranted.class,
-                    (all, event) -> all.workers.add(event.worker().worker()))
-            .on(Event.AttemptCommitted.class, AffectedEntities::attemptCommitted)
-            .on(Event.AttemptFailed.class, AffectedEntities::attemptFailed)
-            .on(Event.AttemptLost.class, (all, event) -> all.ended(event.attempt()))
-            .on(Event.AttemptStopped.class, AffectedEntities::attemptStopped)
-            .on(Event.TaskRequeued.class, (all, event) -> all.changed(event.task()))
-            .on(Event.TaskFailed.class, (all, event) -> all.changed(event.task()))
-            .on(Event.MapOutputsLost.class, (all, event) -> all.announce(event.step()))
-            .on(Event.ReduceOutputsLost.class, (all, event) -> all.changed(event.step()))
-            .on(
-                    Event.StepBegan.class,
-                    (all, event) -> all.jobs.add(event.step().id().job()))
-            .on(Event.StepEnded.class, (all, event) -> all.announce(event.step()))
-            .on(Event.StepsUndone.class, (all, event) -> all.jobs.add(event.job()))
-            .on(Event.OutputStored.class, (all, event) -> all.changed(event.output()))
-            .on(Event.UploadFailed.class, (all, event) -> all.changed(event.output()))
-            .on(Event.ResultAwaited.class, (all, event) -> all.isResultAwaited = true)
-            .on(Event.CheckpointWritten.class, (all, event) -> all.jobs.add(event.job()))
-            .on(Event.CheckpointAbandoned.class, (all, event) -> all.jobs.add(event.job()))
-            .on(Event.CheckpointLost.class, (all, event) -> all.jobs.add(event.job()))
-            .on(Event.ResultReleased.class, (all, event) -> all.known.add(event.step()))
-            .on(Event.AttemptSuspected.class, (all, event) -> all.ended(event.attempt()))
-            .on(Event.RecordSkipped.class, (all, event) -> all.changed(event.task()))
-            // Any consequences arrive as separate events.
-            .ignore(Event.HolderUnreachable.class)
-            .on(Event.DeathRetracted.class, (all, event) -> {})
-            .on(Event.ReduceVoided.class, (all, event) -> all.changed(event.attempt()))
-            .on(Event.WorkerRegistered.class, AffectedEntities::workerRegistered)
-            .on(Event.WorkerProfileChanged.class, (all, event) -> all.workers.add(event.worker()))
-            .on(Event.WorkerDraining.class, (all, event) -> all.workers.add(event.worker()))
-            .on(Event.WorkerSuspected.class, AffectedEntities::workerSuspected)
-            .on(Event.WorkerReturned.class, AffectedEntities::workerReturned)
-            .on(Event.OfRecovery.class, AffectedEntities::recoveryChanged)
-            .on(Event.WorkerFenced.class, AffectedEntities::workerFenced)
-            .on(Event.WorkerRetired.class, AffectedEntities::workerRetired)
-            .on(Event.WorkerForgotten.class, AffectedEntities::workerForgotten)
-            .on(Event.WorkerResumed.class, (all, event) -> all.workers.add(event.worker()))
-            // This affects no worker and no job.
-            .ignore(Event.EventRecorded.class)
-            // Authorization reads revocations from the state.
-            .ignore(Event.Revoked.class)
-            .exhaustive();
 
     /** The workers that received attempts or changed state. */
     final Set<WorkerId> workers = new HashSet<>();
@@ -122,7 +48,74 @@ final class AffectedEntities {
     boolean haveSuspicionsChanged;
 
     void add(Event event) {
-        ADD.run(this, event);
+        switch (event) {
+            // Workers and clients discover the leader by connecting to it.
+            case Event.TermBegan _ -> {}
+            // This affects only masters.
+            case Event.FormatRaised _ -> {}
+            case Event.QuotaChanged _ -> {}
+            // The incarnation is sent with the descriptions of later jobs.
+            case Event.IncarnationBegan _ -> {}
+            case Event.JobSubmitted it -> jobs.add(it.job());
+            case Event.JobStateChanged it -> moved(it.job());
+            case Event.PriorityChanged it -> jobs.add(it.job());
+            case Event.OfSuspension it -> moved(it.job());
+            // Workers and watches are done with a job that has ended.
+            case Event.JobSummarized _ -> {}
+            // This affects no worker and no job.
+            case Event.TimeRecorded _ -> {}
+            case Event.JobForgotten it -> moved(it.job());
+            // Splits are not needed until the plan is committed.
+            case Event.SplitsAdded _ -> {}
+            case Event.StepPlanned it -> changed(it.step());
+            case Event.ReducesSized it -> changed(it.step());
+            case Event.StageReady it -> changed(it.step());
+            case Event.StageBlocked it -> changed(it.step());
+            case Event.TasksDropped it -> announce(StepId.first(it.job()));
+            case Event.CleanupQueued it -> jobs.add(it.job());
+            case Event.CleanupSkipped it -> jobs.add(it.job());
+            case Event.AttemptAssigned it -> attemptAssigned(it);
+            case Event.AttemptStarted it -> changed(it.attempt());
+            case Event.CommitGranted it -> workers.add(it.worker().worker());
+            case Event.AttemptCommitted it -> attemptCommitted(it);
+            case Event.AttemptFailed it -> attemptFailed(it);
+            case Event.AttemptLost it -> ended(it.attempt());
+            case Event.AttemptStopped it -> attemptStopped(it);
+            case Event.TaskRequeued it -> changed(it.task());
+            case Event.TaskFailed it -> changed(it.task());
+            case Event.MapOutputsLost it -> announce(it.step());
+            case Event.ReduceOutputsLost it -> changed(it.step());
+            case Event.StepBegan it -> jobs.add(it.step().id().job());
+            case Event.StepEnded it -> announce(it.step());
+            case Event.StepsUndone it -> jobs.add(it.job());
+            case Event.OutputStored it -> changed(it.output());
+            case Event.UploadFailed it -> changed(it.output());
+            case Event.ResultAwaited _ -> isResultAwaited = true;
+            case Event.CheckpointWritten it -> jobs.add(it.job());
+            case Event.CheckpointAbandoned it -> jobs.add(it.job());
+            case Event.CheckpointLost it -> jobs.add(it.job());
+            case Event.ResultReleased it -> known.add(it.step());
+            case Event.AttemptSuspected it -> ended(it.attempt());
+            case Event.RecordSkipped it -> changed(it.task());
+            // Any consequences arrive as separate events.
+            case Event.HolderUnreachable _ -> {}
+            case Event.DeathRetracted _ -> {}
+            case Event.ReduceVoided it -> changed(it.attempt());
+            case Event.WorkerRegistered it -> workerRegistered(it);
+            case Event.WorkerProfileChanged it -> workers.add(it.worker());
+            case Event.WorkerDraining it -> workers.add(it.worker());
+            case Event.WorkerSuspected it -> workerSuspected(it);
+            case Event.WorkerReturned it -> workerReturned(it);
+            case Event.OfRecovery it -> recoveryChanged(it);
+            case Event.WorkerFenced it -> workerFenced(it);
+            case Event.WorkerRetired it -> workerRetired(it);
+            case Event.WorkerForgotten it -> workerForgotten(it);
+            case Event.WorkerResumed it -> workers.add(it.worker());
+            // This affects no worker and no job.
+            case Event.EventRecorded _ -> {}
+            // Authorization reads revocations from the state.
+            case Event.Revoked _ -> {}
+        }
     }
 
     private void changed(StepId step) {

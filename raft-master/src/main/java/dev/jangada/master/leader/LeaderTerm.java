@@ -1,6 +1,5 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.WorkerLoss;
@@ -43,18 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeaderTerm {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTerm.class);
-
-    private static final TypeSwitch.Statement<LeaderTerm, LeaderEvent> HANDLE = new TypeSwitch.Statement<
-                    LeaderTerm, LeaderEvent>(LeaderEvent.class)
-            .on(LeaderEvent.CommandSubmitted.class, LeaderTerm::commandSubmitted)
-            .on(LeaderEvent.HelloReceived.class, LeaderTerm::helloReceived)
-            .on(LeaderEvent.ReportReceived.class, LeaderTerm::reportReceived)
-            .on(LeaderEvent.Writable.class, LeaderTerm::writable)
-            .on(LeaderEvent.StreamClosed.class, LeaderTerm::streamClosed)
-            .on(LeaderEvent.BatchApplied.class, LeaderTerm::batchApplied)
-            .on(LeaderEvent.BatchUnknown.class, LeaderTerm::batchUnknown)
-            .on(LeaderEvent.TermEnded.class, LeaderTerm::termEnded)
-            .exhaustive();
 
     private final long term;
     private final ReplicatedCore core;
@@ -124,7 +111,16 @@ public final class LeaderTerm {
 
     /** Processes one event. Call {@link #act} after all available events have been processed. */
     public void take(LeaderEvent event) {
-        HANDLE.run(this, event);
+        switch (event) {
+            case LeaderEvent.CommandSubmitted it -> commandSubmitted(it);
+            case LeaderEvent.HelloReceived it -> helloReceived(it);
+            case LeaderEvent.ReportReceived it -> reportReceived(it);
+            case LeaderEvent.Writable _ -> writable();
+            case LeaderEvent.StreamClosed it -> streamClosed(it);
+            case LeaderEvent.BatchApplied it -> batchApplied(it);
+            case LeaderEvent.BatchUnknown it -> batchUnknown(it);
+            case LeaderEvent.TermEnded it -> termEnded(it);
+        }
     }
 
     /** Runs the policies that are due, proposes queued commands, and sends directives to workers. */
@@ -363,7 +359,7 @@ public final class LeaderTerm {
                 ErrorCode.INVALID, why.getMessage() + ": the worker and the master disagree about the protocol"));
     }
 
-    private void writable(LeaderEvent.Writable event) {
+    private void writable() {
         // The next round checks all sessions with pending directives.
     }
 

@@ -3,7 +3,6 @@ package dev.jangada.master.text;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.Cause;
@@ -33,73 +32,6 @@ public final class CauseText {
 
     private static final int MAX_TASKS_NAMED = 3;
 
-    private static final TypeSwitch.Expression<CauseText, Cause, String> CAUSES = new TypeSwitch.Expression<
-                    CauseText, Cause, String>(Cause.class)
-            .on(Cause.Failed.class, (text, cause) -> cause.error())
-            .on(Cause.ReaderAtFault.class, CauseText::readerAtFault)
-            .on(Cause.SkipLimitReached.class, (text, cause) -> skipLimitReached(cause))
-            .on(Cause.TimedOut.class, (text, cause) -> timedOut(cause))
-            .on(Cause.Released.class, (text, cause) -> text.of(cause.reason()))
-            .on(Cause.LostTheRace.class, CauseText::lostTheRace)
-            .on(Cause.PreemptedByPriority.class, (text, cause) -> preempted(cause))
-            .on(Cause.PreemptedByShare.class, (text, cause) -> preempted(cause))
-            .on(
-                    Cause.ConsumedLostOutput.class,
-                    (text, cause) -> "it may have read a map output that is lost and that may come out different")
-            .on(Cause.JobSuspended.class, (text, cause) -> "the job is paused or held")
-            .on(Cause.JobRolledBack.class, (text, cause) -> "the job rolls back")
-            .on(Cause.JobStopped.class, (text, cause) -> "the job is cancelled or fails")
-            .on(Cause.WorkerLost.class, CauseText::workerLost)
-            .on(Cause.WorkerLeft.class, (text, cause) -> "worker " + text.name(cause.worker()) + " has left")
-            .on(Cause.RestartedWithoutOutput.class, CauseText::restartedWithoutOutput)
-            .on(Cause.FetchFailed.class, (text, cause) -> text.report(cause.reader(), cause.worker(), cause))
-            .on(Cause.HolderCutOff.class, CauseText::holderCutOff)
-            .on(Cause.HolderUnreachable.class, CauseText::holderUnreachable)
-            .on(Cause.HolderLinkSlow.class, (text, cause) -> holderLinkSlow(cause))
-            .on(Cause.OutputUnreadable.class, (text, cause) -> cause.error())
-            .on(Cause.StoredCopyUnreadable.class, (text, cause) -> storedCopyUnreadable(cause))
-            .on(Cause.CheckpointUnreadable.class, CauseText::checkpointUnreadable)
-            .exhaustive();
-
-    private static final TypeSwitch.Expression<CauseText, ReleaseReason, String> RELEASES = new TypeSwitch.Expression<
-                    CauseText, ReleaseReason, String>(ReleaseReason.class)
-            .on(ReleaseReason.ByWorker.class, (text, reason) -> reason.message())
-            .on(
-                    ReleaseReason.WorkerUnavailable.class,
-                    (text, reason) -> "taken back from worker " + reason.worker() + ": " + of(reason.unavailability()))
-            .on(
-                    ReleaseReason.WorkerUnsuitable.class,
-                    (text, reason) -> "worker " + reason.worker() + " is " + unsuitable(reason.unsuitability()))
-            .on(ReleaseReason.InputBehindSlowLink.class, (text, reason) -> "its input would have to cross a slow link")
-            .exhaustive();
-
-    private static final TypeSwitch.Expression<CauseText, AssignmentReason, String> ASSIGNMENTS =
-            new TypeSwitch.Expression<CauseText, AssignmentReason, String>(AssignmentReason.class)
-                    .on(AssignmentReason.Placed.class, (text, reason) -> placed(reason.rule()))
-                    .on(AssignmentReason.Preempting.class, (text, reason) -> "it preempted " + reason.victim())
-                    .on(AssignmentReason.Speculating.class, CauseText::speculating)
-                    .exhaustive();
-
-    private static final TypeSwitch.Expression<CauseText, StopReason, String> STOPS = new TypeSwitch.Expression<
-                    CauseText, StopReason, String>(StopReason.class)
-            .on(StopReason.Cancelled.class, (text, reason) -> "cancelled" + detail(comment(reason)))
-            .on(
-                    StopReason.DeadlinePassed.class,
-                    (text, reason) -> "it took longer than its deadline of " + reason.deadlineMillis() + " ms")
-            .on(StopReason.TaskFailed.class, CauseText::taskFailed)
-            .on(StopReason.OverQuota.class, (text, reason) -> overQuota(reason))
-            .exhaustive();
-
-    private static final TypeSwitch.Expression<CauseText, ExclusionReason, String> EXCLUSIONS =
-            new TypeSwitch.Expression<CauseText, ExclusionReason, String>(ExclusionReason.class)
-                    .on(
-                            ExclusionReason.Unavailable.class,
-                            (text, reason) -> "gets no tasks: " + of(reason.unavailability()))
-                    .on(ExclusionReason.Unsuitable.class, (text, reason) -> unsuitable(reason.unsuitability()))
-                    .on(ExclusionReason.FailedTasks.class, (text, reason) -> failedTasks(reason))
-                    .on(ExclusionReason.FailedJobs.class, (text, reason) -> failedJobs(reason))
-                    .exhaustive();
-
     private final boolean isDetailed;
 
     private CauseText(boolean isDetailed) {
@@ -108,7 +40,31 @@ public final class CauseText {
 
     /** Describes why an attempt ended or lost its result. */
     public String of(Cause cause) {
-        return CAUSES.apply(this, cause);
+        return switch (cause) {
+            case Cause.Failed it -> it.error();
+            case Cause.ReaderAtFault it -> readerAtFault(it);
+            case Cause.SkipLimitReached it -> skipLimitReached(it);
+            case Cause.TimedOut it -> timedOut(it);
+            case Cause.Released it -> of(it.reason());
+            case Cause.LostTheRace it -> lostTheRace(it);
+            case Cause.PreemptedByPriority it -> preempted(it);
+            case Cause.PreemptedByShare it -> preempted(it);
+            case Cause.ConsumedLostOutput _ ->
+                "it may have read a map output that is lost and that may come out different";
+            case Cause.JobSuspended _ -> "the job is paused or held";
+            case Cause.JobRolledBack _ -> "the job rolls back";
+            case Cause.JobStopped _ -> "the job is cancelled or fails";
+            case Cause.WorkerLost it -> workerLost(it);
+            case Cause.WorkerLeft it -> "worker " + name(it.worker()) + " has left";
+            case Cause.RestartedWithoutOutput it -> restartedWithoutOutput(it);
+            case Cause.FetchFailed it -> report(it.reader(), it.worker(), it);
+            case Cause.HolderCutOff it -> holderCutOff(it);
+            case Cause.HolderUnreachable it -> holderUnreachable(it);
+            case Cause.HolderLinkSlow it -> holderLinkSlow(it);
+            case Cause.OutputUnreadable it -> it.error();
+            case Cause.StoredCopyUnreadable it -> storedCopyUnreadable(it);
+            case Cause.CheckpointUnreadable it -> checkpointUnreadable(it);
+        };
     }
 
     /** Describes why an attempt ended or lost its result. Returns an empty string if it is live or committed. */
@@ -118,7 +74,11 @@ public final class CauseText {
 
     /** Describes why an attempt got its worker. */
     public String of(AssignmentReason reason) {
-        return ASSIGNMENTS.apply(this, reason);
+        return switch (reason) {
+            case AssignmentReason.Placed it -> placed(it.rule());
+            case AssignmentReason.Preempting it -> "it preempted " + it.victim();
+            case AssignmentReason.Speculating it -> speculating(it);
+        };
     }
 
     /** Describes why a job stopped. A warning that its output may be published comes first. */
@@ -127,16 +87,34 @@ public final class CauseText {
                 ? "its output may have been published, or may still be: check it before you use it or run the job"
                         + " again. The job was stopped while publishing: "
                 : "";
-        return warning + STOPS.apply(this, cause.reason());
+        return warning
+                + switch (cause.reason()) {
+                    case StopReason.Cancelled it -> "cancelled" + detail(comment(it));
+                    case StopReason.DeadlinePassed it ->
+                        "it took longer than its deadline of " + it.deadlineMillis() + " ms";
+                    case StopReason.TaskFailed it -> taskFailed(it);
+                    case StopReason.OverQuota it -> overQuota(it);
+                };
     }
 
     /** Describes why a worker gets no tasks. */
     public String of(ExclusionReason reason) {
-        return EXCLUSIONS.apply(this, reason);
+        return switch (reason) {
+            case ExclusionReason.Unavailable it -> "gets no tasks: " + of(it.unavailability());
+            case ExclusionReason.Unsuitable it -> unsuitable(it.unsuitability());
+            case ExclusionReason.FailedTasks it -> failedTasks(it);
+            case ExclusionReason.FailedJobs it -> failedJobs(it);
+        };
     }
 
     private String of(ReleaseReason reason) {
-        return RELEASES.apply(this, reason);
+        return switch (reason) {
+            case ReleaseReason.ByWorker it -> it.message();
+            case ReleaseReason.WorkerUnavailable it ->
+                "taken back from worker " + it.worker() + ": " + of(it.unavailability());
+            case ReleaseReason.WorkerUnsuitable it -> "worker " + it.worker() + " is " + unsuitable(it.unsuitability());
+            case ReleaseReason.InputBehindSlowLink _ -> "its input would have to cross a slow link";
+        };
     }
 
     /** Describes why a worker was lost. */

@@ -1,6 +1,5 @@
 package dev.jangada.master.text;
 
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.event.RetryReason;
@@ -13,87 +12,66 @@ public final class HistoryText {
 
     private static final CauseText CAUSES = CauseText.DETAILED;
 
-    private static final TypeSwitch.Expression<HistoryEntry.Builder, JobHistoryEvent, HistoryEntry.Builder> LINES =
-            new TypeSwitch.Expression<HistoryEntry.Builder, JobHistoryEvent, HistoryEntry.Builder>(
-                            JobHistoryEvent.class)
-                    .on(JobHistoryEvent.JobStateChanged.class, HistoryText::jobStateChanged)
-                    .on(
-                            JobHistoryEvent.LeaderChanged.class,
-                            (entry, event) -> entry.setKind("FAILOVER")
-                                    .setText("Master " + event.leader() + " became the leader; there was no leader for "
-                                            + Phrases.outage(event.outageMillis()) + "."))
-                    .on(
-                            JobHistoryEvent.SpeculationStarted.class,
-                            (entry, event) -> entry.setKind("SPECULATION")
-                                    .setText("Speculative attempt " + event.attempt() + " started on " + event.worker()
-                                            + ": " + CAUSES.of(event.reason()) + "."))
-                    .on(JobHistoryEvent.AttemptEnded.class, HistoryText::attemptEnded)
-                    .on(JobHistoryEvent.OutputsLost.class, HistoryText::outputsLost)
-                    .on(JobHistoryEvent.ReduceOutputLost.class, HistoryText::reduceOutputLost)
-                    .on(
-                            JobHistoryEvent.TaskRequeued.class,
-                            (entry, event) -> entry.setKind("TASK_REQUEUED")
-                                    .setText(Phrases.task(event.task()) + " will run again: " + why(event.reason())
-                                            + "."))
-                    .on(
-                            JobHistoryEvent.RecordSkipped.class,
-                            (entry, event) -> entry.setKind("RECORD_SKIPPED")
-                                    .setText(Phrases.task(event.task()) + " skips the record at " + event.where()
-                                            + ": two attempts failed there."))
-                    .on(
-                            JobHistoryEvent.SuspensionChanged.class,
-                            (entry, event) -> entry.setKind("JOB_STATE")
-                                    .setText(Phrases.sentence("The job " + ResumeText.of(event.change(), CAUSES))))
-                    .on(
-                            JobHistoryEvent.PriorityChanged.class,
-                            (entry, event) -> entry.setKind("PRIORITY")
-                                    .setText("The job's priority was changed to " + event.priority() + "."))
-                    .on(JobHistoryEvent.CleanupSkipped.class, HistoryText::cleanupSkipped)
-                    .on(JobHistoryEvent.StepBegan.class, HistoryText::stepBegan)
-                    .on(
-                            JobHistoryEvent.StepsUndone.class,
-                            (entry, event) -> entry.setKind("STEPS_UNDONE")
-                                    .setText("The job rolled back to "
-                                            + target(event).orElse("its beginning")
-                                            + ", because a result that it needs was lost: " + CAUSES.of(event.cause())
-                                            + ". " + cost(event)))
-                    .on(
-                            JobHistoryEvent.OutputsRestored.class,
-                            (entry, event) -> entry.setKind("OUTPUTS_RESTORED").setText(restored(event)))
-                    .on(
-                            JobHistoryEvent.CheckpointWritten.class,
-                            (entry, event) -> entry.setKind("CHECKPOINT")
-                                    .setText("A checkpoint was written "
-                                            + place(event.steps(), event.iteration())
-                                            + (event.tookMillis() == 0
-                                                    ? ""
-                                                    : "; that took " + Phrases.seconds(event.tookMillis()))
-                                            + "."))
-                    .on(
-                            JobHistoryEvent.UploadFailed.class,
-                            (entry, event) -> entry.setKind("UPLOAD_FAILED")
-                                    .setText("Worker " + event.worker().worker() + " could not store the output of "
-                                            + event.output() + ": " + event.error()))
-                    .on(
-                            JobHistoryEvent.JoinSplit.class,
-                            (entry, event) -> entry.setKind("JOIN_SPLIT")
-                                    .setText("The join in " + event.step() + " has hot keys, so the input of "
-                                            + (event.ranges() == 1
-                                                    ? "one reduce task"
-                                                    : event.ranges() + " reduce tasks")
-                                            + " was split across " + event.tasks() + " tasks."))
-                    .on(
-                            JobHistoryEvent.CheckpointAbandoned.class,
-                            (entry, event) -> entry.setKind("CHECKPOINT_ABANDONED")
-                                    .setText("A checkpoint could not be written, and the job continued without it: "
-                                            + obstacle(event) + "."))
-                    .exhaustive();
-
     private HistoryText() {}
 
     /** Returns the entry as clients receive it.  */
     public static HistoryEntry of(dev.jangada.core.event.HistoryEntry entry) {
-        return LINES.apply(HistoryEntry.newBuilder(), entry.event())
+        HistoryEntry.Builder line = HistoryEntry.newBuilder();
+        HistoryEntry.Builder described = switch (entry.event()) {
+            case JobHistoryEvent.JobStateChanged it -> jobStateChanged(line, it);
+            case JobHistoryEvent.LeaderChanged it ->
+                line.setKind("FAILOVER")
+                        .setText("Master " + it.leader() + " became the leader; there was no leader for "
+                                + Phrases.outage(it.outageMillis()) + ".");
+            case JobHistoryEvent.SpeculationStarted it ->
+                line.setKind("SPECULATION")
+                        .setText("Speculative attempt " + it.attempt() + " started on " + it.worker() + ": "
+                                + CAUSES.of(it.reason()) + ".");
+            case JobHistoryEvent.AttemptEnded it -> attemptEnded(line, it);
+            case JobHistoryEvent.OutputsLost it -> outputsLost(line, it);
+            case JobHistoryEvent.ReduceOutputLost it -> reduceOutputLost(line, it);
+            case JobHistoryEvent.TaskRequeued it ->
+                line.setKind("TASK_REQUEUED")
+                        .setText(Phrases.task(it.task()) + " will run again: " + why(it.reason()) + ".");
+            case JobHistoryEvent.RecordSkipped it ->
+                line.setKind("RECORD_SKIPPED")
+                        .setText(Phrases.task(it.task()) + " skips the record at " + it.where()
+                                + ": two attempts failed there.");
+            case JobHistoryEvent.SuspensionChanged it ->
+                line.setKind("JOB_STATE").setText(Phrases.sentence("The job " + ResumeText.of(it.change(), CAUSES)));
+            case JobHistoryEvent.PriorityChanged it ->
+                line.setKind("PRIORITY").setText("The job's priority was changed to " + it.priority() + ".");
+            case JobHistoryEvent.CleanupSkipped it -> cleanupSkipped(line, it);
+            case JobHistoryEvent.StepBegan it -> stepBegan(line, it);
+            case JobHistoryEvent.StepsUndone it ->
+                line.setKind("STEPS_UNDONE")
+                        .setText("The job rolled back to "
+                                + target(it).orElse("its beginning")
+                                + ", because a result that it needs was lost: " + CAUSES.of(it.cause())
+                                + ". " + cost(it));
+            case JobHistoryEvent.OutputsRestored it ->
+                line.setKind("OUTPUTS_RESTORED").setText(restored(it));
+            case JobHistoryEvent.CheckpointWritten it ->
+                line.setKind("CHECKPOINT")
+                        .setText("A checkpoint was written "
+                                + place(it.steps(), it.iteration())
+                                + (it.tookMillis() == 0 ? "" : "; that took " + Phrases.seconds(it.tookMillis()))
+                                + ".");
+            case JobHistoryEvent.UploadFailed it ->
+                line.setKind("UPLOAD_FAILED")
+                        .setText("Worker " + it.worker().worker() + " could not store the output of " + it.output()
+                                + ": " + it.error());
+            case JobHistoryEvent.JoinSplit it ->
+                line.setKind("JOIN_SPLIT")
+                        .setText("The join in " + it.step() + " has hot keys, so the input of "
+                                + (it.ranges() == 1 ? "one reduce task" : it.ranges() + " reduce tasks")
+                                + " was split across " + it.tasks() + " tasks.");
+            case JobHistoryEvent.CheckpointAbandoned it ->
+                line.setKind("CHECKPOINT_ABANDONED")
+                        .setText("A checkpoint could not be written, and the job continued without it: " + obstacle(it)
+                                + ".");
+        };
+        return described
                 .setAtMillis(entry.timeMillis())
                 .setTerm(entry.term())
                 .setIndex(entry.index())

@@ -1,6 +1,5 @@
 package dev.jangada.master.text;
 
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.journal.ClusterEvent;
 import dev.jangada.core.journal.JobChange;
 import dev.jangada.core.journal.Observation;
@@ -8,68 +7,42 @@ import dev.jangada.core.journal.Observation;
 /** Describes the entries of the cluster's journal. Thread-safe. */
 public final class JournalText {
 
-    private static final TypeSwitch.Expression<CauseText, ClusterEvent, String> EVENTS = new TypeSwitch.Expression<
-                    CauseText, ClusterEvent, String>(ClusterEvent.class)
-            .on(ClusterEvent.Elected.class, (causes, event) -> elected(event))
-            .on(
-                    ClusterEvent.FormatRaised.class,
-                    (causes, event) -> "The masters have agreed on log format " + event.format() + ".")
-            .on(ClusterEvent.OfJob.class, JournalText::ofJob)
-            .on(
-                    ClusterEvent.WorkerJoined.class,
-                    (causes, event) ->
-                            "Worker " + event.worker().worker() + (event.hasReturned() ? " returned" : " joined")
-                                    + " in epoch " + event.worker().epoch() + ".")
-            .on(
-                    ClusterEvent.WorkerLost.class,
-                    (causes, event) -> "Worker " + event.worker() + " was lost: " + CauseText.of(event.loss()) + ".")
-            .on(
-                    ClusterEvent.WorkerDrained.class,
-                    (causes, event) -> "Worker " + event.worker()
-                            + (event.isFinished()
-                                    ? " is drained: nothing needs it any more."
-                                    : " drains: it gets no new tasks."))
-            .on(ClusterEvent.WorkerResumed.class, (causes, event) -> "Worker " + event.worker() + " gets tasks again.")
-            .on(ClusterEvent.Observed.class, (causes, event) -> of(event.observation()))
-            .exhaustive();
-
-    private static final TypeSwitch.Expression<CauseText, JobChange, String> JOBS = new TypeSwitch.Expression<
-                    CauseText, JobChange, String>(JobChange.class)
-            .on(JobChange.Submitted.class, (causes, change) -> "was submitted")
-            .on(JobChange.Succeeded.class, (causes, change) -> "succeeded")
-            .on(
-                    JobChange.Stopped.class,
-                    (causes, change) ->
-                            (change.cause().isCancellation() ? "was " : "failed: ") + causes.of(change.cause()))
-            .on(JobChange.SuspensionChanged.class, (causes, change) -> ResumeText.of(change.change(), causes))
-            .exhaustive();
-
-    private static final TypeSwitch.Expression<CauseText, Observation, String> OBSERVATIONS = new TypeSwitch.Expression<
-                    CauseText, Observation, String>(Observation.class)
-            .on(Observation.ProblemBegan.class, (causes, seen) -> seen.diagnosis())
-            .on(Observation.ProblemEnded.class, (causes, seen) -> problemEnded(seen))
-            .on(Observation.CallsRefused.class, (causes, seen) -> callsRefused(seen))
-            .on(
-                    Observation.MastersChanged.class,
-                    (causes, seen) -> "The masters are now " + String.join(", ", seen.to()) + "; they were "
-                            + String.join(", ", seen.from()) + ".")
-            .on(Observation.TransferRequested.class, (causes, seen) -> transferRequested(seen))
-            .on(
-                    Observation.LeaderStopping.class,
-                    (causes, seen) -> "Master " + seen.leader() + " is shutting down and transfers leadership.")
-            .on(Observation.Revoked.class, (causes, seen) -> seen.user() + " has revoked " + seen.holder() + ".")
-            .exhaustive();
-
     private JournalText() {}
 
     /** Returns one or more sentences about an event. */
     public static String of(ClusterEvent event) {
-        return EVENTS.apply(CauseText.PLAIN, event);
+        return switch (event) {
+            case ClusterEvent.Elected it -> elected(it);
+            case ClusterEvent.FormatRaised it -> "The masters have agreed on log format " + it.format() + ".";
+            case ClusterEvent.OfJob it -> ofJob(CauseText.PLAIN, it);
+            case ClusterEvent.WorkerJoined it ->
+                "Worker " + it.worker().worker() + (it.hasReturned() ? " returned" : " joined") + " in epoch "
+                        + it.worker().epoch() + ".";
+            case ClusterEvent.WorkerLost it -> "Worker " + it.worker() + " was lost: " + CauseText.of(it.loss()) + ".";
+            case ClusterEvent.WorkerDrained it ->
+                "Worker " + it.worker()
+                        + (it.isFinished()
+                                ? " is drained: nothing needs it any more."
+                                : " drains: it gets no new tasks.");
+            case ClusterEvent.WorkerResumed it -> "Worker " + it.worker() + " gets tasks again.";
+            case ClusterEvent.Observed it -> of(it.observation());
+        };
     }
 
     /** Returns one or more sentences about an observation. */
     public static String of(Observation observation) {
-        return OBSERVATIONS.apply(CauseText.DETAILED, observation);
+        return switch (observation) {
+            case Observation.ProblemBegan it -> it.diagnosis();
+            case Observation.ProblemEnded it -> problemEnded(it);
+            case Observation.CallsRefused it -> callsRefused(it);
+            case Observation.MastersChanged it ->
+                "The masters are now " + String.join(", ", it.to()) + "; they were " + String.join(", ", it.from())
+                        + ".";
+            case Observation.TransferRequested it -> transferRequested(it);
+            case Observation.LeaderStopping it ->
+                "Master " + it.leader() + " is shutting down and transfers leadership.";
+            case Observation.Revoked it -> it.user() + " has revoked " + it.holder() + ".";
+        };
     }
 
     private static String elected(ClusterEvent.Elected event) {
@@ -86,7 +59,14 @@ public final class JournalText {
 
     private static String ofJob(CauseText causes, ClusterEvent.OfJob event) {
         String title = event.name() + (event.submitter().isEmpty() ? "" : ", of " + event.submitter());
-        return Phrases.sentence(event.job() + " (" + title + ") " + JOBS.apply(causes, event.change()));
+        return Phrases.sentence(event.job() + " (" + title + ") "
+                + switch (event.change()) {
+                    case JobChange.Submitted _ -> "was submitted";
+                    case JobChange.Succeeded _ -> "succeeded";
+                    case JobChange.Stopped it ->
+                        (it.cause().isCancellation() ? "was " : "failed: ") + causes.of(it.cause());
+                    case JobChange.SuspensionChanged it -> ResumeText.of(it.change(), causes);
+                });
     }
 
     private static String problemEnded(Observation.ProblemEnded problem) {

@@ -1,7 +1,6 @@
 package dev.jangada.master.text;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.cause.ChangeReason;
 import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ResumeAnswer;
@@ -15,57 +14,6 @@ import java.util.List;
 /** Describes what a suspended job keeps, and the answers to requests to resume it. Thread-safe. */
 public final class ResumeText {
 
-    private static final TypeSwitch.Expression<CauseText, ResumeAnswer, String> ANSWERS = new TypeSwitch.Expression<
-                    CauseText, ResumeAnswer, String>(ResumeAnswer.class)
-            .on(ResumeAnswer.Accepted.class, (causes, answer) -> accepted(answer))
-            .on(ResumeAnswer.Withdrawn.class, (causes, answer) -> "the request was withdrawn by pausing the job")
-            .on(ResumeAnswer.CheckFailed.class, (causes, answer) -> causes.of(answer.cause()))
-            .on(
-                    ResumeAnswer.Incompatible.class,
-                    (causes, answer) -> of(answer.change())
-                            + ", so old and new results do not fit together: omit --keep-results, or add --from-step "
-                            + answer.fromStep())
-            .on(
-                    ResumeAnswer.StepNotKept.class,
-                    (causes, answer) -> "the results that step " + answer.step()
-                            + " reads are no longer kept: use --from-step " + answer.fromStep())
-            .on(
-                    ResumeAnswer.InputChanged.class,
-                    (causes, answer) -> answer.change() + ", but a job reads the files that existed at its start:"
-                            + " add --from-step 1 to start again with the current files")
-            .on(
-                    ResumeAnswer.TooManyChecks.class,
-                    (causes, answer) ->
-                            "a job may be resumed at most " + Limits.CHECKS_PER_JOB + " times: run it again")
-            .exhaustive();
-
-    private static final TypeSwitch.Expression<CauseText, ChangeReason, String> CHANGES = new TypeSwitch.Expression<
-                    CauseText, ChangeReason, String>(ChangeReason.class)
-            .on(ChangeReason.Found.class, (causes, change) -> change.description())
-            .on(
-                    ChangeReason.TooManySkips.class,
-                    (causes, change) -> "more than " + change.limit() + " records have been skipped")
-            .on(
-                    ChangeReason.JoinSplitsHotKeys.class,
-                    (causes, change) -> "a join splits hot keys, which a job that skips records does not do")
-            .exhaustive();
-
-    private static final TypeSwitch.Expression<CauseText, SuspensionChange, String> SUSPENSIONS =
-            new TypeSwitch.Expression<CauseText, SuspensionChange, String>(SuspensionChange.class)
-                    .on(SuspensionChange.Paused.class, (causes, change) -> "was paused")
-                    .on(
-                            SuspensionChange.Held.class,
-                            (causes, change) -> "failed and is held: " + causes.of(change.cause()))
-                    .on(
-                            SuspensionChange.ResumeAnswered.class,
-                            (causes, change) ->
-                                    (change.answer().isRefused() ? "was not resumed: " : "was resumed and keeps ")
-                                            + of(change.answer()))
-                    .on(
-                            SuspensionChange.JarsChanged.class,
-                            (causes, change) -> "changed its jars from " + change.from() + " to " + change.to())
-                    .exhaustive();
-
     private ResumeText() {}
 
     /** Describes all the finished work of a job, as in "the results of steps 1 to 3". */
@@ -75,16 +23,42 @@ public final class ResumeText {
 
     /** Describes why a request was refused, or else which results the job keeps and what runs again. */
     public static String of(ResumeAnswer answer) {
-        return ANSWERS.apply(CauseText.DETAILED, answer);
+        return switch (answer) {
+            case ResumeAnswer.Accepted it -> accepted(it);
+            case ResumeAnswer.Withdrawn _ -> "the request was withdrawn by pausing the job";
+            case ResumeAnswer.CheckFailed it -> CauseText.DETAILED.of(it.cause());
+            case ResumeAnswer.Incompatible it ->
+                of(it.change())
+                        + ", so old and new results do not fit together: omit --keep-results, or add --from-step "
+                        + it.fromStep();
+            case ResumeAnswer.StepNotKept it ->
+                "the results that step " + it.step() + " reads are no longer kept: use --from-step " + it.fromStep();
+            case ResumeAnswer.InputChanged it ->
+                it.change() + ", but a job reads the files that existed at its start:"
+                        + " add --from-step 1 to start again with the current files";
+            case ResumeAnswer.TooManyChecks _ ->
+                "a job may be resumed at most " + Limits.CHECKS_PER_JOB + " times: run it again";
+        };
     }
 
     /** Continues a sentence that starts with the job. */
     static String of(SuspensionChange change, CauseText causes) {
-        return SUSPENSIONS.apply(causes, change);
+        return switch (change) {
+            case SuspensionChange.Paused _ -> "was paused";
+            case SuspensionChange.Held it -> "failed and is held: " + causes.of(it.cause());
+            case SuspensionChange.ResumeAnswered it ->
+                (it.answer().isRefused() ? "was not resumed: " : "was resumed and keeps ") + of(it.answer());
+            case SuspensionChange.JarsChanged it -> "changed its jars from " + it.from() + " to " + it.to();
+        };
     }
 
     private static String of(ChangeReason change) {
-        return CHANGES.apply(CauseText.DETAILED, change);
+        return switch (change) {
+            case ChangeReason.Found it -> it.description();
+            case ChangeReason.TooManySkips it -> "more than " + it.limit() + " records have been skipped";
+            case ChangeReason.JoinSplitsHotKeys _ ->
+                "a join splits hot keys, which a job that skips records does not do";
+        };
     }
 
     private static String of(RetainedWork work) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Builds the projects in {@code projects} against a repository directory, and runs each on JDK 17 and JDK 25. Each
+ * Builds the projects in {@code projects} against a repository directory, and runs them. Each
  * program runs its jobs first on an embedded cluster, and then on a cluster with certificates.
  *
  * <p>The builds download from Maven Central into {@code target/downloads}. They do not use the user's local repository.
@@ -249,38 +249,19 @@ class ApplicationsIT {
                 goal);
     }
 
-    /** Runs a program on both JDKs. It must print the lines once for each cluster, and then exit by itself. */
+    /** Runs a program. It must print the lines once for each cluster, and then exit by itself. */
     private static void assertPrints(Path project, List<String> arguments, String... lines) throws Exception {
-        for (int version : List.of(17, 25)) {
-            Stream<List<String>> command =
-                    Stream.of(List.of(java(version)), List.of(FAST_START.split(" ")), arguments, List.of(masters));
-            Path work = Files.createTempDirectory(project, "work");
-            String output = run(
-                    project,
-                    Stream.concat(command.flatMap(List::stream), Stream.of(work.toString()))
-                            .toArray(String[]::new));
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String work = Files.createTempDirectory(project, "work").toString();
+        Stream<List<String>> command =
+                Stream.of(List.of(java), List.of(FAST_START.split(" ")), arguments, List.of(masters, work));
+        String output = run(project, command.flatMap(List::stream).toArray(String[]::new));
 
-            assertThat(output).doesNotContainPattern("WARN.*(Epoll|not found)");
-            assertThat(output.lines().filter(line -> line.startsWith("> ")).map(line -> line.substring(2)))
-                    .as("JDK %d printed%n%s", version, output)
-                    .containsExactlyElementsOf(
-                            Stream.concat(Stream.of(lines), Stream.of(lines)).toList());
-        }
-    }
-
-    /** Finds a JDK through the variable that GitHub's runners set, beside the JDK of this test, or among the tools. */
-    private static String java(int version) throws IOException {
-        String named = System.getenv("JAVA_HOME_" + version + "_X64");
-        try (Stream<Path> siblings =
-                Files.list(Path.of(System.getProperty("java.home")).getParent())) {
-            for (Path home : named == null ? siblings.sorted().toList() : List.of(Path.of(named))) {
-                Path release = home.resolve("release");
-                if (Files.exists(release) && Files.readString(release).contains("JAVA_VERSION=\"" + version)) {
-                    return home.resolve("bin/java").toString();
-                }
-            }
-        }
-        return Tool.valueOf("JDK_" + version).require().toString();
+        assertThat(output).doesNotContainPattern("WARN.*(Epoll|not found)");
+        assertThat(output.lines().filter(line -> line.startsWith("> ")).map(line -> line.substring(2)))
+                .as(output)
+                .containsExactlyElementsOf(
+                        Stream.concat(Stream.of(lines), Stream.of(lines)).toList());
     }
 
     private static Path copy(String name) throws IOException {

@@ -26,16 +26,14 @@ public enum Tool {
     HELM("helm"),
     /** A Python with Ibis, DuckDB, pandas and pyarrow. */
     IBIS("bin/python3"),
+    /** The Java for Hadoop before 3.4.3. */
     JDK_17("lib/jvm/bin/java"),
-    JDK_25("lib/jvm/bin/java"),
     JQ("jq"),
     LIBFAKETIME("faketime"),
     LOOP_DISKS("mkfs.ext4", "mount", "fallocate", "python3"),
     MICROMAMBA("micromamba"),
     MINIO("minio"),
     NODE("node"),
-    /** The oldest Node that the package declares. */
-    NODE_OLDEST("bin/node"),
     POSTGRESQL("pg_lsclusters"),
     PROMTOOL("promtool"),
     PYSPARK("bin/python3"),

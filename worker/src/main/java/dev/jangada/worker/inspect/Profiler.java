@@ -12,7 +12,6 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,22 +31,14 @@ import org.jspecify.annotations.Nullable;
  * job asks for it. Its samples then replace those of running code. See decision 123.
  */
 public final class Profiler implements AutoCloseable {
-    /** Whether this JVM stops all threads to read the stack of one. */
-    public static final boolean STOPS_ALL_THREADS = Runtime.version().feature() < 21;
-
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final long PERIOD_MILLIS = 50;
-    /** If a sample has stopped all threads for this long, samples become rare. */
-    private static final long LONG_WAIT_MILLIS = 500;
-
-    private static final long MAX_PERIOD_MILLIS = 60_000;
     private static final long REPORT_INTERVAL_MILLIS = 2_000;
     private static final long RECORDER_IDLE_MILLIS = 10_000;
 
     /** How long a sample of running code waits for the recorder to replace it. */
     private static final long MAX_RECORDER_DELAY_MILLIS = 3_000;
 
-    private static final int MAX_STACK_DEPTH = 256;
     private static final int MAX_REPORTED_FRAMES = 1_000;
     private static final int MAX_RECORDED_SAMPLES = 1_000;
     private static final int MAX_JOBS = 64;
@@ -61,7 +52,6 @@ public final class Profiler implements AutoCloseable {
 
     private @Nullable FlightRecording recording;
     private long recorderWantedMillis;
-    private long sleepMillis = PERIOD_MILLIS;
 
     private final Object wakeUp = new Object();
     private boolean isStarted; // Guarded by wakeUp.
@@ -107,12 +97,11 @@ public final class Profiler implements AutoCloseable {
             while (!isClosed) {
                 synchronized (wakeUp) {
                     while (watches.isEmpty() && recording == null && !isClosed) {
-                        sleepMillis = PERIOD_MILLIS;
                         wakeUp.wait();
                     }
                 }
                 long began = System.nanoTime();
-                Thread.sleep(sleepMillis);
+                Thread.sleep(PERIOD_MILLIS);
                 sample(began);
             }
         } catch (InterruptedException | OutOfMemoryError e) {
@@ -130,9 +119,6 @@ public final class Profiler implements AutoCloseable {
         List<Stack> stacks = stacks(current);
         long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
         long interval = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-        sleepMillis = STOPS_ALL_THREADS && waited >= LONG_WAIT_MILLIS
-                ? Math.min(MAX_PERIOD_MILLIS, 20 * waited)
-                : PERIOD_MILLIS;
         for (int i = 0; i < current.size(); i++) {
             Watch watch = current.get(i);
             if (!stacks.get(i).frames().isEmpty()) {
@@ -152,16 +138,8 @@ public final class Profiler implements AutoCloseable {
     private record Stack(Thread.State state, List<StackTraceElement> frames) {}
 
     private static List<Stack> stacks(List<Watch> of) {
-        if (!STOPS_ALL_THREADS || of.isEmpty()) {
-            return of.stream()
-                    .map(watch -> new Stack(watch.thread.getState(), List.of(watch.thread.getStackTrace())))
-                    .toList();
-        }
-        long[] ids = of.stream().mapToLong(watch -> watch.threadId).toArray(); // One safepoint serves all.
-        return Arrays.stream(THREADS.getThreadInfo(ids, MAX_STACK_DEPTH))
-                .map(thread -> thread == null
-                        ? new Stack(Thread.State.TERMINATED, List.of())
-                        : new Stack(thread.getThreadState(), List.of(thread.getStackTrace())))
+        return of.stream()
+                .map(watch -> new Stack(watch.thread.getState(), List.of(watch.thread.getStackTrace())))
                 .toList();
     }
 
@@ -213,10 +191,7 @@ public final class Profiler implements AutoCloseable {
     /** The samples of one attempt. Its monitor guards them. */
     public final class Watch implements AutoCloseable {
         private final Thread thread = Thread.currentThread();
-
-        @SuppressWarnings("deprecation") // Java 17 has no threadId().
-        private final long threadId = thread.getId();
-
+        private final long threadId = thread.threadId();
         private long cpuNanos = THREADS.getThreadCpuTime(threadId); // Owned by the sampling thread.
         private final long beganMillis = System.currentTimeMillis();
         private final AttemptRef attempt;

@@ -22,8 +22,7 @@ public final class ThreadDumps {
     /** Returns the stacks of all threads, with the thread {@code first} at the start. */
     public static InspectionAnswer take(Thread first) {
         ThreadInfo[] threads = ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, MAX_FRAMES);
-        @SuppressWarnings("deprecation") // Java 17 has no threadId().
-        long firstId = first.getId();
+        long firstId = first.threadId();
         Arrays.sort(
                 threads,
                 Comparator.comparing((ThreadInfo thread) -> thread.getThreadId() != firstId)

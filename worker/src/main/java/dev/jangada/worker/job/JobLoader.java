@@ -25,7 +25,7 @@ public final class JobLoader {
 
     private static final String REGISTRY = "META-INF/jangada/jobs.properties";
     private static final Pattern CLASS_FILE_VERSION = Pattern.compile("class file version (\\d+)");
-    /** A class file version minus this is the Java version: 61 is Java 17. */
+    /** A class file version minus this is the Java version: 69 is Java 25. */
     private static final int VERSION_BEFORE_JAVA_1 = 44;
 
     private JobLoader() {}

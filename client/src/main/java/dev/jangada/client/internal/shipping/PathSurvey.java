@@ -179,7 +179,7 @@ final class PathSurvey {
         return choose(
                 views,
                 Comparator.comparing((DirectoryFingerprint view) -> isClientDecisive && views.isHere(view))
-                        .thenComparing(view -> -view.missingLevels())
+                        .thenComparingInt(view -> -view.missingLevels())
                         .thenComparing(view -> !view.isEmpty())
                         .thenComparing(views::isHere));
     }

@@ -4,7 +4,6 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.report.AttemptResult;
@@ -27,17 +26,6 @@ import java.util.stream.LongStream;
 final class AttemptResultValidator {
     private static final int NAME_LENGTH = 200;
 
-    private static final TypeSwitch.Expression<AttemptResultValidator, AttemptResult, Optional<String>> PROBLEM =
-            new TypeSwitch.Expression<AttemptResultValidator, AttemptResult, Optional<String>>(AttemptResult.class)
-                    .on(AttemptResult.Planned.class, AttemptResultValidator::planned)
-                    .on(AttemptResult.Mapped.class, AttemptResultValidator::mapped)
-                    .on(AttemptResult.Reduced.class, AttemptResultValidator::reduced)
-                    .on(AttemptResult.Intermediate.class, AttemptResultValidator::kept)
-                    .on(AttemptResult.Cleaned.class, AttemptResultValidator::cleaned)
-                    .on(AttemptResult.Checked.class, AttemptResultValidator::checked)
-                    .on(AttemptResult.Done.class, AttemptResultValidator::done)
-                    .exhaustive();
-
     private final Step step;
     private final AttemptId attempt;
     private final TaskKind kind;
@@ -52,7 +40,16 @@ final class AttemptResultValidator {
 
     /** Returns the first problem, or empty if the result is valid. */
     static Optional<String> validate(Step step, AttemptId attempt, AttemptResult result) {
-        Optional<String> problem = PROBLEM.apply(new AttemptResultValidator(step, attempt), result);
+        AttemptResultValidator validator = new AttemptResultValidator(step, attempt);
+        Optional<String> problem = switch (result) {
+            case AttemptResult.Planned it -> validator.planned(it);
+            case AttemptResult.Mapped it -> validator.mapped(it);
+            case AttemptResult.Reduced it -> validator.reduced(it);
+            case AttemptResult.Intermediate it -> validator.kept(it);
+            case AttemptResult.Cleaned _ -> validator.cleaned();
+            case AttemptResult.Checked it -> validator.checked(it);
+            case AttemptResult.Done _ -> validator.done();
+        };
         return problem.isPresent() ? problem : validate(step, result.counters());
     }
 
@@ -198,7 +195,7 @@ final class AttemptResultValidator {
                 : Optional.empty();
     }
 
-    private Optional<String> cleaned(AttemptResult.Cleaned result) {
+    private Optional<String> cleaned() {
         return kind == TaskKind.ABORT ? Optional.empty() : wrongKind("the result of a cleanup");
     }
 
@@ -221,7 +218,7 @@ final class AttemptResultValidator {
                 : ResumeDecisions.validate(step.job(), result);
     }
 
-    private Optional<String> done(AttemptResult.Done result) {
+    private Optional<String> done() {
         return kind == TaskKind.PUBLISH || kind == TaskKind.ABORT ? Optional.empty() : wrongKind("nothing");
     }
 

@@ -2,7 +2,6 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.InvariantViolation;
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.state.ClusterState;
@@ -14,44 +13,6 @@ import dev.jangada.core.state.ClusterState;
  * thread-safe: only the thread that applies the log may use it.
  */
 public final class Coordinator {
-    /** Routes each command type to the class that decides it. */
-    private static final TypeSwitch.Expression<CommandContext, Command, Reply> DECISIONS = new TypeSwitch.Expression<
-                    CommandContext, Command, Reply>(Command.class)
-            .on(Command.AssignAttempt.class, AttemptDecisions::assign)
-            .on(Command.StartAttempt.class, AttemptDecisions::start)
-            .on(Command.FailAttempt.class, AttemptDecisions::fail)
-            .on(Command.TimeOutAttempt.class, AttemptDecisions::timeOut)
-            .on(Command.ReleaseAttempt.class, AttemptDecisions::release)
-            .on(Command.RecordTime.class, ClusterDecisions::recordTime)
-            .on(Command.RecordEvent.class, ClusterDecisions::record)
-            .on(Command.Revoke.class, ClusterDecisions::revoke)
-            .on(Command.BeginTerm.class, ClusterDecisions::beginTerm)
-            .on(Command.RaiseFormat.class, ClusterDecisions::raiseFormat)
-            .on(Command.BeginIncarnation.class, ClusterDecisions::beginIncarnation)
-            .on(Command.RequestCommit.class, CommitDecisions::requestCommit)
-            .on(Command.AddSplits.class, CommitDecisions::addSplits)
-            .on(Command.CommitAttempt.class, CommitDecisions::commit)
-            .on(Command.ReportOutputLost.class, FetchFailureDecisions::report)
-            .on(Command.SubmitJob.class, JobDecisions::submit)
-            .on(Command.CancelJob.class, JobDecisions::cancel)
-            .on(Command.SummarizeJob.class, JobDecisions::summarize)
-            .on(Command.ForgetJob.class, JobDecisions::forget)
-            .on(Command.ExpireJob.class, JobDecisions::expire)
-            .on(Command.SetQuota.class, StateQuota::set)
-            .on(Command.EvictJob.class, StateQuota::evict)
-            .on(Command.SetPriority.class, PreemptionDecisions::setPriority)
-            .on(Command.GiveUpOutputs.class, RecoveryDecisions::giveUp)
-            .on(Command.ResumeJob.class, ResumeDecisions::resume)
-            .on(Command.PauseJob.class, SuspensionDecisions::pause)
-            .on(Command.ReportUpload.class, UploadDecisions::report)
-            .on(Command.RegisterWorker.class, WorkerDecisions::register)
-            .on(Command.DrainWorker.class, WorkerDecisions::drain)
-            .on(Command.ResumeWorker.class, WorkerDecisions::resume)
-            .on(Command.SuspectWorker.class, WorkerDecisions::suspect)
-            .on(Command.FenceWorker.class, WorkerDecisions::fence)
-            .on(Command.RetireWorker.class, WorkerDecisions::retire)
-            .on(Command.ForgetWorker.class, WorkerDecisions::forget)
-            .exhaustive();
 
     private final ClusterState state;
 
@@ -85,7 +46,42 @@ public final class Coordinator {
         int format = Math.max(state.format(), position.format());
         CommandContext context =
                 new CommandContext(state, new EntryPosition(position.term(), position.index(), time, format));
-        Reply reply = DECISIONS.apply(context, command);
+        Reply reply = switch (command) {
+            case Command.AssignAttempt it -> AttemptDecisions.assign(context, it);
+            case Command.StartAttempt it -> AttemptDecisions.start(context, it);
+            case Command.FailAttempt it -> AttemptDecisions.fail(context, it);
+            case Command.TimeOutAttempt it -> AttemptDecisions.timeOut(context, it);
+            case Command.ReleaseAttempt it -> AttemptDecisions.release(context, it);
+            case Command.RecordTime it -> ClusterDecisions.recordTime(context, it);
+            case Command.RecordEvent it -> ClusterDecisions.record(context, it);
+            case Command.Revoke it -> ClusterDecisions.revoke(context, it);
+            case Command.BeginTerm it -> ClusterDecisions.beginTerm(context, it);
+            case Command.RaiseFormat it -> ClusterDecisions.raiseFormat(context, it);
+            case Command.BeginIncarnation it -> ClusterDecisions.beginIncarnation(context, it);
+            case Command.RequestCommit it -> CommitDecisions.requestCommit(context, it);
+            case Command.AddSplits it -> CommitDecisions.addSplits(context, it);
+            case Command.CommitAttempt it -> CommitDecisions.commit(context, it);
+            case Command.ReportOutputLost it -> FetchFailureDecisions.report(context, it);
+            case Command.SubmitJob it -> JobDecisions.submit(context, it);
+            case Command.CancelJob it -> JobDecisions.cancel(context, it);
+            case Command.SummarizeJob it -> JobDecisions.summarize(context, it);
+            case Command.ForgetJob it -> JobDecisions.forget(context, it);
+            case Command.ExpireJob it -> JobDecisions.expire(context, it);
+            case Command.SetQuota it -> StateQuota.set(context, it);
+            case Command.EvictJob it -> StateQuota.evict(context, it);
+            case Command.SetPriority it -> PreemptionDecisions.setPriority(context, it);
+            case Command.GiveUpOutputs it -> RecoveryDecisions.giveUp(context, it);
+            case Command.ResumeJob it -> ResumeDecisions.resume(context, it);
+            case Command.PauseJob it -> SuspensionDecisions.pause(context, it);
+            case Command.ReportUpload it -> UploadDecisions.report(context, it);
+            case Command.RegisterWorker it -> WorkerDecisions.register(context, it);
+            case Command.DrainWorker it -> WorkerDecisions.drain(context, it);
+            case Command.ResumeWorker it -> WorkerDecisions.resume(context, it);
+            case Command.SuspectWorker it -> WorkerDecisions.suspect(context, it);
+            case Command.FenceWorker it -> WorkerDecisions.fence(context, it);
+            case Command.RetireWorker it -> WorkerDecisions.retire(context, it);
+            case Command.ForgetWorker it -> WorkerDecisions.forget(context, it);
+        };
         if (reply instanceof Reply.Refused && !context.events().isEmpty()) {
             throw new InvariantViolation("a refused command emitted events: " + command);
         }

@@ -5,7 +5,6 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.Cause;
@@ -22,27 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** One execution of a task on a worker. Mutable and owned by its {@link Task}. Only {@link EventApplier} changes it. */
 public final class Attempt {
     private static final long[] NO_COUNTERS = {};
-
-    /** Copies the needed fields of a result into the attempt. */
-    private static final TypeSwitch.Statement<Attempt, AttemptResult> RECORD_RESULT = new TypeSwitch.Statement<
-                    Attempt, AttemptResult>(AttemptResult.class)
-            .on(AttemptResult.Mapped.class, (attempt, result) -> {
-                attempt.outputBytes = result.outputBytes();
-                attempt.part = result.part().orElse(null);
-            })
-            .on(AttemptResult.Reduced.class, (attempt, result) -> {
-                attempt.part = result.part();
-                attempt.consumedVersion = result.consumedVersion();
-            })
-            .on(AttemptResult.Intermediate.class, (attempt, result) -> {
-                attempt.outputBytes = result.outputBytes();
-                attempt.consumedVersion = result.consumedVersion();
-            })
-            .ignore(AttemptResult.Planned.class)
-            .ignore(AttemptResult.Cleaned.class)
-            .ignore(AttemptResult.Checked.class)
-            .ignore(AttemptResult.Done.class)
-            .exhaustive();
 
     private final Task task;
     private final int number;
@@ -326,7 +304,24 @@ public final class Attempt {
         endedMillis = millis;
         CounterSet set = result.counters();
         counters = set.values().isEmpty() ? NO_COUNTERS : names.indexed(set);
-        RECORD_RESULT.run(this, result);
+        switch (result) {
+            case AttemptResult.Mapped it -> {
+                outputBytes = it.outputBytes();
+                part = it.part().orElse(null);
+            }
+            case AttemptResult.Reduced it -> {
+                part = it.part();
+                consumedVersion = it.consumedVersion();
+            }
+            case AttemptResult.Intermediate it -> {
+                outputBytes = it.outputBytes();
+                consumedVersion = it.consumedVersion();
+            }
+            case AttemptResult.Planned _ -> {}
+            case AttemptResult.Cleaned _ -> {}
+            case AttemptResult.Checked _ -> {}
+            case AttemptResult.Done _ -> {}
+        }
         task.stage().totals().add(this);
     }
 

@@ -9,7 +9,6 @@ import dev.jangada.core.LogFormat;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.Cause;
@@ -53,67 +52,6 @@ import org.jspecify.annotations.Nullable;
 final class EventApplier {
     private static final int MAX_MAPS_IN_HISTORY = 100;
 
-    private static final TypeSwitch.Statement<EventApplier, Event> APPLY = new TypeSwitch.Statement<
-                    EventApplier, Event>(Event.class)
-            .on(Event.TermBegan.class, EventApplier::termBegan)
-            .on(Event.FormatRaised.class, EventApplier::formatRaised)
-            .on(Event.QuotaChanged.class, EventApplier::quotaChanged)
-            .on(Event.IncarnationBegan.class, EventApplier::incarnationBegan)
-            .on(Event.JobSubmitted.class, EventApplier::jobSubmitted)
-            .on(Event.JobStateChanged.class, EventApplier::jobStateChanged)
-            .on(Event.OfSuspension.class, EventApplier::suspensionChanged)
-            .on(Event.JobSummarized.class, EventApplier::jobSummarized)
-            .on(Event.PriorityChanged.class, EventApplier::priorityChanged)
-            .on(Event.OfRecovery.class, EventApplier::recoveryChanged)
-            .on(Event.JobForgotten.class, EventApplier::jobForgotten)
-            .on(Event.SplitsAdded.class, EventApplier::splitsAdded)
-            .on(Event.StepPlanned.class, EventApplier::stepPlanned)
-            .on(Event.ReducesSized.class, EventApplier::reducesSized)
-            .on(Event.StageReady.class, EventApplier::stageReady)
-            .on(Event.StageBlocked.class, EventApplier::stageBlocked)
-            .on(Event.TasksDropped.class, EventApplier::tasksDropped)
-            .on(Event.CleanupQueued.class, EventApplier::cleanupQueued)
-            .on(Event.CleanupSkipped.class, EventApplier::cleanupSkipped)
-            .on(Event.AttemptAssigned.class, EventApplier::attemptAssigned)
-            .on(Event.AttemptStarted.class, EventApplier::attemptStarted)
-            .on(Event.CommitGranted.class, EventApplier::commitGranted)
-            .on(Event.AttemptCommitted.class, EventApplier::attemptCommitted)
-            .on(Event.AttemptFailed.class, EventApplier::attemptFailed)
-            .on(Event.AttemptSuspected.class, EventApplier::attemptSuspected)
-            .on(Event.RecordSkipped.class, EventApplier::recordSkipped)
-            .on(Event.AttemptLost.class, EventApplier::attemptLost)
-            .on(Event.AttemptStopped.class, EventApplier::attemptStopped)
-            .on(Event.TaskRequeued.class, EventApplier::taskRequeued)
-            .on(Event.TaskFailed.class, EventApplier::taskFailed)
-            .on(Event.MapOutputsLost.class, EventApplier::mapOutputsLost)
-            .on(Event.ReduceOutputsLost.class, EventApplier::reduceOutputsLost)
-            .on(Event.OutputStored.class, EventApplier::outputStored)
-            .on(Event.UploadFailed.class, EventApplier::uploadFailed)
-            .on(Event.ResultAwaited.class, EventApplier::resultAwaited)
-            .on(Event.StepBegan.class, EventApplier::stepBegan)
-            .on(Event.StepEnded.class, EventApplier::stepEnded)
-            .on(Event.StepsUndone.class, EventApplier::stepsUndone)
-            .on(Event.CheckpointWritten.class, EventApplier::checkpointWritten)
-            .on(Event.CheckpointAbandoned.class, EventApplier::checkpointAbandoned)
-            .on(Event.CheckpointLost.class, EventApplier::checkpointLost)
-            .on(Event.ResultReleased.class, EventApplier::resultReleased)
-            .on(Event.HolderUnreachable.class, EventApplier::holderUnreachable)
-            .on(Event.DeathRetracted.class, EventApplier::deathRetracted)
-            .on(Event.ReduceVoided.class, EventApplier::reduceVoided)
-            .on(Event.WorkerRegistered.class, EventApplier::workerRegistered)
-            .on(Event.WorkerResumed.class, EventApplier::workerResumed)
-            .on(Event.EventRecorded.class, EventApplier::eventRecorded)
-            .on(Event.TimeRecorded.class, EventApplier::timeRecorded)
-            .on(Event.Revoked.class, EventApplier::revoked)
-            .on(Event.WorkerProfileChanged.class, EventApplier::workerProfileChanged)
-            .on(Event.WorkerDraining.class, EventApplier::workerDraining)
-            .on(Event.WorkerSuspected.class, EventApplier::workerSuspected)
-            .on(Event.WorkerReturned.class, EventApplier::workerReturned)
-            .on(Event.WorkerFenced.class, EventApplier::workerFenced)
-            .on(Event.WorkerRetired.class, EventApplier::workerRetired)
-            .on(Event.WorkerForgotten.class, EventApplier::workerForgotten)
-            .exhaustive();
-
     private final ClusterState cluster;
     private final TransitionListener listener;
     private EntryPosition now = new EntryPosition(0, 0, 0, LogFormat.FIRST);
@@ -125,7 +63,65 @@ final class EventApplier {
 
     void apply(EntryPosition position, Event event) {
         now = position;
-        APPLY.run(this, event);
+        switch (event) {
+            case Event.TermBegan it -> termBegan(it);
+            case Event.FormatRaised it -> formatRaised(it);
+            case Event.QuotaChanged it -> quotaChanged(it);
+            case Event.IncarnationBegan it -> incarnationBegan(it);
+            case Event.JobSubmitted it -> jobSubmitted(it);
+            case Event.JobStateChanged it -> jobStateChanged(it);
+            case Event.OfSuspension it -> suspensionChanged(it);
+            case Event.JobSummarized it -> jobSummarized(it);
+            case Event.PriorityChanged it -> priorityChanged(it);
+            case Event.OfRecovery it -> recoveryChanged(it);
+            case Event.JobForgotten it -> jobForgotten(it);
+            case Event.SplitsAdded it -> splitsAdded(it);
+            case Event.StepPlanned it -> stepPlanned(it);
+            case Event.ReducesSized it -> reducesSized(it);
+            case Event.StageReady it -> stageReady(it);
+            case Event.StageBlocked it -> stageBlocked(it);
+            case Event.TasksDropped it -> tasksDropped(it);
+            case Event.CleanupQueued it -> cleanupQueued(it);
+            case Event.CleanupSkipped it -> cleanupSkipped(it);
+            case Event.AttemptAssigned it -> attemptAssigned(it);
+            case Event.AttemptStarted it -> attemptStarted(it);
+            case Event.CommitGranted it -> commitGranted(it);
+            case Event.AttemptCommitted it -> attemptCommitted(it);
+            case Event.AttemptFailed it -> attemptFailed(it);
+            case Event.AttemptSuspected it -> attemptSuspected(it);
+            case Event.RecordSkipped it -> recordSkipped(it);
+            case Event.AttemptLost it -> attemptLost(it);
+            case Event.AttemptStopped it -> attemptStopped(it);
+            case Event.TaskRequeued it -> taskRequeued(it);
+            case Event.TaskFailed it -> taskFailed(it);
+            case Event.MapOutputsLost it -> mapOutputsLost(it);
+            case Event.ReduceOutputsLost it -> reduceOutputsLost(it);
+            case Event.OutputStored it -> outputStored(it);
+            case Event.UploadFailed it -> uploadFailed(it);
+            case Event.ResultAwaited it -> resultAwaited(it);
+            case Event.StepBegan it -> stepBegan(it);
+            case Event.StepEnded it -> stepEnded(it);
+            case Event.StepsUndone it -> stepsUndone(it);
+            case Event.CheckpointWritten it -> checkpointWritten(it);
+            case Event.CheckpointAbandoned it -> checkpointAbandoned(it);
+            case Event.CheckpointLost it -> checkpointLost(it);
+            case Event.ResultReleased it -> resultReleased(it);
+            case Event.HolderUnreachable it -> holderUnreachable(it);
+            case Event.DeathRetracted it -> deathRetracted(it);
+            case Event.ReduceVoided it -> reduceVoided(it);
+            case Event.WorkerRegistered it -> workerRegistered(it);
+            case Event.WorkerResumed it -> workerResumed(it);
+            case Event.EventRecorded it -> eventRecorded(it);
+            case Event.TimeRecorded it -> timeRecorded(it);
+            case Event.Revoked it -> revoked(it);
+            case Event.WorkerProfileChanged it -> workerProfileChanged(it);
+            case Event.WorkerDraining it -> workerDraining(it);
+            case Event.WorkerSuspected it -> workerSuspected(it);
+            case Event.WorkerReturned it -> workerReturned(it);
+            case Event.WorkerFenced it -> workerFenced(it);
+            case Event.WorkerRetired it -> workerRetired(it);
+            case Event.WorkerForgotten it -> workerForgotten(it);
+        }
         JournalApplier.apply(cluster, position, event);
     }
 

@@ -55,7 +55,7 @@ public final class UserClassLoader extends URLClassLoader {
 
     private UserClassLoader(List<Path> jars, List<Path> copies, ClassLoader framework) {
         // No class is loaded from the parent. It is set because ServiceLoader searches the parents for modules, and the
-        // system class loader defines some JDK modules, such as jdk.random in Java 17.
+        // system class loader defines some JDK modules, such as jdk.compiler.
         super("job", urls(jars), ClassLoader.getSystemClassLoader());
         this.copies = copies;
         this.framework = framework;

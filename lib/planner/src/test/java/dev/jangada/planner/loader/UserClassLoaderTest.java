@@ -76,7 +76,7 @@ class UserClassLoaderTest {
     @Test
     void servicesOfAllModulesOfTheJdkAreFound() throws IOException {
         try (UserClassLoader loader = new UserClassLoader(List.of(), UserClassLoaderTest.class.getClassLoader())) {
-            // The application class loader defines jdk.compiler, as it defines jdk.random on JDK 17.
+            // The application class loader defines jdk.compiler.
             assertThat(ServiceLoader.load(ToolProvider.class, loader))
                     .extracting(ToolProvider::name)
                     .contains("javac");

@@ -33,9 +33,6 @@ public final class HadoopInstallation {
     private static final String FIRST_FOR_ANY_JAVA = "3.4.3";
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
 
-    /** The client jars of older releases do not contain these libraries, which an installation has elsewhere. */
-    private static final String UNSHADED_LIBRARIES = "(commons-logging|htrace-core).*";
-
     private static final String HOME = "HADOOP_HOME";
     private static final String CLASS_PATH = "HADOOP_CLASSPATH";
     private static final String MAPREDUCE = "org/apache/hadoop/mapred/MapTask.class";
@@ -77,19 +74,14 @@ public final class HadoopInstallation {
     public List<Path> clientClassPath() throws IOException {
         List<String> entries = namedEntries();
         home().ifPresent(directory -> entries.add(directory + "/share/hadoop/client/*"));
-        List<Path> classPath = new ArrayList<>(expand(entries));
-        if (home().isPresent()) {
-            expand(List.of(home().get() + "/share/hadoop/common/lib/*")).stream()
-                    .filter(jar -> String.valueOf(jar.getFileName()).matches(UNSHADED_LIBRARIES))
-                    .forEach(classPath::add);
-        }
+        List<Path> classPath = expand(entries);
         String version = version(classPath).orElse(FIRST_FOR_ANY_JAVA);
         requireSupported(version);
         int java = Runtime.version().feature();
         if (java > newestJava(version)) {
-            throw new IOException("Hadoop " + version + " does not run on Java " + java + ": set JANGADA_JAVA_HOME to"
-                    + " Java " + MAX_JAVA_OF_OLD_HADOOP + " or earlier, or use Hadoop " + FIRST_FOR_ANY_JAVA
-                    + " or later");
+            throw new IOException("Hadoop " + version + " does not run on Java " + java + ": set " + HOME
+                    + " or " + CLASS_PATH + " to the client jars of Hadoop " + FIRST_FOR_ANY_JAVA
+                    + " or later, which also work with older servers");
         }
         return classPath;
     }

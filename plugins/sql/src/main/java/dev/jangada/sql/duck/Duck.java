@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Duck implements AutoCloseable {
     /** The text of exported plans and the function {@code hash} may change between versions. */
-    public static final String VERSION = "v2.0.0";
+    public static final String VERSION = "v2.0.1";
 
     /**
      * DuckDB allows expressions that are 1,000 levels deep. About 500 overflow the stack of an ordinary Java thread.
@@ -117,11 +117,10 @@ public final class Duck implements AutoCloseable {
     /**
      * A statement that uses no CPU time reports nothing, so that a deadlock in DuckDB reaches the attempt's timeout.
      */
-    @SuppressWarnings("deprecation") // Java 17 has no threadId().
     private synchronized void poll() {
         isSpent = true;
         long before = cpuNanos;
-        cpuNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(executing.getId());
+        cpuNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(executing.threadId());
         if (running == null || (cpuNanos == before && before > 0 && !owner.isInterrupted())) {
             return;
         }

@@ -237,15 +237,10 @@ public final class SqlCommand implements JobCommand {
         return script;
     }
 
-    @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal.
+    @SuppressWarnings("SystemConsoleNull") // Java 25 again has no console if a stream is redirected.
     private static boolean isOnTerminal() {
         Console console = System.console();
-        try {
-            return console != null
-                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException beforeJava22) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 
     private String text() {

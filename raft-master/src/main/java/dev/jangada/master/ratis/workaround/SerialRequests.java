@@ -41,7 +41,7 @@ final class SerialRequests implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            /** gRPC passes the only request of a call to Ratis when the caller has closed its side. */
+            // gRPC passes the only request of a call to Ratis when the caller has closed its side.
             private boolean actsAtHalfClose;
 
             @Override

@@ -2,6 +2,7 @@ package dev.jangada.integration.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.networknt.schema.InputFormat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaRegistry;
@@ -319,8 +320,8 @@ class ConsoleIT {
                 .deepCopy();
         schema.set("components", api.path("components"));
         assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-                        .getSchema(schema)
-                        .validate(OperatorSession.JSON.readTree(answer.body())))
+                        .getSchema(schema.toString())
+                        .validate(answer.body(), InputFormat.JSON))
                 .as(answer.toString())
                 .isEmpty();
     }

@@ -2,8 +2,6 @@ package dev.jangada.integration.hadoop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.integration.storage.HdfsServer;
-import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.UserShell;
 import dev.jangada.storage.support.HadoopInstallation;
 import dev.jangada.testsupport.Tool;
@@ -32,9 +30,7 @@ class OldestHadoopIT {
                         .mapReduce()
                         .version())
                 .isEqualTo(HadoopInstallation.OLDEST_VERSION + ".0");
-        Path java = Runtime.version().feature() <= HadoopInstallation.newestJava(HadoopInstallation.OLDEST_VERSION)
-                ? Path.of(System.getProperty("java.home"))
-                : Tool.JDK_17.require().resolve("../..").normalize();
+        Path java = Tool.JDK_17.require().resolve("../..").normalize();
         useOldest = "export HADOOP_HOME='" + home + "' HADOOP_JAVA_HOME='" + java + "'; ";
         shell = new UserShell(directory);
         shell.write("in", "raft sail raft\n");
@@ -53,14 +49,8 @@ class OldestHadoopIT {
     }
 
     @Test
-    void jobWritesAndReadsHdfs() {
-        String output = HdfsServer.shared().root() + "/oldest/counts";
-        // The launcher would first create a class data archive for this Java.
-        String jangada = "$HADOOP_JAVA_HOME/bin/java $JANGADA_JAVA_OPTS -jar "
-                + ExternalCommand.PROJECT.resolve("cli/target/dist/lib/jangada-cli.jar");
-
-        assertThat(shell.succeed(useOldest + jangada + " run wordcount in --output " + output + "; " + jangada + " cat "
-                        + output))
-                .contains("raft\\t2");
+    void clientForHdfsIsRefusedWithTheRemedy() {
+        assertThat(shell.fail(useOldest + "jangada run wordcount in --output hdfs://localhost:1/counts"))
+                .contains("Hadoop 3.1.0 does not run on Java", "the client jars of Hadoop 3.4.3 or later");
     }
 }

@@ -36,25 +36,10 @@ class NodeIT {
     }
 
     @Test
-    void packageWorksWithTheOldestNode() throws IOException {
-        Tool.NODE_OLDEST.require();
-        UserShell oldest = new UserShell(directory, Tool.NODE_OLDEST);
-        String version = oldest.succeed("node -p \"process.versions.node.replace(/[.][0-9]+$/, '')\"");
-        assertThat(Files.readString(UserShell.PACKAGES.resolve("node/package.json")))
-                .contains("\">=" + version.strip() + "\"");
-
-        oldest.succeed("node --test " + UserShell.PACKAGES.resolve("node/test/values.test.js"));
-        assertThat(oldest.succeed("""
-                jangada data put ncdc $EXAMPLES/data/ncdc.txt --key-column 1
-                node $EXAMPLES/course/hottest-years.js
-                """)).contains("[ { '1949': 111 }, { '1950': 22 } ]");
-    }
-
-    @Test
     void olderNodeIsRefused() {
-        String script = "Object.defineProperty(process.versions, 'node', {value: '16.20.2'}); require('jangada-mr')";
+        String script = "Object.defineProperty(process.versions, 'node', {value: '24.11.1'}); require('jangada-mr')";
 
-        assertThat(shell().fail("node -e \"" + script + "\"")).contains("needs Node 18.3 or later", "is Node 16.20.2");
+        assertThat(shell().fail("node -e \"" + script + "\"")).contains("needs Node 26 or later", "is Node 24.11.1");
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.jangada.storage.StorageProvider;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.executor.child.CommonPoolThreadFactory;
 import dev.jangada.worker.executor.child.ExecutorMain;
-import dev.jangada.worker.inspect.Profiler;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.local.SandboxDirectory;
 import java.io.IOException;
@@ -46,7 +45,7 @@ public final class ChildCommandBuilder {
     private static final long MIN_HEAP = 128L << 20;
     private static final long INITIAL_HEAP = 24L << 20;
     /**
-     * A heap of this size doubles when it grows, because on Java 17 each step costs a full collection. On the way to 3
+     * A heap of this size doubles when it grows, because each step can cost a full collection. On the way to 3
      * GB, a synthetic program then had 8 of them instead of 27.
      */
     private static final long LARGE_HEAP = 8L << 30;
@@ -231,9 +230,6 @@ public final class ChildCommandBuilder {
         command.add("-XX:MaxHeapFreeRatio=" + (heapBytes < LARGE_HEAP ? 20 : 70));
         command.add("-XX:-ShrinkHeapInSteps");
         command.add(slots <= 2 ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
-        if (Profiler.STOPS_ALL_THREADS) { // With these collectors, a long loop would otherwise have no safepoint.
-            command.addAll(List.of("-XX:+UseCountedLoopSafepoints", "-XX:LoopStripMiningIter=1000"));
-        }
         // Larger compiled methods are not inlined, and on some processors emit() exceeds the default of 2,500 bytes.
         command.add("-XX:InlineSmallCode=5000");
         command.addAll(TaskJvms.COMPILER_THRESHOLDS);
@@ -250,12 +246,9 @@ public final class ChildCommandBuilder {
         if (sharedArchive != null) {
             command.add("-XX:SharedArchiveFile=" + sharedArchive);
             command.add("-Xshare:auto");
-            command.add("-Xlog:cds*=off" + (Runtime.version().feature() >= 25 ? ",aot*=off" : "") + ":stderr");
+            command.add("-Xlog:cds*=off,aot*=off:stderr");
         }
-        if (Runtime.version().feature() >= 24) {
-            command.add("--sun-misc-unsafe-memory-access=allow");
-        }
-        command.add("-Dfile.encoding=UTF-8"); // Before Java 18, the default charset depends on the host.
+        command.add("--sun-misc-unsafe-memory-access=allow");
         // A restarted worker may have a new address. Cache DNS results for one second, as the worker does.
         command.add("-Dsun.net.inetaddr.ttl=1");
         command.add("-Dsun.net.inetaddr.negative.ttl=1");

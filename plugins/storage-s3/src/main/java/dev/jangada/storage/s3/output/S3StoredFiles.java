@@ -56,7 +56,7 @@ final class S3StoredFiles implements StoredFiles {
                 }
             }
 
-            /** Aborts the upload. It is still open after a commit if another attempt wrote the file first. */
+            // The upload is still open after a commit if another attempt wrote the file first.
             @Override
             public void close() throws StorageException {
                 stream.abort();
