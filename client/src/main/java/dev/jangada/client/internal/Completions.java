@@ -18,6 +18,7 @@ final class Completions implements AutoCloseable {
 
     @SuppressWarnings("UndefinedEquals") // The futures are ours, and are compared by identity.
     private final Map<CompletableFuture<JobStatus>, ClusterJobHandle> pending = new ConcurrentHashMap<>();
+
     private final ScheduledExecutorService thread = DaemonThreads.scheduler("jangada-completions");
     private boolean isStarted;
 
