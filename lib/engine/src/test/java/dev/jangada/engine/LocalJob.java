@@ -44,6 +44,7 @@ public final class LocalJob {
     private long shuffleSeed;
     private int damagedOffset = -1;
     private int steps;
+    private int tasks;
     private List<String> joins = List.of();
     private JoinLimits joinLimits = JoinLimits.DEFAULT;
     private SequentialJob.Layout layout = SequentialJob.Layout.FIXED;
@@ -146,8 +147,14 @@ public final class LocalJob {
         job.observe((step, cursor) -> step.label().joins().forEach(join -> described.add(join.describe())));
         job.with(layout).run(() -> JobGraph.of(definition, Arguments.none()).with(joinLimits));
         steps = job.steps();
+        tasks = job.tasks();
         joins = described;
         return job.counters();
+    }
+
+    /** Returns the number of tasks that ran. */
+    public int tasks() {
+        return tasks;
     }
 
     /** Returns the number of steps that ran. */

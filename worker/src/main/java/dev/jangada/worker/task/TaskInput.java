@@ -36,7 +36,8 @@ final class TaskInput {
             if (!split.ranges().isEmpty()) {
                 return list(split.ranges().stream().map(TaskInput::of).toList());
             }
-            return "part " + split.number() + " of its source";
+            int last = split.number() + split.parts() - 1;
+            return (split.parts() == 1 ? "part " : "parts " + split.number() + " to ") + last + " of its source";
         } catch (IOException e) {
             return numbered + ", which cannot be read now: " + e.getMessage();
         }

@@ -21,12 +21,16 @@ import java.util.List;
  *
  * <p>A split of named data sets has the byte {@code D} in place of the version byte. Each of its ranges has a
  * warehouse, a name, a version, a partition, a partition count and a size.
+ *
+ * <p>A split of several parts of an earlier result has the byte {@code P}, the first part, the branch and the number
+ * of parts. A worker that does not know this form refuses it.
  */
 final class SplitCodec {
 
     private static final byte VERSION = 1;
 
     private static final byte DATA_SETS = 'D';
+    private static final byte PARTS = 'P';
 
     private static final int BZIP2_PART = 1;
     private static final int NEW_SURVEY = 2;
@@ -40,10 +44,15 @@ final class SplitCodec {
 
     static byte[] encode(Split split) {
         ByteSink out = new ByteSink(256);
-        out.write(split.data().isEmpty() ? VERSION : DATA_SETS);
+        boolean hasParts = split.parts() != 1;
+        out.write(hasParts ? PARTS : split.data().isEmpty() ? VERSION : DATA_SETS);
         writeNumber(out, split.number());
         writeNumber(out, split.source());
-        writeNumber(out, (long) split.ranges().size() + split.data().size());
+        writeNumber(
+                out,
+                hasParts
+                        ? split.parts()
+                        : (long) split.ranges().size() + split.data().size());
         for (DataRange range : split.data()) {
             writeFront(out, new byte[0], range.address().warehouse());
             writeFront(out, new byte[0], range.address().name());
@@ -75,7 +84,11 @@ final class SplitCodec {
     static Split decode(byte[] bytes) {
         SplitCodec in = new SplitCodec(bytes);
         try {
-            Split split = bytes[0] == DATA_SETS ? in.readData() : in.read();
+            Split split = switch (bytes[0]) {
+                case DATA_SETS -> in.readData();
+                case PARTS -> in.readParts();
+                default -> in.read();
+            };
             if (in.at != bytes.length) {
                 throw new IllegalArgumentException("not a split: " + (bytes.length - in.at) + " bytes too many");
             }
@@ -111,6 +124,17 @@ final class SplitCodec {
         }
 
         return new Split(number, source, ranges);
+    }
+
+    private Split readParts() {
+        at = 1;
+        int first = (int) readNumber();
+        int source = (int) readNumber();
+        long parts = readNumber();
+        if (parts < 2 || parts > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException("not a split: it has " + parts + " parts");
+        }
+        return Split.ofParts(first, (int) parts, source);
     }
 
     private Split readData() {

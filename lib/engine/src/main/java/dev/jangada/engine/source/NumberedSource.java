@@ -16,7 +16,7 @@ import java.util.List;
  *
  * <ul>
  *   <li>The source of {@code generate} reads no input and gives each task its number.
- *   <li>The materialized result of an earlier step has one split for each part.
+ *   <li>The materialized result of an earlier step has one split for each part, which the planner may join.
  *   <li>A merge join of two co-partitioned results has one split for each partition.
  * </ul>
  */
@@ -39,7 +39,7 @@ final class NumberedSource implements RecordSource {
     public RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch)
             throws IOException, TaskException {
         if (kind instanceof SourceKind.StepResult result) {
-            return StepResultReader.open(result, split.number(), environment);
+            return StepResultReader.open(result, split.number(), split.parts(), environment);
         } else if (kind instanceof SourceKind.MergeJoin join) {
             return MergeJoinReader.open(join, split.number(), environment, latch);
         }

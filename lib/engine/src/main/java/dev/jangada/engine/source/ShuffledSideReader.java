@@ -2,14 +2,13 @@ package dev.jangada.engine.source;
 
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.shuffle.ResultSegments;
-import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.StepResultParts;
-import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.graph.ShuffledSide;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -31,28 +30,11 @@ final class ShuffledSideReader {
     long storedBytes(List<String> steps, int partitions) throws IOException, TaskException {
         long total = 0;
         for (String step : steps) {
-            int parts = environment.steps().count(step);
-            int measured = Math.min(parts, MAX_MEASURED_PARTS);
-            long bytes = 0;
-            for (int i = 0; i < measured; i++) {
-                bytes += length(new StepResultParts.Part(step, (int) ((long) i * parts / measured), partitions));
-            }
-            total += (long) ((double) bytes * parts / Math.max(1, measured));
+            long[] sizes = new PartSizes(environment).of(step, partitions, MAX_MEASURED_PARTS);
+            total += (long)
+                    ((double) Arrays.stream(sizes).sum() * environment.steps().count(step) / Math.max(1, sizes.length));
         }
         return total;
-    }
-
-    private long length(StepResultParts.Part part) throws IOException, TaskException {
-        try (StepResultParts.Opened source = environment.steps().open(List.of(part))) {
-            Segment segment = source.next();
-            if (segment instanceof Segment.Streamed streamed) {
-                streamed.stream().close();
-            }
-            return segment.length();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new TaskCancelledException("the attempt was interrupted");
-        }
     }
 
     /** Returns the exact size of a side in a hash table, or any larger number than {@code limit} if it exceeds that. */

@@ -20,9 +20,10 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the records or pairs of one part of a materialized result. Owned by one thread. */
+/** Reads the records or pairs of consecutive parts of a materialized result. Owned by one thread. */
 final class StepResultReader extends RecordReader {
     private final Type.@Nullable Decoder<Object> keys;
     private final Type.Decoder<Object> values;
@@ -50,10 +51,18 @@ final class StepResultReader extends RecordReader {
     /** Opens a part, and fetches it if it is on another worker. */
     static StepResultReader open(SourceKind.StepResult result, int part, TaskEnvironment environment)
             throws IOException, TaskException {
+        return open(result, part, 1, environment);
+    }
+
+    /** Opens several parts, which the reader must not have to sort. */
+    static StepResultReader open(SourceKind.StepResult result, int first, int count, TaskEnvironment environment)
+            throws IOException, TaskException {
+        List<StepResultParts.Part> parts = IntStream.range(first, first + count)
+                .mapToObj(part -> new StepResultParts.Part(result.step(), part))
+                .toList();
         Grouper grouper = new Grouper(environment, new CounterTally());
         try {
-            ResultSegments segments = grouper.own(
-                    ResultSegments.open(List.of(new StepResultParts.Part(result.step(), part)), environment));
+            ResultSegments segments = grouper.own(ResultSegments.open(parts, environment));
             RecordCursor cursor =
                     result.isSorted() ? grouper.sorted(segments.parts().get(0)) : grouper.own(segments.records());
             return new StepResultReader(result.types(), cursor, grouper);

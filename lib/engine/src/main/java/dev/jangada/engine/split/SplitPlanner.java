@@ -183,7 +183,7 @@ public final class SplitPlanner {
             List<SourceInput> inputs = inputs(plan, request, environment);
             long bytes = bytes(inputs);
             long splitBytes = splitBytes(plan, request, bytes);
-            int maps = 0;
+            int maps = -new JoinedParts(plan, environment).savedTasks();
             for (SourceInput input : inputs) {
                 maps += (plan.hasUnits() ? input.units(splitBytes, request.splitBytes()) : input.cut(splitBytes))
                         .size();
@@ -210,7 +210,12 @@ public final class SplitPlanner {
             } else {
                 splits.addAll(window == null ? input.splits(splitBytes) : input.splits(splitBytes, window));
             }
+            if (splits.size() > MAX_SPLITS) {
+                throw new InputException("a step may have at most " + MAX_SPLITS
+                        + " tasks, but its sources give more: raise --split-size, or generate fewer tasks");
+            }
         }
+        splits = new JoinedParts(plan, environment).join(splits);
         if (splits.isEmpty() && plan.isMapOnly()) {
             splits.add(new Split(0, List.of())); // Empty input still produces a part, which a later job can read.
         }

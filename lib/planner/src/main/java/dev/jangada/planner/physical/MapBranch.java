@@ -17,17 +17,32 @@ import java.util.Optional;
  * @param inputNames the names of the inputs to read, or an empty list for the unnamed inputs
  * @param transforms the transforms, in order
  * @param function emits the pairs for the shuffle, or empty in a map-only step
+ * @param isUnited whether the records pass a union, after which they have no partitions
  */
 public record MapBranch(
         SourceKind source,
         List<String> inputNames,
         List<Transform> transforms,
-        Optional<PairFlatMapFunction<Object, Object, Object>> function) {
+        Optional<PairFlatMapFunction<Object, Object, Object>> function,
+        boolean isUnited) {
 
     /** Copies the lists. */
     public MapBranch {
         inputNames = List.copyOf(inputNames);
         transforms = List.copyOf(transforms);
+    }
+
+    /** Creates a branch without a union. */
+    public MapBranch(
+            SourceKind source,
+            List<String> inputNames,
+            List<Transform> transforms,
+            Optional<PairFlatMapFunction<Object, Object, Object>> function) {
+        this(source, inputNames, transforms, function, false);
+    }
+
+    MapBranch united() {
+        return new MapBranch(source, inputNames, transforms, function, true);
     }
 
     /** Returns whether this branch reads the input with the given name. An empty name stands for the unnamed inputs. */

@@ -385,8 +385,10 @@ public final class StepCompiler {
             longer.addAll(transforms);
             add(step.input(), longer, function);
         } else if (node instanceof Node.Union union) {
+            int first = branches.size();
             add(union.first(), transforms, function);
             add(union.second(), transforms, function);
+            branches.subList(first, branches.size()).replaceAll(MapBranch::united);
         } else if (node instanceof Node.Grouping join && joins.isFused(join)) {
             addBroadcastJoin(join, transforms, function);
         } else if (node instanceof Node.Grouping join && plan.grouping(join).isEmpty()) {

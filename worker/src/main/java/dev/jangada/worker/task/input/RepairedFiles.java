@@ -38,6 +38,6 @@ public record RepairedFiles(Map<String, RepairedFile> byPath) {
                         .withSurvey(range.survey()));
             }
         }
-        return new Split(planned.number(), planned.source(), ranges, planned.data());
+        return new Split(planned.number(), planned.source(), ranges, planned.data(), planned.parts());
     }
 }

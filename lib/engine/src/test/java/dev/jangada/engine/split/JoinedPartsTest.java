@@ -1,0 +1,91 @@
+package dev.jangada.engine.split;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.DataSet;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.engine.LocalJob;
+import dev.jangada.engine.input.Split;
+import dev.jangada.storage.memory.InMemoryStorage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JoinedPartsTest {
+    private final InMemoryStorage storage = new InMemoryStorage();
+
+    @TempDir
+    private Path work;
+
+    /** Returns the number of tasks. */
+    private int run(JobDefinition program) throws Exception {
+        LocalJob job = new LocalJob(program, storage, work);
+        job.run();
+        return job.tasks();
+    }
+
+    private List<Long> output() {
+        return storage.parts().values().stream()
+                .flatMap(bytes -> new String(bytes, UTF_8).lines())
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    private static DataSet<Long> splitAndUnite(DataSet<Long> numbers, int divisor) {
+        return numbers.filter(n -> n % divisor != 0)
+                .map(n -> n + 1)
+                .union(numbers.filter(n -> n % divisor == 0).map(n -> n + 1));
+    }
+
+    @Test
+    void loopThatSplitsAndUnitesKeepsFewTasks() throws Exception {
+        run(job -> job.of(List.of(27L, 31L))
+                .iterate(8, (numbers, iteration) -> splitAndUnite(numbers, 2))
+                .writeText());
+
+        assertThat(output()).containsExactlyInAnyOrder(35L, 39L);
+        assertThat(storage.parts()).hasSizeLessThanOrEqualTo(16);
+    }
+
+    /** One branch gets nearly all records, so equal numbers of parts would put them into ever fewer tasks. */
+    @Test
+    void repeatedUnionKeepsTheWidthOfItsInputAndEvenParts() throws Exception {
+        run(job -> {
+            DataSet<Long> numbers = job.generate(20)
+                    .flatMap(task -> LongStream.range(task * 100L, task * 100L + 100)
+                            .boxed()
+                            .toList());
+            for (int i = 0; i < 5; i++) {
+                numbers = splitAndUnite(numbers, 50);
+            }
+            numbers.writeText();
+        });
+
+        assertThat(output().stream().sorted())
+                .isEqualTo(LongStream.range(5, 2005).boxed().toList());
+        assertThat(storage.parts()).hasSizeBetween(10, 45);
+        assertThat(storage.parts().values())
+                .allSatisfy(
+                        bytes -> assertThat(new String(bytes, UTF_8).lines()).hasSizeLessThan(400));
+    }
+
+    @Test
+    void emptyPartsGetNoTaskBeforeAShuffle() throws Exception {
+        int tasks = run(job -> job.generate(300)
+                .filter(n -> n == 7 || n == 8 || n == 290)
+                .iterate(1, (numbers, iteration) -> numbers.distinct())
+                .writeText());
+
+        assertThat(output()).containsExactlyInAnyOrder(7L, 8L, 290L);
+        assertThat(tasks).isBetween(300, 312);
+    }
+
+    @Test
+    void splitOfOnePartKeepsItsEncodingAndOthersKeepTheirParts() {
+        assertThat(Split.ofParts(5, 1, 2).encode()).containsExactly(1, 5, 2, 0);
+        assertThat(Split.decode(Split.ofParts(5, 200, 2).encode())).isEqualTo(Split.ofParts(5, 200, 2));
+    }
+}
