@@ -13,13 +13,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CommandFilesTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
-            %s                 # true
-            python3 '%s' -v    # true
-            cat |%s            # true
-            grep --file=%s     # true
-            cat >> %s          # false
-            cat .%s            # false
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            %s                 ; true
+            python3 '%s' -v    ; true
+            cat |%s            ; true
+            grep --file=%s     ; true
+            cat >> %s          ; false
+            cat .%s            ; false
             """)
     void editChangesTheHashIfTheCommandReadsTheFile(String command, boolean changes, @TempDir Path directory)
             throws IOException {
