@@ -22,7 +22,7 @@ class JangadaCommandTest {
                 "run wordcount --output b                       | at least one INPUT",
                 "run wordcount a --compress gzip                | --output DIR",
                 "run wordcount a --output b --frobnicate        | --frobnicate",
-                "run wordcount a --output b --masters m1        | 'm1' has no port",
+                "run wordcount a --output b --masters m1        | '''m1'' has no port'",
                 "run wordcount a --output b --reduce-tasks 0        | at least 1",
                 "run wordcount a --output b --reduce-tasks few      | 'few'",
                 "run wordcount a --output b --arg x             | KEY=VALUE",

@@ -48,6 +48,7 @@ final class AffectedEntities {
     boolean haveSuspicionsChanged;
 
     void add(Event event) {
+        // Long because it has a case for each kind of event.
         switch (event) {
             // Workers and clients discover the leader by connecting to it.
             case Event.TermBegan _ -> {}

@@ -17,6 +17,7 @@ public final class HistoryText {
     /** Returns the entry as clients receive it.  */
     public static HistoryEntry of(dev.jangada.core.event.HistoryEntry entry) {
         HistoryEntry.Builder line = HistoryEntry.newBuilder();
+        // Long because it has a case for each kind of event.
         HistoryEntry.Builder described = switch (entry.event()) {
             case JobHistoryEvent.JobStateChanged it -> jobStateChanged(line, it);
             case JobHistoryEvent.LeaderChanged it ->

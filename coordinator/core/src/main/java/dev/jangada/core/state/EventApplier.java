@@ -63,6 +63,7 @@ final class EventApplier {
 
     void apply(EntryPosition position, Event event) {
         now = position;
+        // Long because it has a case for each kind of event.
         switch (event) {
             case Event.TermBegan it -> termBegan(it);
             case Event.FormatRaised it -> formatRaised(it);
