@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -88,6 +89,22 @@ class CorpusIT {
                 .satisfies(refusal -> System.out.println("refused: " + refusal.getMessage()));
     }
 
+    /** DuckDB refuses the last row of this file. The notes of parquet-testing give its values in microseconds. */
+    private static List<Object> documentedTimestamps() throws SQLException {
+        List<Object> rows = new ArrayList<>();
+        for (Long micros : Arrays.asList(
+                1704141296123456L,
+                1704070800000000L,
+                253402225200000000L,
+                1735599600000000L,
+                null,
+                9089380393200000000L)) {
+            rows.add(Canonical.of(
+                    List.of(Optional.ofNullable(micros).map(since -> Instant.EPOCH.plus(since, ChronoUnit.MICROS)))));
+        }
+        return rows;
+    }
+
     @Test
     void parquetFilesHaveTheValuesThatDuckDbReads() throws Exception {
         List<String> different = new ArrayList<>();
@@ -101,14 +118,12 @@ class CorpusIT {
                     continue;
                 }
                 List<Object> ours = Canonical.ours(file);
-                List<Object> theirs = Canonical.query(
-                        duck,
-                        "SELECT * FROM read_parquet('" + file.resolveSibling(TWINS.getOrDefault(name, name)) + "')");
-                if (name.equals("int96_from_spark.parquet")) {
-                    // DuckDB overflows in the last row. The notes of parquet-testing give its value as
-                    // 9089380393200000000 microseconds.
-                    theirs.set(5, Canonical.of(List.of(Instant.ofEpochSecond(9_089_380_393_200L))));
-                }
+                List<Object> theirs = name.equals("int96_from_spark.parquet")
+                        ? documentedTimestamps()
+                        : Canonical.query(
+                                duck,
+                                "SELECT * FROM read_parquet('" + file.resolveSibling(TWINS.getOrDefault(name, name))
+                                        + "')");
                 int first = Arrays.mismatch(ours.toArray(), theirs.toArray());
                 if (first >= 0) {
                     different.add(name + " row " + first + ": "
