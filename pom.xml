@@ -87,7 +87,8 @@
     <asm.version>9.11.1</asm.version>
     <awssdk.version>2.61.10</awssdk.version>
     <hadoop.version>3.5.0</hadoop.version>
-    <duckdb.version>2.0.1.0</duckdb.version>
+    <!-- DuckDB 2.0.1 cannot read back a plan that is nested more than 256 levels deep, as a long sum is. -->
+    <duckdb.version>2.0.0.1</duckdb.version>
     <byte-buddy.version>1.18.18</byte-buddy.version>
     <grpc.version>1.86.0</grpc.version>
     <jackson.version>2.23.1</jackson.version>

@@ -36,6 +36,9 @@ jobs:
           cache: maven
       - run: .ci/install-maven
         shell: bash
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0

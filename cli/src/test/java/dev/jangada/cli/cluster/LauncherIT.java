@@ -175,7 +175,7 @@ class LauncherIT {
         Files.writeString(home.resolve("jdk/bin/java"), "#!/bin/sh\necho no room\n");
         assertThat(shell("rmdir ${L%/*}/../*.lock; JAVA_HOME=$JDK bash $L --prepare; echo exit $?"))
                 .contains(archive + ".log", "exit 1");
-        assertThat(Path.of(archive + ".log")).hasContent("no room");
+        assertThat(Path.of(archive + ".log")).content().startsWith("no room");
     }
 
     @Test

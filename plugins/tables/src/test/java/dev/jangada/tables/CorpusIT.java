@@ -89,7 +89,7 @@ class CorpusIT {
                 .satisfies(refusal -> System.out.println("refused: " + refusal.getMessage()));
     }
 
-    /** DuckDB refuses the last row of this file. The notes of parquet-testing give its values in microseconds. */
+    /** DuckDB misreads the last row of this file. The notes of parquet-testing give its values in microseconds. */
     private static List<Object> documentedTimestamps() throws SQLException {
         List<Object> rows = new ArrayList<>();
         for (Long micros : Arrays.asList(

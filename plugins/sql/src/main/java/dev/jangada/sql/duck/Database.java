@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Database {
     /** These optimizers add operators that change the order of rows, or that pass on aggregate states. */
     private static final String NEVER =
-            "late_materialization,partial_aggregate_pushdown,grouping_sets,aggregate_reuse,window_self_join,in_clause,"
-                    + "self_join_aggregate";
+            "late_materialization,partial_aggregate_pushdown,grouping_sets,aggregate_reuse,window_self_join,in_clause";
 
     /** These rely on statistics, which planning does not have, or hide an operator that is easier to distribute. */
     private static final String NOT_IN_PLANS =

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Duck implements AutoCloseable {
     /** The text of exported plans and the function {@code hash} may change between versions. */
-    public static final String VERSION = "v2.0.1";
+    public static final String VERSION = "v2.0.0";
 
     /**
      * DuckDB allows expressions that are 1,000 levels deep. About 500 overflow the stack of an ordinary Java thread.

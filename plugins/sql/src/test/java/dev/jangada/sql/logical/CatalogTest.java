@@ -57,6 +57,6 @@ class CatalogTest {
                 join_filter_pushdown extension materialized_cte aggregate_function_rewriter late_materialization cte_inlining
                 common_subplan join_elimination window_self_join projection_pullup outer_join_simplification window_rewriter
                 partitioned_execution partial_aggregate_pushdown remote_pushdown grouping_sets type_pushdown scalar_fn_pushdown
-                distinct_aggregate_rewrite aggregate_reuse projection_placement redundant_order_keys self_join_aggregate""".split("\\s+"));
+                distinct_aggregate_rewrite aggregate_reuse projection_placement redundant_order_keys""".split("\\s+"));
     }
 }
