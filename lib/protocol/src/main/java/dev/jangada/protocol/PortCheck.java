@@ -16,7 +16,13 @@ import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Tests whether a port is reachable, and classifies connection failures. Thread-safe. */
+/**
+ * Tests whether a port is reachable, and classifies connection failures. Thread-safe.
+ *
+ * <p>Only {@link Reachability#CONNECTION_REFUSED} is evidence that the process behind a port has ended, and a firewall
+ * can give it too. The kernel closes the sockets of a process one after another, so its port may still accept just
+ * after one of its connections broke.
+ */
 public final class PortCheck {
     /** Allows for one lost packet. */
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
