@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gets one answer from the leader. It follows leader hints, otherwise tries each master in turn, backs off after each
+ * Gets one answer from the leader. It follows leader hints, otherwise tries each master in turn, pauses after each
  * full pass, and gives up at the {@link ClientTimeouts}. A slow master's call stays open while the others are asked.
  * One thread owns the search; only {@link #progressed} may be called from others.
  */
@@ -41,8 +41,11 @@ final class LeaderSearch {
 
     private static final Duration FIRST_NOTICE = Duration.ofSeconds(5);
     private static final Duration NOTICE_INTERVAL = Duration.ofSeconds(15);
-    private static final long FIRST_PAUSE_MILLIS = 25;
+    private static final long MIN_PAUSE_MILLIS = 25;
     private static final long MAX_PAUSE_MILLIS = 200;
+
+    /** Pausing for this part of the time so far finds a new leader soon after its election. */
+    private static final int PAUSE_DIVISOR = 10;
 
     private final ClusterView view;
     private final ClientTimeouts timeouts;
@@ -58,7 +61,6 @@ final class LeaderSearch {
     private Duration runningAt = Duration.ZERO;
     private Duration leaderAt = Duration.ZERO;
     private Duration nextNotice = FIRST_NOTICE;
-    private long pauseMillis = FIRST_PAUSE_MILLIS;
     private boolean mayHaveTakenEffect;
     private HostPort target;
 
@@ -203,7 +205,6 @@ final class LeaderSearch {
         startedAt = clock.now();
         runningAt = startedAt;
         leaderAt = startedAt;
-        pauseMillis = FIRST_PAUSE_MILLIS;
         askedThisRound.clear();
         responses.clear();
         authenticationFailures.clear();
@@ -229,7 +230,7 @@ final class LeaderSearch {
             notices.accept(describe("no leader has responded for ") + ". Still trying");
         }
         if (failure.kind() == CallFailure.Kind.LATER) {
-            pause();
+            pause(elapsed()); // An overloaded leader is asked half as often each time.
             return;
         }
         if (failure.refusal().isPresent()
@@ -269,7 +270,7 @@ final class LeaderSearch {
         if (unasked.isPresent()) {
             return unasked.get();
         }
-        pause();
+        pause(elapsed().dividedBy(PAUSE_DIVISOR));
         askedThisRound.clear();
         return hint.orElseGet(() -> nextAfter(target));
     }
@@ -285,16 +286,16 @@ final class LeaderSearch {
         return masters.get((masters.indexOf(master) + 1) % masters.size());
     }
 
-    private void pause() {
+    private void pause(Duration wanted) {
+        long millis = Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, wanted.toMillis()));
         try {
-            clock.await(Duration.ofMillis(pauseMillis), nanos -> {
+            clock.await(Duration.ofMillis(millis), nanos -> {
                 TimeUnit.NANOSECONDS.sleep(nanos);
                 return false;
             });
         } catch (InterruptedException e) {
             throw interrupted();
         }
-        pauseMillis = Math.min(MAX_PAUSE_MILLIS, pauseMillis * 2);
     }
 
     private static InterruptedCallException interrupted() {

@@ -62,6 +62,21 @@ class LeaderSearchTest {
                 .isInstanceOf(NoLeaderException.class);
     }
 
+    /** The clock is virtual, and advances at each reading. */
+    @Test
+    void pausesDoNotGrowDuringAnElection() {
+        RunningClock fine = new RunningClock(() -> nanos += 2_000_000);
+        LeaderSearch electing = new LeaderSearch(
+                new ClusterView(addresses, ""), ClientTimeouts.DEFAULT, "WatchJob", notices::add, fine);
+        List<Duration> rounds = new ArrayList<>();
+        while (rounds.size() < 3) {
+            Duration start = electing.elapsed();
+            masters.forEach(master -> electing.failed(ELECTING));
+            rounds.add(electing.elapsed().minus(start));
+        }
+        assertThat(rounds).containsOnly(rounds.get(0));
+    }
+
     @Test
     void electionIsAwaitedButNotForever() {
         Function<String, CallFailure> responses = master -> master.equals("c") ? DOWN : ELECTING;
