@@ -48,12 +48,12 @@ public final class Benchmarks {
         }
     }
 
-    @Command(name = "failover", description = "Measure the time from killing the leader to the next task assignment.")
+    @Command(name = "failover", description = "Measure what killing the leader, a worker or both costs a job.")
     int failover(
             @Option(
                             names = "--kills",
                             defaultValue = "10",
-                            description = "number of leaders to kill (default: ${DEFAULT-VALUE})")
+                            description = "number of kills of each kind (default: ${DEFAULT-VALUE})")
                     int kills)
             throws Exception {
         new FailoverBenchmark(workDirectory(), out).run(kills);

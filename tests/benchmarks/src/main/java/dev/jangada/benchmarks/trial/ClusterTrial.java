@@ -1,5 +1,6 @@
 package dev.jangada.benchmarks.trial;
 
+import dev.jangada.benchmarks.support.JobJar;
 import dev.jangada.chaos.testbed.Host;
 import dev.jangada.chaos.testbed.TestBed;
 import dev.jangada.chaos.testbed.TestBedCluster;
@@ -12,18 +13,14 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.MastersStatus;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 
 /**
  * Sorts and joins two tables on five masters and many workers, while leaders and workers are killed. Each process has
@@ -97,7 +94,7 @@ public final class ClusterTrial {
             cluster.start();
             try (Jangada jangada = Jangada.connect(cluster.masterAddresses())) {
                 Job sort = Job.builtIn("sort").input(tables.orders()).input(tables.customers());
-                Job join = Job.jar(writeJar(), JoinOrders.class.getName())
+                Job join = JobJar.of(JoinOrders.class, directory)
                         .input("orders", tables.orders().toString())
                         .input("customers", tables.customers().toString());
                 boolean isSortRight = check(cluster, jangada, "sort", sort, tables.all());
@@ -106,21 +103,6 @@ public final class ClusterTrial {
                 return isSortRight && isJoinRight;
             }
         }
-    }
-
-    /** Packs the join as a user would. A client takes the classes of our own packages for part of the installation. */
-    private Path writeJar() throws IOException {
-        Path jar = directory.resolve("join.jar");
-        try (JarOutputStream entries = new JarOutputStream(Files.newOutputStream(jar))) {
-            for (Class<?> type : JoinOrders.class.getNestMembers()) {
-                String name = type.getName().replace('.', '/') + ".class";
-                entries.putNextEntry(new JarEntry(name));
-                try (InputStream in = Objects.requireNonNull(type.getResourceAsStream("/" + name))) {
-                    in.transferTo(entries);
-                }
-            }
-        }
-        return jar;
     }
 
     /** The disks of the test bed are in memory. This gives each host a real directory that no other host sees. */
