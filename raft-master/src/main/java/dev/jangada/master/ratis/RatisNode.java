@@ -33,7 +33,9 @@ import dev.jangada.master.replication.Replica;
 import dev.jangada.master.replication.ReplicaHealth;
 import dev.jangada.master.replication.StateDigest;
 import dev.jangada.protocol.AdaptiveTimeout;
+import dev.jangada.protocol.PortCheck;
 import dev.jangada.protocol.v1.LoggedCommand;
+import dev.jangada.protocol.v1.Reachability;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -121,11 +123,20 @@ public final class RatisNode implements Replica {
      */
     public static RatisNode start(RatisConfiguration configuration, HandshakeClient handshakes)
             throws MasterStartException {
+        return start(configuration, handshakes, PortCheck::connect);
+    }
+
+    /** Starts a replica that probes the port of its leader with {@code ports}. */
+    static RatisNode start(
+            RatisConfiguration configuration,
+            HandshakeClient handshakes,
+            Function<String, CompletableFuture<Reachability>> ports)
+            throws MasterStartException {
         ProcessHooks.disableRatisExits();
         SlowHandshakes.allow();
         DataDirectory directory = DataDirectory.open(configuration, handshakes);
         try {
-            return new RatisNode(configuration, directory);
+            return new RatisNode(configuration, directory, ports);
         } catch (IOException | RuntimeException e) {
             directory.closeQuietly();
             throw StartFailures.explain(configuration, e);
@@ -135,7 +146,11 @@ public final class RatisNode implements Replica {
         }
     }
 
-    private RatisNode(RatisConfiguration configuration, DataDirectory directory) throws IOException {
+    private RatisNode(
+            RatisConfiguration configuration,
+            DataDirectory directory,
+            Function<String, CompletableFuture<Reachability>> ports)
+            throws IOException {
         this.directory = directory;
         MasterAddress self = configuration.self();
         String master = self.id();
@@ -160,7 +175,7 @@ public final class RatisNode implements Replica {
                 proposals,
                 tracker,
                 processContext(configuration));
-        RequestFilters filters = new RequestFilters(selfId, machine::syncVote, configuration.fatal());
+        RequestFilters filters = new RequestFilters(selfId, machine::syncVote, configuration.fatal(), ports);
         this.port = new RaftPort(selfId, configuration.security(), configuration.refusals(), filters);
         RaftServer started = null;
         try {

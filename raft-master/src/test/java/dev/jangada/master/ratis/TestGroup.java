@@ -17,7 +17,9 @@ import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.StateDigest;
 import dev.jangada.protocol.HostPort;
+import dev.jangada.protocol.PortCheck;
 import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.v1.Reachability;
 import dev.jangada.security.Security;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
@@ -30,10 +32,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A group of real replicas in this process, on local ports, each with its own subdirectory. */
 public final class TestGroup implements AutoCloseable {
+    /** No election timeout expires during a test. */
+    public static final RaftTuning PATIENT = RaftTuning.cluster().scaled(1_000);
+
     private static final String LOOPBACK = "127.0.0.1";
 
     public final String clusterId;
@@ -43,6 +50,8 @@ public final class TestGroup implements AutoCloseable {
     private final RaftTuning tuning;
     private final Map<String, RatisNode> nodes = new ConcurrentSkipListMap<>();
     private final Map<String, LeadershipLog> leaderships = new ConcurrentSkipListMap<>();
+    private volatile @Nullable BiFunction<String, String, Reachability> probes;
+    private boolean isLedByFirst;
 
     public TestGroup(Path base, int size, RaftTuning tuning) {
         this(base, LOOPBACK, size, tuning);
@@ -70,11 +79,63 @@ public final class TestGroup implements AutoCloseable {
     /** Starts a new group of masters that reach each other through proxies. */
     public static TestGroup behind(Proxy relays, Path base, int size, RaftTuning tuning)
             throws MasterStartException, IOException {
+        return unstartedBehind(relays, base, size, tuning).startAll();
+    }
+
+    /** Opens the proxies of a new group. */
+    public static TestGroup unstartedBehind(Proxy relays, Path base, int size, RaftTuning tuning) throws IOException {
         TestGroup group = new TestGroup(base, Relays.HOST, size, tuning);
         for (MasterAddress master : group.masters) {
             relays.open(master.id(), HostPort.parse(master.raftAddress()).port());
         }
-        return group.startAll();
+        return group;
+    }
+
+    /** Starts all masters. Only m1 has the short timeout of a first election, so no vote is split. */
+    public TestGroup startLedByFirst() throws MasterStartException {
+        isLedByFirst = true;
+        for (int number = masters.size(); number > 0; number--) {
+            start("m" + number, StartMode.BOOTSTRAP);
+        }
+        return this;
+    }
+
+    private RaftTuning tuning(String id) {
+        if (!isLedByFirst || id.equals("m1")) {
+            return tuning;
+        }
+        return new RaftTuning(
+                tuning.electionTimeoutMin(),
+                tuning.electionTimeoutMax(),
+                tuning.electionTimeoutMin(),
+                tuning.electionTimeoutMax(),
+                tuning.waitAfterStepDown(),
+                tuning.scale(),
+                tuning.segmentBytes(),
+                tuning.preallocatedBytes(),
+                tuning.snapshotEntries(),
+                tuning.retainedSnapshots(),
+                tuning.retainedEntries(),
+                tuning.snapshotAtStop(),
+                tuning.reconnects(),
+                tuning.freeSpaceMinBytes());
+    }
+
+    /** Replaces the probes of ports. {@code results} takes the ids of the master that probes and of its target. */
+    public void probeWith(BiFunction<String, String, Reachability> results) {
+        probes = results;
+    }
+
+    private CompletableFuture<Reachability> probe(String id, String address) {
+        BiFunction<String, String, Reachability> results = probes;
+        if (results == null) {
+            return PortCheck.connect(address);
+        }
+        MasterAddress target = masters.stream()
+                .filter(master -> master.raftAddress().equals(address))
+                .findFirst()
+                .orElseThrow();
+        return CompletableFuture.completedFuture(results.apply(id, target.id()));
     }
 
     private TestGroup startAll() throws MasterStartException {
@@ -115,7 +176,7 @@ public final class TestGroup implements AutoCloseable {
                 directory(id),
                 mode,
                 LOOPBACK,
-                tuning,
+                tuning(id),
                 fatal,
                 LogFormat.latest(),
                 Security.NONE,
@@ -127,7 +188,8 @@ public final class TestGroup implements AutoCloseable {
     }
 
     public RatisNode start(String id, StartMode mode, List<MasterAddress> founders) throws MasterStartException {
-        RatisNode node = RatisNode.start(configuration(id, mode, founders), (self, addresses) -> List.of());
+        RatisNode node = RatisNode.start(
+                configuration(id, mode, founders), (self, addresses) -> List.of(), address -> probe(id, address));
         LeadershipLog log = new LeadershipLog();
         node.listen(log);
         nodes.put(id, node);

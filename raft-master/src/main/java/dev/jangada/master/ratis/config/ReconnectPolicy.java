@@ -64,10 +64,10 @@ public final class ReconnectPolicy {
      * Returns whether to replace the connection now.
      *
      * @param silence how long this master has been waiting for any answer of the other
-     * @param isLeader whether this master leads, and so has had a working connection
+     * @param hasLeader whether the group has a leader, so that the connection should have been working
      * @param hasFailed whether the latest call has failed, instead of being unanswered
      */
-    public boolean isDue(Duration silence, boolean isLeader, boolean hasFailed, long nowNanos) {
+    public boolean isDue(Duration silence, boolean hasLeader, boolean hasFailed, long nowNanos) {
         if (silence.compareTo(times.silence()) < 0) {
             if (nowNanos - silentAtNanos >= RECOVERY.toNanos()) {
                 unanswered = 0;
@@ -78,7 +78,7 @@ public final class ReconnectPolicy {
         long waitedNanos = replacedNanos.isPresent()
                 ? Math.min(silence.toNanos(), nowNanos - replacedNanos.getAsLong())
                 : silence.toNanos();
-        if (waitedNanos < timeout(isLeader, hasFailed).toNanos()) {
+        if (waitedNanos < timeout(hasLeader, hasFailed).toNanos()) {
             return false;
         }
         replacedNanos = OptionalLong.of(nowNanos);
@@ -86,12 +86,12 @@ public final class ReconnectPolicy {
         return true;
     }
 
-    private Duration timeout(boolean isLeader, boolean hasFailed) {
+    private Duration timeout(boolean hasLeader, boolean hasFailed) {
         if (hasFailed) {
             return times.pause();
         }
         if (unanswered == 0) {
-            return isLeader ? times.silence() : times.opening();
+            return hasLeader ? times.silence() : times.opening();
         }
         return times.opening().multipliedBy(1L << (unanswered - 1));
     }

@@ -129,6 +129,7 @@ public final class RaftPort implements GrpcServices.Customizer {
      * closed.
      */
     public void close() {
+        filters.close();
         for (ServerChannel listener : listeners) {
             if (listener.isOpen() && listener.isRegistered()) {
                 listener.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);

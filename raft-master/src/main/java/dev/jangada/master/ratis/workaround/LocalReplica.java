@@ -16,10 +16,14 @@ final class LocalReplica {
         division = started;
     }
 
+    /** Returns the replica if it is running. */
+    Optional<RaftServer.Division> running() {
+        return Optional.ofNullable(division).filter(replica -> replica.getInfo().isAlive());
+    }
+
     /** Returns the replica if it is running and the request is for its group. Ratis refuses any other request. */
     Optional<RaftServer.Division> recipientOf(RaftRpcRequestProto request) {
-        return Optional.ofNullable(division)
-                .filter(replica -> replica.getInfo().isAlive())
+        return running()
                 .filter(replica -> replica.getMemberId()
                         .getGroupId()
                         .toByteString()

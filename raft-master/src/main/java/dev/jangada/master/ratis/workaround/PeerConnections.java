@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * Watches the connections of Ratis to the other masters. It probes those from which this master is waiting to hear, and
  * replaces them as the {@link ReconnectPolicy} says. A master without a leader logs what the probes show. Owned by one
  * thread.
+ *
+ * <p>Followers also probe each other all the time. Ratis would open their connections only for an election, in which
+ * the first TLS handshake of a process would be the longest step.
  */
 public final class PeerConnections implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnections.class);
@@ -40,6 +43,11 @@ public final class PeerConnections implements AutoCloseable {
     private final Map<RaftPeerId, Connection> connections = new LinkedHashMap<>();
     private long leaderKnownNanos;
     private long loggedNanos;
+
+    /** The term in which this master followed a leader at the last check, or 0. */
+    private long followedTerm;
+
+    private long followsSinceNanos;
 
     private record Connection(PeerProbe probe, ReconnectPolicy policy) {}
 
@@ -78,8 +86,33 @@ public final class PeerConnections implements AutoCloseable {
             loggedNanos = nowNanos;
             explain(others, leaderless);
         }
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        boolean follows = leader != null && role.hasFollowerInfo();
+        long term = follows ? division.getInfo().getCurrentTerm() : 0;
+        if (term != followedTerm) {
+            followedTerm = term;
+            followsSinceNanos = nowNanos;
+        }
         for (RaftPeer peer : others) {
-            check(peer.getId(), role, leaderless, allowance, nowNanos);
+            if (follows && !peer.getId().equals(leader)) {
+                keepOpen(peer.getId(), allowance, nowNanos);
+            } else {
+                check(peer.getId(), role, leaderless, allowance, nowNanos);
+            }
+        }
+    }
+
+    /** A dead connection would hold up the next election, so it is replaced as soon as that of a leader. */
+    private void keepOpen(RaftPeerId peer, Duration allowance, long nowNanos) {
+        Connection connection = connection(peer);
+        PeerProbe probe = connection.probe();
+        Duration waited = Duration.ofNanos(nowNanos - followsSinceNanos);
+        Duration silence =
+                Collections.min(List.of(waited, probe.silence().orElse(waited))).minus(allowance);
+        if (connection.policy().isDue(silence, true, probe.hasFailed(), nowNanos)) {
+            replace(peer, probe);
+        } else {
+            probe.poll();
         }
     }
 
@@ -102,16 +135,20 @@ public final class PeerConnections implements AutoCloseable {
                 ? waited.minus(probe.hasFailed() ? Duration.ZERO : allowance)
                 : Collections.min(List.of(waited, probe.silence().orElse(waited)));
         if (connection.policy().isDue(silence, role.hasLeaderInfo(), probe.hasFailed(), nowNanos)) {
-            LOG.debug("reconnecting master={} to={}, which {}", division.getId(), peer, probe.describe());
-            probe.reconnect();
-            // Closing the old connection can take seconds if its streams do not end.
-            threads.execute(() ->
-                    division.getRaftServer().getServerRpc().handleException(peer, new IOException("silent"), true));
+            replace(peer, probe);
         } else if (waited.compareTo(PROBE_AFTER) >= 0) {
             probe.poll();
         } else {
             probe.reset();
         }
+    }
+
+    private void replace(RaftPeerId peer, PeerProbe probe) {
+        LOG.debug("reconnecting master={} to={}, which {}", division.getId(), peer, probe.describe());
+        probe.reconnect();
+        // Closing the old connection can take seconds if its streams do not end.
+        threads.execute(
+                () -> division.getRaftServer().getServerRpc().handleException(peer, new IOException("silent"), true));
     }
 
     private Connection connection(RaftPeerId peer) {

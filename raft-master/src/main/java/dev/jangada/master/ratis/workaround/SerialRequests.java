@@ -61,10 +61,15 @@ final class SerialRequests implements ServerInterceptor {
     }
 
     private void run(boolean changesReplica, Runnable handler) {
-        if (!changesReplica) {
+        if (changesReplica) {
+            runAlone(handler);
+        } else {
             handler.run();
-            return;
         }
+    }
+
+    /** Runs {@code handler} while no request is being handled. */
+    void runAlone(Runnable handler) {
         lock.lock();
         try {
             handler.run();

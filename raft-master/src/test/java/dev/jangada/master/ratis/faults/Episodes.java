@@ -9,6 +9,7 @@ import dev.jangada.master.ratis.faults.Network.Fate;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
+import dev.jangada.protocol.v1.Reachability;
 import dev.jangada.testsupport.Timeouts;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,6 +38,7 @@ final class Episodes {
     private static final long LEADER_WAIT_MILLIS = 3_000;
 
     private final TestGroup group;
+    private final MessageProxies proxies;
     private final Network network;
     private final List<String> masters;
 
@@ -60,7 +62,11 @@ final class Episodes {
         /** A master crashes and restarts while its messages are on their way. */
         RESTART(2),
         /** A master is removed while messages are late, and joins again with an empty disk. */
-        REPLACEMENT(1);
+        REPLACEMENT(1),
+        /** The leader crashes while a follower lags, and the followers find its port closed. */
+        DEAD_LEADER(2),
+        /** Firewalls break the links of some followers to a healthy leader, and reject or drop their probes. */
+        FALSE_EVIDENCE(3);
 
         private final int weight;
 
@@ -72,9 +78,10 @@ final class Episodes {
     /** An episode, and the seed of its choices. */
     record Episode(Kind kind, long seed) {}
 
-    Episodes(TestGroup group, Network network) {
+    Episodes(TestGroup group, MessageProxies proxies) {
         this.group = group;
-        this.network = network;
+        this.proxies = proxies;
+        this.network = proxies.network;
         this.masters = group.masters.stream().map(MasterAddress::id).toList();
     }
 
@@ -125,7 +132,10 @@ final class Episodes {
             case PAUSE -> pause(any, 500 + random.nextInt(2_500));
             case RESTART -> restart(any, random);
             case REPLACEMENT -> beginReplacement(any, random);
+            case DEAD_LEADER -> kill(leader, follower, random);
+            case FALSE_EVIDENCE -> breakLinks(leader, random);
         }
+        proxies.witnesses.removeFirewalls();
         network.heal();
     }
 
@@ -245,6 +255,37 @@ final class Episodes {
             pass(random.nextInt(1_500));
             group.start(master, StartMode.RESTART);
             pass(500);
+        }
+    }
+
+    private void kill(String leader, String lagging, Random random) throws MasterStartException {
+        if (!leaving.equals(Optional.of(leader))) {
+            network.apply(
+                    message -> message.from().equals(leader) && message.to().equals(lagging) ? Fate.DROP : Fate.PASS);
+            pass(random.nextInt(200));
+            group.crash(leader);
+            disturb(300 + random.nextInt(700), random);
+            group.start(leader, StartMode.RESTART);
+            pass(500);
+        }
+    }
+
+    private void breakLinks(String leader, Random random) {
+        List<String> followers = new ArrayList<>(
+                masters.stream().filter(id -> !id.equals(leader)).toList());
+        for (int round = 0; round < 3; round++) {
+            Collections.shuffle(followers, random);
+            List<String> cut = List.copyOf(followers.subList(0, 1 + random.nextInt(followers.size())));
+            network.apply(
+                    message -> message.from().equals(leader) && cut.contains(message.to()) ? Fate.HOLD : Fate.PASS);
+            for (String follower : cut) {
+                proxies.witnesses.firewall(
+                        follower, random.nextInt(4) > 0 ? Reachability.CONNECTION_REFUSED : Reachability.NO_ANSWER);
+                proxies.breakStreamsTo(follower);
+            }
+            pass(150 + random.nextInt(200));
+            network.heal();
+            pass(random.nextInt(200));
         }
     }
 

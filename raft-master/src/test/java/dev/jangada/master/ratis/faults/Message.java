@@ -13,6 +13,7 @@ record Message(String from, String to, Kind kind, boolean isReply, Object stream
         ENTRIES,
         PRE_VOTE,
         VOTE,
+        TESTIMONY,
         SNAPSHOT,
         START_ELECTION,
         /** The end of a stream. It is never dropped, and never overtakes a message. */

@@ -2,10 +2,17 @@ package dev.jangada.master.ratis.faults;
 
 import dev.jangada.master.ratis.Relays;
 import dev.jangada.master.ratis.TestGroup;
+import dev.jangada.master.ratis.config.EarlyElection.Testimony;
+import dev.jangada.master.ratis.workaround.TestimonyCodec;
 import dev.jangada.master.replication.MemberIds;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -26,6 +33,7 @@ import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProto
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
@@ -35,8 +43,30 @@ final class MessageProxies implements TestGroup.Proxy, AutoCloseable {
     private static final int MAX_MESSAGE_BYTES = 8 << 20;
 
     final Network network = new Network();
+    final Witnesses witnesses;
     private final List<Server> servers = new CopyOnWriteArrayList<>();
     private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
+
+    /** The streams of appends to each master. Some have ended. */
+    private final Map<String, Queue<StreamObserver<?>>> appends = new ConcurrentHashMap<>();
+
+    MessageProxies(int masters) {
+        this.witnesses = new Witnesses(masters);
+    }
+
+    /** Cancels the streams of appends to a master at once, as the reset of a connection does. */
+    void breakStreamsTo(String master) {
+        Queue<StreamObserver<?>> streams = appendsTo(master);
+        for (int left = streams.size(); left > 0; left--) {
+            StreamObserver<?> stream = streams.remove();
+            Runnable cancel = () -> stream.onError(Status.CANCELLED.asException());
+            network.send(new Message("", master, Message.Kind.END, false, new Object(), cancel));
+        }
+    }
+
+    private Queue<StreamObserver<?>> appendsTo(String master) {
+        return appends.computeIfAbsent(master, id -> new ConcurrentLinkedQueue<>());
+    }
 
     @Override
     public void open(String master, int port) throws IOException {
@@ -66,13 +96,22 @@ final class MessageProxies implements TestGroup.Proxy, AutoCloseable {
 
         @Override
         public void requestVote(RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> replies) {
-            Message.Kind kind = request.getPreVote() ? Message.Kind.PRE_VOTE : Message.Kind.VOTE;
+            Optional<Testimony> testimony = TestimonyCodec.of(request);
+            Message.Kind kind;
+            if (testimony.isPresent()) {
+                kind = Message.Kind.TESTIMONY;
+                witnesses.testified(testimony.get());
+            } else {
+                kind = request.getPreVote() ? Message.Kind.PRE_VOTE : Message.Kind.VOTE;
+                witnesses.asked(sender(request.getServerRequest()), request);
+            }
             unary(request.getServerRequest(), kind, replies, back -> real().requestVote(request, back));
         }
 
         @Override
         public void startLeaderElection(
                 StartLeaderElectionRequestProto request, StreamObserver<StartLeaderElectionReplyProto> replies) {
+            witnesses.handedOver(master, request.getLeaderLastEntry().getTerm());
             unary(
                     request.getServerRequest(),
                     Message.Kind.START_ELECTION,
@@ -86,7 +125,9 @@ final class MessageProxies implements TestGroup.Proxy, AutoCloseable {
             AtomicReference<String> leader = new AtomicReference<>("");
             StreamObserver<AppendEntriesReplyProto> back =
                     new Line<>(replies, () -> master, leader::get, true, reply -> appendKind(reply.getIsHearbeat()));
-            return new Line<>(inRoot(() -> real().appendEntries(back)), leader::get, () -> master, false, request -> {
+            StreamObserver<AppendEntriesRequestProto> forward = inRoot(() -> real().appendEntries(back));
+            appendsTo(master).add(forward);
+            return new Line<>(forward, leader::get, () -> master, false, request -> {
                 leader.set(sender(request.getServerRequest()));
                 return appendKind(request.getEntriesCount() == 0);
             });
@@ -110,7 +151,12 @@ final class MessageProxies implements TestGroup.Proxy, AutoCloseable {
                 StreamObserver<R> replies,
                 Consumer<StreamObserver<R>> call) {
             String caller = sender(header);
-            StreamObserver<R> back = new Line<>(replies, () -> master, () -> caller, true, reply -> kind);
+            StreamObserver<R> back = new Line<>(replies, () -> master, () -> caller, true, reply -> {
+                if (kind == Message.Kind.TESTIMONY && reply instanceof RequestVoteReplyProto answer) {
+                    TestimonyCodec.of(answer).ifPresent(witnesses::agreed);
+                }
+                return kind;
+            });
             network.send(new Message(caller, master, kind, false, new Object(), () -> call.accept(back)));
         }
     }

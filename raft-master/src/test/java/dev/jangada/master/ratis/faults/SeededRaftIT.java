@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs three and five real replicas through seeded schedules of faults. It checks that acknowledged entries survive,
- * that states are equal at equal indexes, and that the group works again after the faults.
+ * that states are equal at equal indexes, that a follower skips the pre-vote only with enough {@link Witnesses}, and
+ * that the group works again after the faults.
  *
  * <p>A seed determines the schedule, but not the timing of threads, so a failure may need several runs to recur. Set
  * {@code -Draft.seed=N} for the first seed, and {@code -Draft.minutes=M} to go on with the next seeds for that long.
@@ -49,18 +50,20 @@ class SeededRaftIT {
         int size = seed % 3 == 2 ? 5 : 3;
         List<Episode> schedule = Episodes.schedule(seed, EPISODES);
         System.out.println("seed " + seed + ", " + size + " replicas, schedule " + schedule);
-        try (MessageProxies proxies = new MessageProxies();
+        try (MessageProxies proxies = new MessageProxies(size);
                 TestGroup group = TestGroup.behind(proxies, base.resolve("seed-" + seed), size, TUNING);
                 History history = new History(group)) {
+            proxies.witnesses.serve(group);
             // A master whose log is still empty cannot vote for one that has committed an entry.
             group.leader();
             await().atMost(Timeouts.SHORT)
                     .until(() -> group.running().values().stream().allMatch(node -> node.lastIndex() > 0));
-            Episodes episodes = new Episodes(group, proxies.network);
+            Episodes episodes = new Episodes(group, proxies);
             for (Episode episode : schedule) {
                 System.out.println(episode + " after " + history.acknowledgedEntries() + " acknowledged entries");
                 episodes.run(episode);
                 history.assertNoViolation();
+                assertThat(proxies.witnesses.violations()).isEmpty();
                 assertNoMasterHasFailed(group);
             }
             history.stopProposing();
@@ -78,7 +81,8 @@ class SeededRaftIT {
                             .hasSize(1));
             history.assertKeptBy(group.leader());
             assertNoMasterHasFailed(group);
-            System.out.println("seed " + seed + " kept " + history.acknowledgedEntries() + " acknowledged entries");
+            System.out.println("seed " + seed + " kept " + history.acknowledgedEntries()
+                    + " acknowledged entries, and had " + proxies.witnesses.earlyElections() + " early elections");
         }
     }
 

@@ -70,7 +70,7 @@ class SlowGroupIT {
     }
 
     private void electOverSlowLinks(Duration latency) throws Exception {
-        try (MessageProxies proxies = new MessageProxies();
+        try (MessageProxies proxies = new MessageProxies(3);
                 TestGroup group = TestGroup.behind(proxies, base, 3, RaftTuning.cluster())) {
             group.register("w0");
             group.awaitEqualStates();

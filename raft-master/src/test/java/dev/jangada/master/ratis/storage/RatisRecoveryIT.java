@@ -56,7 +56,7 @@ public class RatisRecoveryIT {
                 LOG.info(
                         "failover {}: next leader ready after {} ms, it saw an outage of {} ms", round, millis, outage);
                 assertThat(leader.leadership().term()).isGreaterThan(before.term());
-                assertThat(outage).isBetween(100L, millis + 1_000);
+                assertThat(outage).isBetween(1L, millis + 1_000);
                 assertThat(group.register("w" + round).term())
                         .isEqualTo(leader.leadership().term());
                 group.start(before.self(), StartMode.RESTART);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.jangada.master.ratis.TestGroup;
 import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.master.ratis.workaround.RequestFilters;
+import dev.jangada.protocol.PortCheck;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
 import dev.jangada.testsupport.LongForm;
@@ -107,7 +108,7 @@ class RaftPortIT {
                 SELF,
                 Security.NONE,
                 new RefusalCounter(),
-                new RequestFilters(SELF, () -> {}, (code, message, cause) -> {}));
+                new RequestFilters(SELF, () -> {}, (code, message, cause) -> {}, PortCheck::connect));
         port.customize(builder, EnumSet.allOf(GrpcServices.Type.class));
         change.accept(builder);
         server = builder.addService(new Replica()).build().start();
