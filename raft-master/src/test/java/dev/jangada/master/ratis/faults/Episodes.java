@@ -275,15 +275,19 @@ final class Episodes {
                 masters.stream().filter(id -> !id.equals(leader)).toList());
         for (int round = 0; round < 3; round++) {
             Collections.shuffle(followers, random);
-            List<String> cut = List.copyOf(followers.subList(0, 1 + random.nextInt(followers.size())));
+            // The first round has as many witnesses as possible that must not depose the leader.
+            boolean isMinority = round == 0;
+            int count = isMinority ? masters.size() / 2 : 1 + random.nextInt(followers.size());
+            List<String> cut = List.copyOf(followers.subList(0, count));
             network.apply(
                     message -> message.from().equals(leader) && cut.contains(message.to()) ? Fate.HOLD : Fate.PASS);
             for (String follower : cut) {
-                proxies.witnesses.firewall(
-                        follower, random.nextInt(4) > 0 ? Reachability.CONNECTION_REFUSED : Reachability.NO_ANSWER);
+                boolean rejects = isMinority || random.nextInt(3) > 0;
+                Reachability result = rejects ? Reachability.CONNECTION_REFUSED : Reachability.NO_ANSWER;
+                proxies.witnesses.firewall(follower, result);
                 proxies.breakStreamsTo(follower);
             }
-            pass(150 + random.nextInt(200));
+            pass(isMinority ? 400 : 150 + random.nextInt(200));
             network.heal();
             pass(random.nextInt(200));
         }
