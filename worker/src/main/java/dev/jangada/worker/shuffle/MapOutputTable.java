@@ -199,6 +199,11 @@ public final class MapOutputTable {
         return suspected.contains(worker);
     }
 
+    /** Returns whether the leader suspects any worker at present. */
+    public synchronized boolean hasSuspected() {
+        return !suspected.isEmpty();
+    }
+
     /** Returns how often workers have left, or the suspected ones have changed. */
     public synchronized int departures() {
         return departures;

@@ -341,7 +341,10 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
                 .filter(map -> !consumed.containsKey(map))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("a segment was requested after all were supplied"));
-        if (access.outputs().awaitAfter(known, OUTPUT_WAIT_MILLIS) == known) {
+        // After the loss of a worker all readers lack outputs, and would hold the slots that can replace them.
+        boolean mayHoldUpMaps =
+                known >= request.requiredVersion() && access.step().hasSuspected();
+        if (access.outputs().awaitAfter(known, mayHoldUpMaps ? 0 : OUTPUT_WAIT_MILLIS) == known) {
             throw new OutputMissingException(missing);
         }
     }

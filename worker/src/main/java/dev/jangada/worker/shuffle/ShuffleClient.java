@@ -39,6 +39,9 @@ final class ShuffleClient implements Closeable {
     private static final long PAUSE_MILLIS = 50;
     private static final long MAX_PAUSE_MILLIS = 500;
 
+    /** How often a pause checks for news from the leader. The attempt holds a slot that can replace the lost output. */
+    private static final long PAUSE_POLL_MILLIS = 10;
+
     /** Supplies the worker's latest address. */
     private final Supplier<String> latestAddress;
 
@@ -218,12 +221,7 @@ final class ShuffleClient implements Closeable {
         if (cause instanceof FetchException fetch && fetch.isGone()) {
             throw FetchException.gone(message, cause);
         }
-        try {
-            TimeUnit.MILLISECONDS.sleep(Math.min(MAX_PAUSE_MILLIS, PAUSE_MILLIS * failures));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the attempt was told to stop");
-        }
+        pauseUnlessLost(Math.min(MAX_PAUSE_MILLIS, PAUSE_MILLIS * failures));
         if (hasMoved()) { // Failures at the old address say nothing about the worker.
             address = latestAddress.get();
             failures = 0;
@@ -233,6 +231,17 @@ final class ShuffleClient implements Closeable {
                 || (failures >= MAX_TRIES
                         && !retryRule.triesAgain(asked.element().getMap(), failingMillis))) {
             throw FetchException.broken(message, cause);
+        }
+    }
+
+    private void pauseUnlessLost(long millis) throws InterruptedIOException {
+        try {
+            for (long left = millis; left > 0 && !isLost(); left -= PAUSE_POLL_MILLIS) {
+                TimeUnit.MILLISECONDS.sleep(PAUSE_POLL_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the attempt was told to stop");
         }
     }
 
