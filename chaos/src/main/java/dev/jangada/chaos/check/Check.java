@@ -20,9 +20,7 @@ public enum Check {
     OTHERS_UNHARMED('H', "a job's outcome depends only on its own code"),
     /** A fault costs work only on the workers that it touched. */
     COST_IS_EXPLAINED(
-            'I',
-            "only a worker that a fault touched is lost, and a pause or restart of up to 10 s repeats no"
-                    + " finished task"),
+            'I', "only a worker that a fault touched is lost, and a pause of up to 10 s repeats no finished task"),
     /** Jobs make progress during a fault. */
     JOBS_PROGRESS('J', "jobs make progress while a majority of the masters and one worker are usable");
 

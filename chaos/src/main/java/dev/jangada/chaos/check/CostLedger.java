@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Check I: no worker is lost, and no finished task runs again, unless a fault touched that worker. A pause or a restart
- * of up to 10 s explains no repeated task. Each loss is charged
- * to the latest fault that explains it. Used by one thread.
+ * Check I: no worker is lost, and no finished task runs again, unless a fault touched that worker. A pause of up to 10 s
+ * explains no repeated task. Each loss is charged to the latest fault that explains it. Used by one thread.
  *
  * <p>Times are measured on the observer's monotonic clock, from any origin. The cluster's own times are not used,
  * because some faults set its clocks.
@@ -26,7 +25,7 @@ public final class CostLedger {
     /** How long an overload of the machine still explains a fence after it has ended. */
     static final Duration OVERLOAD_EFFECT = Duration.ofSeconds(5);
 
-    /** Jobs wait at least this long for a worker that has its disk. */
+    /** Jobs wait at least this long for a worker that is paused. */
     static final Duration FREE_ABSENCE = Duration.ofSeconds(10);
 
     private static final int MAX_FAULTS = 20_000;
@@ -61,6 +60,7 @@ public final class CostLedger {
             boolean isAllowed = switch (damage) {
                 case ANY -> true;
                 case NO_ROLLBACK -> loss.kind() != Loss.Kind.ROLLBACK;
+                case GIVEN_UP -> !isOfFinishedWork || loss.isGivenUp();
                 case ONLY_IF_LONG -> !isOfFinishedWork || (!wasShort && loss.isGivenUp());
             };
             if (!isAllowed) {

@@ -24,6 +24,8 @@ public record Impact(Set<String> touched, Set<String> unusable, boolean isSlowdo
         ANY,
         /** Outputs of the current step, but no results of finished steps. */
         NO_ROLLBACK,
+        /** The outputs that jobs have stopped waiting for. They do not wait long for a process that has ended. */
+        GIVEN_UP,
         /** None if the fault is over within 10 s. Otherwise the outputs that jobs have stopped waiting for. */
         ONLY_IF_LONG
     }
@@ -44,9 +46,14 @@ public record Impact(Set<String> touched, Set<String> unusable, boolean isSlowdo
         return new Impact(Set.copyOf(nodes), Set.copyOf(nodes), false, Damage.ANY);
     }
 
-    /** Returns the impact of a pause or a restart, after which these nodes still have their disks. */
+    /** Returns the impact of a pause of these nodes. */
     public static Impact interrupting(Collection<String> nodes) {
         return new Impact(Set.copyOf(nodes), Set.copyOf(nodes), false, Damage.ONLY_IF_LONG);
+    }
+
+    /** Returns the impact of killing these nodes, which then restart with their disks. */
+    public static Impact restarting(Collection<String> nodes) {
+        return new Impact(Set.copyOf(nodes), Set.copyOf(nodes), false, Damage.GIVEN_UP);
     }
 
     /** Returns the impact of a fault that slows down these nodes or their links. */

@@ -119,7 +119,7 @@ public final class NodeFaults {
             target.kill(node);
         }
         String description = String.join(", ", nodes) + (nodes.size() == 1 ? " is killed" : " are killed");
-        return Optional.of(new Injection(description, Impact.interrupting(nodes), () -> launch(nodes)));
+        return Optional.of(new Injection(description, Impact.restarting(nodes), () -> launch(nodes)));
     }
 
     /**

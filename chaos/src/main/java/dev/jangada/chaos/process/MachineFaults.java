@@ -58,7 +58,7 @@ final class MachineFaults {
         return Optional.of(new Injection(
                 leader + " is killed, and each connection between the masters takes " + SLOW_OPENING.toSeconds()
                         + " s to open",
-                Impact.interrupting(List.of(leader)),
+                Impact.restarting(List.of(leader)),
                 () -> {
                     cluster.links().heal();
                     cluster.launch(leader);

@@ -84,6 +84,17 @@ class CostLedgerTest {
     }
 
     @Test
+    void shortRestartExplainsOnlyOutputsThatWereGivenUp() {
+        ledger.began(
+                "#1 kill of w1", Set.of("w1"), Impact.restarting(Set.of("w1")).damage());
+        ledger.lasted(ofSeconds(2));
+        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), true, "w1@1 did not return in time"), Duration.ZERO);
+        assertThat(findings.violations()).isEmpty();
+        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), false, "worker w1@1 was fenced"), Duration.ZERO);
+        assertThat(findings.violations()).hasSize(1);
+    }
+
+    @Test
     void preemptionExplainsNoRollback() {
         ledger.began("#1 preemption of w1", Set.of("w1"), Impact.Damage.NO_ROLLBACK);
         ledger.charge(fence("w1"), Duration.ZERO);

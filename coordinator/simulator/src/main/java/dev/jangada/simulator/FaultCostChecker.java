@@ -19,8 +19,8 @@ import java.util.Set;
 
 /**
  * Checks the cost of faults. A worker is suspected only if a fault has touched it. Its finished tasks are rerun only if
- * a fault has damaged it, or has kept it away for more than 10 s. When it returns, the outputs that were given up are
- * used.
+ * a fault has damaged it, has ended its process but not those of all workers, or has kept it away for more than 10 s.
+ * When it returns, the outputs that were given up are used.
  *
  * <p>A pause or a restart touches a worker. A fault of its disk or of one of its links damages it. A fault of a master
  * does neither. A worker stays touched or damaged for the rest of the run.
@@ -32,6 +32,7 @@ final class FaultCostChecker {
     private final Simulation sim;
     private final Set<String> touched = new HashSet<>();
     private final Set<String> damaged = new HashSet<>();
+    private final Set<String> crashed = new HashSet<>();
     private final Map<String, Long> awayMicros = new HashMap<>();
     private final Map<String, Long> cutMetAt = new HashMap<>();
     private final Map<String, Runnable> afterGiveUp = new HashMap<>();
@@ -57,6 +58,16 @@ final class FaultCostChecker {
     void away(SimWorker worker, long micros) {
         touched.add(worker.id());
         awayMicros.merge(worker.id(), micros, Long::sum);
+    }
+
+    /** Records the end of a process that other workers may outlive. */
+    void crashed(SimWorker worker) {
+        crashed.add(worker.id());
+    }
+
+    /** Returns whether a fault has touched a worker. */
+    boolean isTouched(SimWorker worker) {
+        return touched.contains(worker.id());
     }
 
     /** Runs {@code then} when a job next gives up the outputs of a worker. */
@@ -167,7 +178,9 @@ final class FaultCostChecker {
     }
 
     private boolean mayLose(String worker) {
-        return damaged.contains(worker) || awayMicros.getOrDefault(worker, 0L) > FREE_ABSENCE;
+        return damaged.contains(worker)
+                || crashed.contains(worker)
+                || awayMicros.getOrDefault(worker, 0L) > FREE_ABSENCE;
     }
 
     private void checkTouched(WorkerRef ref, String what) {
@@ -182,6 +195,6 @@ final class FaultCostChecker {
     private void checkMayLose(WorkerRef worker, String what) {
         SimCheck.FINISHED_WORK_IS_KEPT.require(
                 mayLose(worker.worker().value()),
-                worker + " has its disk and was away for at most 10 s, but it " + what);
+                worker + " was paused, or restarted with all workers, for at most 10 s, but it " + what);
     }
 }

@@ -91,6 +91,8 @@ final class FaultInjector {
             }
             case JUMP_CLOCK -> master(fault).jumpClock(fault.length());
             case CRASH_WORKER -> crash(worker(fault), length, false, fault.other());
+            case CRASH_ALL_WORKERS -> crashAllWorkers(length);
+            case REJECT_WORKER -> reject(touched(fault), length);
             case FORGET_WORKER -> crash(worker(fault), length, true, 1);
             case OVERSTAY_WORKER -> overstay(worker(fault), fault);
             case FENCE_WORKER -> pauseAndFence(touched(fault), length);
@@ -135,6 +137,24 @@ final class FaultInjector {
             worker.loseFiles(lostShare);
         }
         worker.crash(length, sameIncarnation);
+    }
+
+    private void crashAllWorkers(long length) {
+        List<SimWorker> workers = sim.workers();
+        for (int i = 0; i < workers.size(); i++) {
+            workers.get(i).restart(length * (i + 1) / workers.size(), false);
+        }
+    }
+
+    private void reject(SimWorker worker, long length) {
+        worker.setRejected(true);
+        sim.events().schedule(length, "restore port", () -> worker.setRejected(false));
+        for (long at = 0; at < length; at += EventQueue.SECOND) {
+            sim.events().schedule(at, "reject", () -> {
+                sim.masters().forEach(master -> master.resetStreamsOf(worker));
+                pause(worker, EventQueue.SECOND / 2);
+            });
+        }
     }
 
     private void overstay(SimWorker worker, SimFault fault) {

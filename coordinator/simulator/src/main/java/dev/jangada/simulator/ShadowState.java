@@ -233,6 +233,7 @@ final class ShadowState {
         count(command, decision, sender);
         for (Event event : decision.events()) {
             sim.costs().onEvent(command, event);
+            sim.exits().onEvent(event);
             resumes.onEvent(event);
             killers.onEvent(event);
             steps.onEvent(event);

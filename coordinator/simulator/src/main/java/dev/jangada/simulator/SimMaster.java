@@ -302,6 +302,7 @@ final class SimMaster extends SimProcess {
                 }
             });
             sim.checker().leading(this, term);
+            sim.exits().leading();
             scheduleRun();
         });
     }
@@ -456,6 +457,10 @@ final class SimMaster extends SimProcess {
 
     void opened(SimStream stream) {
         streams.add(stream);
+    }
+
+    void resetStreamsOf(SimWorker worker) {
+        List.copyOf(streams).forEach(stream -> stream.resetIfOpenedBy(worker));
     }
 
     void closed(SimStream stream) {

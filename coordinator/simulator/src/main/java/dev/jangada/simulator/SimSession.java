@@ -240,6 +240,7 @@ final class SimSession implements SimStream.Caller {
 
     private void attach(Instruction.Attach attach) {
         sim.costs().welcomed(self);
+        sim.exits().welcomed(self);
         if (!attach.welcome().getRelayedBy().isEmpty()) {
             sim.cover(Coverage.SESSION_RELAYED);
         }
@@ -279,14 +280,19 @@ final class SimSession implements SimStream.Caller {
         ProbeResults.Builder results = ProbeResults.newBuilder().setId(request.getId());
         long duration = EventQueue.MILLI;
         for (ProbeTarget target : request.getTargetsList()) {
-            SimProcess other = target.getWorker().isEmpty()
+            SimProcess other = target.getAddress().startsWith("m")
                     ? sim.master(target.getAddress())
                     : sim.workerAt(Integer.parseInt(target.getAddress()));
-            if (other.isPaused() || !sim.network().isConnected(self.node(), other.node())) {
+            // The kernel accepts a connection for a paused process, but only the process can say who it is.
+            boolean onlyConnects = target.getWorker().isEmpty();
+            boolean isRejected = onlyConnects && other instanceof SimWorker worker && worker.isRejected();
+            if ((other.isPaused() && !onlyConnects) || !sim.network().isConnected(self.node(), other.node())) {
                 duration = PROBE_TIMEOUT;
                 results.addErrors("no answer");
+            } else if (other.isAlive() && !isRejected) {
+                results.addErrors("");
             } else {
-                results.addErrors(other.isAlive() ? "" : "connection refused");
+                results.addRefused(results.getErrorsCount()).addErrors("connection refused");
             }
         }
         WorkerMessage answer = WorkerMessage.newBuilder()

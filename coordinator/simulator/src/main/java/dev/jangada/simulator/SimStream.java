@@ -190,6 +190,12 @@ final class SimStream implements MasterStream {
         toCaller.close(() -> callerEnd(unavailable(dead.id() + " is gone")));
     }
 
+    void resetIfOpenedBy(SimProcess process) {
+        if (callerProcess.node() == process.node()) {
+            reset("a firewall has reset the stream");
+        }
+    }
+
     private void reset(String why) {
         sim.events().addToTrace("reset", callerProcess.node());
         toCaller.close(() -> callerEnd(unavailable(why)));

@@ -30,6 +30,7 @@ final class SimWorker extends SimProcess {
     private String incarnation = "";
     private boolean isGone;
     private boolean isDiskAway;
+    private boolean isRejected;
 
     /** Identifies a run file by the epoch and the attempt that wrote it. */
     record Output(long epoch, String job, TaskStage stage, int task, int number) {
@@ -110,14 +111,31 @@ final class SimWorker extends SimProcess {
         return isDiskAway;
     }
 
+    /** Sets whether a firewall rejects the probes of its data port. */
+    void setRejected(boolean isRejected) {
+        this.isRejected = isRejected;
+    }
+
+    boolean isRejected() {
+        return isRejected;
+    }
+
     /** Destroys one in {@code share} of the files on the disk. */
     void loseFiles(int share) {
         sim.costs().damage(this);
         disk.keySet().removeIf(output -> (output.task() + generation()) % share == 0);
     }
 
-    /** Kills the process and restarts it with its disk after {@code length} microseconds. */
+    /** Like {@link #restart}, while other workers may live on and repeat its work. */
     void crash(long length, boolean sameIncarnation) {
+        if (isAlive()) {
+            sim.costs().crashed(this);
+        }
+        restart(length, sameIncarnation);
+    }
+
+    /** Kills the process and restarts it with its disk after {@code length} microseconds. */
+    void restart(long length, boolean sameIncarnation) {
         if (!isAlive()) {
             return;
         }
@@ -145,6 +163,7 @@ final class SimWorker extends SimProcess {
         SimSession dead = session;
         session = null;
         markDead();
+        sim.exits().died(this);
         if (dead != null) {
             dead.died();
         }

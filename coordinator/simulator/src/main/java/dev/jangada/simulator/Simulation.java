@@ -38,6 +38,7 @@ public final class Simulation {
     private final SimStorage storage;
     private final Checker checker;
     private final FaultCostChecker costs = new FaultCostChecker(this);
+    private final ExitChecker exits = new ExitChecker(this);
     private final Coverage.Counts coverage = new Coverage.Counts();
     private final List<SimMaster> masters = new ArrayList<>();
     private final List<SimWorker> firstWorkers = new ArrayList<>();
@@ -227,6 +228,10 @@ public final class Simulation {
 
     FaultCostChecker costs() {
         return costs;
+    }
+
+    ExitChecker exits() {
+        return exits;
     }
 
     /** Returns the master at an address, which is its id. */

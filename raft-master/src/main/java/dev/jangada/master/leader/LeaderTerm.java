@@ -56,6 +56,7 @@ public final class LeaderTerm {
     private final WorkerSessions sessions;
     private final WorkerHealth health;
     private final Scheduler scheduler;
+    private final WorkerExits exits;
     private final WorkerReports reports;
     private @Nullable NotLeadingException over;
     private long nextTickMillis;
@@ -89,6 +90,7 @@ public final class LeaderTerm {
                 new WorkerSessions(new WorkerSession.LeaderIdentity(term, context.clusterId()), core, pendingCommands);
         this.health = new WorkerHealth(term, core, soft, context);
         this.scheduler = new Scheduler(term, context, pendingCommands, soft, sessions, health);
+        this.exits = new WorkerExits(term, core, context, soft, sessions, health, scheduler);
         this.reports = new WorkerReports(proposals, pendingCommands, sessions, soft, scheduler, health);
         proposals.add(new Command.BeginTerm(context.self(), outageMillis), CommandBatcher.Callback.NONE);
         propose(core.read(this::maintenanceCommands));
@@ -106,7 +108,9 @@ public final class LeaderTerm {
 
     /** Returns the milliseconds until {@link #act} is due if no event arrives. Zero or less means now. */
     public long dueInMillis() {
-        return proposals.inFlight() == 0 && proposals.waiting() > 0 ? 0 : nextTickMillis - clock.getAsLong();
+        return proposals.inFlight() == 0 && proposals.waiting() > 0
+                ? 0
+                : Math.min(nextTickMillis, exits.dueMillis()) - clock.getAsLong();
     }
 
     /** Processes one event. Call {@link #act} after all available events have been processed. */
@@ -137,6 +141,9 @@ public final class LeaderTerm {
             health.requestProbes(sessions.registered(), now);
             sessions.markUploaders();
             toPlace.addAll();
+        }
+        if (isTick || now >= exits.dueMillis()) {
+            propose(exits.review(now));
         }
         if (!toPlace.isEmpty()) {
             Collection<WorkerId> workers = toPlace.take(sessions.workers());
@@ -191,6 +198,7 @@ public final class LeaderTerm {
         // The grace period for reconnecting starts now, even if the worker disconnected before its Welcome.
         closed.filter(session -> sessions.of(session.worker()).isEmpty())
                 .ifPresent(session -> soft.heard(session.worker(), false, graceBegins(session)));
+        exits.changed();
     }
 
     /**
@@ -230,6 +238,7 @@ public final class LeaderTerm {
 
     /** Closes the session of a suspected worker. If the worker is alive, it then registers again. */
     private void suspected(WorkerRef worker) {
+        exits.changed();
         if (core.read(
                 state -> state.trusted(worker).isEmpty())) { // A restart is suspected and returns in one decision.
             sessions.of(worker).map(WorkerSession::channel).ifPresent(channel -> {
@@ -243,6 +252,7 @@ public final class LeaderTerm {
     private void register(WorkerSession session) {
         Command register = session.registration();
         sessions.add(session);
+        exits.greeted(session);
         // Record the contact before registering. Otherwise:
         //  1. The previous process of this worker was last heard more than a lease ago.
         //  2. The registration is applied, and the worker has a new epoch.
@@ -297,6 +307,7 @@ public final class LeaderTerm {
                         .build());
         sessions.registered(session, worker);
         health.attached(session);
+        exits.changed();
         soft.heard(worker.worker(), true, clock.getAsLong());
         toPlace.addAll();
         LOG.info(
@@ -342,6 +353,7 @@ public final class LeaderTerm {
                 soft.heard(worker.worker(), true, clock.getAsLong());
                 session.reported();
                 reports.take(session, worker, event.report());
+                exits.probed(worker.worker(), event.report().getProbeResults());
                 if (event.report().getOutcomesCount() > 0) {
                     toPlace.add(worker.worker());
                 }

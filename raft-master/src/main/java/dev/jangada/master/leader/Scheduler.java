@@ -47,7 +47,7 @@ import java.util.function.Predicate;
  * Runs the core's scheduling, liveness and retention policies on the replicated state, the soft state and the commands
  * in flight, and returns the commands to propose.
  *
- * <p>Owned by the leader loop. {@link #atTick}, {@link #place} and {@link #preempt} run under the state lock.
+ * <p>Owned by the leader loop. The methods that take the state run under the state lock.
  */
 final class Scheduler implements WorkerReports.Listener {
     /** Maximum number of log tails to save when a worker is suspected. A job keeps no more than this. */
@@ -144,14 +144,7 @@ final class Scheduler implements WorkerReports.Listener {
             graceUntil = Math.max(graceUntil, nowMillis + leaseMillis);
         }
         lastTickMillis = nowMillis;
-        Map<WorkerId, Liveness.LastContact> seen = new HashMap<>();
-        Set<WorkerId> connected = sessions.connected();
-        for (Worker worker : state.workers()) {
-            soft.contact(worker.id())
-                    .ifPresent(contact -> seen.put(
-                            worker.id(),
-                            new Liveness.LastContact(contact.heardMillis(), connected.contains(worker.id()))));
-        }
+        Map<WorkerId, Liveness.LastContact> seen = contacts(state);
         // The wait continues if the silent streams are closed meanwhile.
         if (nowMillis >= cutOffUntil && liveness.isLeaderCutOff(state, seen, nowMillis)) {
             cutOffUntil = nowMillis + liveness.maxCutOffMillis();
@@ -162,8 +155,7 @@ final class Scheduler implements WorkerReports.Listener {
         List<Command> wanted = new ArrayList<>();
         for (Command.SuspectWorker overdue : liveness.overdue(state, seen, graceUntil, nowMillis)) {
             if (!isFindingTheLeader(overdue.worker(), nowMillis)) {
-                wanted.add(
-                        new Command.SuspectWorker(overdue.worker(), overdue.reason(), logsOf(state, overdue.worker())));
+                wanted.add(withLogs(state, overdue));
             }
         }
         boolean couldCompute = !isLate && !state.suspected().isEmpty() && hasRunningWorker(state);
@@ -185,6 +177,33 @@ final class Scheduler implements WorkerReports.Listener {
         }
         wanted.removeIf(pendingCommands::isProposed);
         return wanted;
+    }
+
+    /**
+     * Returns the commands that follow from the end of workers' processes.
+     *
+     * @param awayMillis for how long jobs have waited for those whose outputs they may give up early
+     */
+    List<Command> afterExits(
+            ClusterState state, Predicate<Worker> hasEnded, Map<WorkerId, Long> awayMillis, long nowMillis) {
+        List<Command> wanted = new ArrayList<>();
+        Liveness.ended(state, hasEnded, contacts(state), nowMillis)
+                .forEach(ended -> wanted.add(withLogs(state, ended)));
+        wanted.addAll(OutputWait.expiredAfterExit(state, awayMillis));
+        wanted.removeIf(pendingCommands::isProposed);
+        return wanted;
+    }
+
+    private Map<WorkerId, Liveness.LastContact> contacts(ClusterState state) {
+        Map<WorkerId, Liveness.LastContact> seen = new HashMap<>();
+        Set<WorkerId> connected = sessions.connected();
+        for (Worker worker : state.workers()) {
+            soft.contact(worker.id())
+                    .ifPresent(contact -> seen.put(
+                            worker.id(),
+                            new Liveness.LastContact(contact.heardMillis(), connected.contains(worker.id()))));
+        }
+        return seen;
     }
 
     /**
@@ -245,10 +264,10 @@ final class Scheduler implements WorkerReports.Listener {
         exclusion = Exclusion.of(state, logClock.getAsLong(), availability);
     }
 
-    /** Returns the last reported log tails of the attempts on a worker that is about to be suspected. */
-    private List<LogTail> logsOf(ClusterState state, WorkerRef worker) {
+    /** Adds the last reported log tails of the worker's attempts to a suspicion. */
+    private Command withLogs(ClusterState state, Command.SuspectWorker suspicion) {
         List<LogTail> logs = new ArrayList<>();
-        state.trusted(worker).ifPresent(known -> {
+        state.trusted(suspicion.worker()).ifPresent(known -> {
             for (Attempt attempt : known.liveById()) {
                 String text = soft.log(attempt.id());
                 if (!text.isEmpty() && logs.size() < LOGS_KEPT) {
@@ -256,7 +275,7 @@ final class Scheduler implements WorkerReports.Listener {
                 }
             }
         });
-        return logs;
+        return new Command.SuspectWorker(suspicion.worker(), suspicion.reason(), logs);
     }
 
     /** Returns speculative assignments. They use only free slots and are never queued. */

@@ -2,15 +2,18 @@ package dev.jangada.master.leader;
 
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.cause.Unavailability;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.DirectoryTable;
 import dev.jangada.core.policy.DiskSpace;
+import dev.jangada.core.policy.OutputWait;
 import dev.jangada.core.policy.StorageOutage;
 import dev.jangada.core.policy.link.Endpoint;
 import dev.jangada.core.policy.link.LinkSpeeds;
 import dev.jangada.core.policy.link.LinkTable;
+import dev.jangada.core.report.Failure;
 import dev.jangada.core.spec.JobOrigin.Directory;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
@@ -311,6 +314,19 @@ final class WorkerHealth {
                     .ifPresent(holder -> links.fetchFailed(reader, holder));
             return availability(state).filterReport(state, report);
         });
+    }
+
+    /** Returns what to propose for a failed attempt. One that has lost its input with a worker is only released. */
+    Command judge(Command.FailAttempt failed) {
+        boolean isBlameless = failed.failure().kind() == Failure.Kind.FETCH
+                && core.read(state ->
+                        OutputWait.explainsFailedFetch(state, failed.attempt().task()));
+        return isBlameless
+                ? new Command.ReleaseAttempt(
+                        failed.attempt(),
+                        failed.worker(),
+                        new ReleaseReason.ByWorker(failed.failure().message()))
+                : failed;
     }
 
     /** Returns the reports that follow from one that {@link #judge} has returned. */

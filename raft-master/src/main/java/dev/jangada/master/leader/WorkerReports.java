@@ -97,6 +97,7 @@ final class WorkerReports {
                 && report.getPlanChunksCount() == 0
                 && report.getLostOutputsCount() == 0
                 && report.getUploadsCount() == 0
+                && report.getProbeResults().getRefusedCount() == 0
                 && !report.getDraining();
     }
 
@@ -226,7 +227,8 @@ final class WorkerReports {
                                         outcome.getCommitted().getHotKey(),
                                         outcome.getUsage())
                                 .decode());
-            case FAILED -> new Command.FailAttempt(attempt, worker, Codecs.FAILURE.decode(outcome.getFailed()));
+            case FAILED ->
+                health.judge(new Command.FailAttempt(attempt, worker, Codecs.FAILURE.decode(outcome.getFailed())));
             case RELEASED ->
                 new Command.ReleaseAttempt(
                         attempt,

@@ -1,9 +1,11 @@
 package dev.jangada.worker.shuffle;
 
+import dev.jangada.protocol.PortCheck;
 import dev.jangada.protocol.v1.FetchRequest;
 import dev.jangada.protocol.v1.ProbeRequest;
 import dev.jangada.protocol.v1.ProbeResults;
 import dev.jangada.protocol.v1.ProbeTarget;
+import dev.jangada.protocol.v1.Reachability;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.security.Security;
 import dev.jangada.worker.attempt.Outcomes;
@@ -22,7 +24,8 @@ import java.util.function.Supplier;
 
 /**
  * Tests whether this worker reaches the data ports of other workers and the API ports of masters. A data port must
- * answer and must belong to the expected worker. A master's port only has to accept a connection. Thread-safe.
+ * answer and must belong to the expected worker. A target that names no worker only has to accept a connection.
+ * Thread-safe.
  */
 public final class LinkProber implements AutoCloseable {
     private static final int CONNECT_MILLIS = 2_000;
@@ -37,6 +40,13 @@ public final class LinkProber implements AutoCloseable {
     private final ShuffleClientTls tls;
     private final ExecutorService threads;
 
+    /** The result for one target. The error is empty if the target can be used. */
+    private record Result(String error, boolean isRefused) {
+        static Result of(String error) {
+            return new Result(Outcomes.head(error, ERROR_LENGTH), false);
+        }
+    }
+
     /** Probes with the worker's own certificate, if {@code security} has one. */
     public LinkProber(Supplier<String> clusterId, Security security, ThreadFactory factory) {
         this.clusterId = clusterId;
@@ -49,30 +59,35 @@ public final class LinkProber implements AutoCloseable {
      * call it if too many earlier probes still run; the leader then asks again.
      */
     public void probe(ProbeRequest request, Consumer<ProbeResults> reply) {
-        List<CompletableFuture<String>> errors;
+        Result late = Result.of("no answer within " + TIMEOUT_SECONDS + " s");
+        List<CompletableFuture<Result>> results;
         try {
-            errors = request.getTargetsList().stream()
-                    .map(target -> CompletableFuture.supplyAsync(() -> error(target), threads)
-                            .completeOnTimeout(
-                                    "no answer within " + TIMEOUT_SECONDS + " s", TIMEOUT_SECONDS, TimeUnit.SECONDS))
+            results = request.getTargetsList().stream()
+                    .map(target -> CompletableFuture.supplyAsync(() -> probe(target), threads)
+                            .completeOnTimeout(late, TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .toList();
         } catch (RejectedExecutionException e) {
             return; // A local lack of threads says nothing about the links.
         }
-        var unused = CompletableFuture.allOf(errors.toArray(CompletableFuture<?>[]::new))
-                .thenRun(() -> reply.accept(ProbeResults.newBuilder()
-                        .setId(request.getId())
-                        .addAllErrors(
-                                errors.stream().map(CompletableFuture::join).toList())
-                        .build()));
+        var unused = CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> {
+                    ProbeResults.Builder all = ProbeResults.newBuilder().setId(request.getId());
+                    for (int i = 0; i < results.size(); i++) {
+                        Result result = results.get(i).join();
+                        all.addErrors(result.error());
+                        if (result.isRefused()) {
+                            all.addRefused(i);
+                        }
+                    }
+                    reply.accept(all.build());
+                });
     }
 
-    /** Returns why the target cannot be used, or an empty string if it can. */
-    private String error(ProbeTarget target) {
+    private Result probe(ProbeTarget target) {
         try {
             if (target.getWorker().isEmpty()) {
                 ShuffleConnection.open(target.getAddress(), CONNECT_MILLIS).close();
-                return "";
+                return Result.of("");
             }
             try (ShuffleConnection connection =
                     ShuffleConnection.open(target.getAddress(), CONNECT_MILLIS, tls, target.getWorker())) {
@@ -82,13 +97,15 @@ public final class LinkProber implements AutoCloseable {
                         .setHolder(WorkerToken.newBuilder().setWorker(target.getWorker()))
                         .build());
                 connection.flush();
-                return Outcomes.head(connection.responses().next().getRefusal(), ERROR_LENGTH);
+                return Result.of(connection.responses().next().getRefusal());
             }
         } catch (UnknownHostException e) {
-            return "the name does not resolve";
+            return Result.of("the name does not resolve");
         } catch (IOException e) {
             String message = e.getMessage();
-            return Outcomes.head(message == null || message.isEmpty() ? e.toString() : message, ERROR_LENGTH);
+            return new Result(
+                    Outcomes.head(message == null || message.isEmpty() ? e.toString() : message, ERROR_LENGTH),
+                    PortCheck.classify(e) == Reachability.CONNECTION_REFUSED);
         }
     }
 

@@ -79,13 +79,27 @@ class DataPortIT {
     }
 
     private static List<String> probe(String cluster, ProbeTarget.Builder... targets) throws Exception {
+        return results(cluster, targets).getErrorsList();
+    }
+
+    private static ProbeResults results(String cluster, ProbeTarget.Builder... targets) throws Exception {
         ProbeRequest.Builder request = ProbeRequest.newBuilder();
         Arrays.stream(targets).forEach(request::addTargets);
         CompletableFuture<ProbeResults> results = new CompletableFuture<>();
         try (LinkProber prober = new LinkProber(() -> cluster, Security.NONE, Thread::new)) {
             prober.probe(request.build(), results::complete);
-            return results.get().getErrorsList();
+            return results.get();
         }
+    }
+
+    @Test
+    void onlyAClosedPortCountsAsRefused() throws Exception {
+        ProbeTarget.Builder here = ProbeTarget.newBuilder().setAddress("127.0.0.1:" + server.port());
+        ProbeTarget.Builder invalid = ProbeTarget.newBuilder().setAddress("no port");
+        assertThat(results("c1", here, here.clone().setWorker("w2"), invalid).getRefusedList())
+                .isEmpty();
+        server.close();
+        assertThat(results("c1", invalid, here).getRefusedList()).containsExactly(1);
     }
 
     @Test

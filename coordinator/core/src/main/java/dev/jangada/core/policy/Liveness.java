@@ -8,10 +8,12 @@ import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects workers whose lease has expired. All times are milliseconds of the leader's monotonic clock.
+ * Suspects workers whose lease has expired, or whose process has ended. All times are milliseconds of the leader's
+ * monotonic clock.
  *
  * @param leaseMillis how long a worker with an open session may be silent
  * @param reconnectMillis how long a worker may take to reconnect after its session broke
@@ -51,6 +53,18 @@ public record Liveness(long leaseMillis, long reconnectMillis) {
     }
 
     /**
+     * Returns commands that suspect the workers whose process has ended. No grace period applies to them. The log
+     * records the same reasons as after a timeout, so that masters of earlier releases can read it.
+     */
+    public static List<Command.SuspectWorker> ended(
+            ClusterState state, Predicate<Worker> hasEnded, Map<WorkerId, LastContact> seen, long nowMillis) {
+        return state.workers().stream()
+                .filter(worker -> worker.isTrusted() && hasEnded.test(worker))
+                .map(worker -> new Command.SuspectWorker(worker.ref(), reason(seen.get(worker.id()), nowMillis)))
+                .toList();
+    }
+
+    /**
      * Returns whether the leader's own network is the likely cause of the silence: several workers are silent on open
      * connections, and no worker is heard.
      *
@@ -84,7 +98,7 @@ public record Liveness(long leaseMillis, long reconnectMillis) {
         if (contact == null) {
             return WorkerLoss.of(WorkerLoss.Kind.MISSED_NEW_LEADER);
         }
-        long silent = nowMillis - contact.lastHeardMillis();
+        long silent = Math.max(0, nowMillis - contact.lastHeardMillis());
         return new WorkerLoss(contact.connected() ? WorkerLoss.Kind.SILENT : WorkerLoss.Kind.DISCONNECTED, silent);
     }
 }

@@ -1,6 +1,8 @@
 package dev.jangada.core.policy;
 
+import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.lifecycle.TaskState;
@@ -22,13 +24,17 @@ import java.util.Map;
  * Decides how long a job waits for the outputs on a suspected worker before it computes them again.
  *
  * <p>A job gives them up only when it has nothing else to run, and the worker has been away for a quarter of the time
- * that they would take to compute. That wait has a lower and an upper bound.
+ * that they would take to compute. That wait has an upper bound. It has a lower bound unless the worker's process is
+ * known to have ended.
  *
  * <p>Holds one entry for each suspected worker. Not replicated and not thread-safe.
  */
 public final class OutputWait {
     /** Waiting adds at most this fraction to the cost of a worker that is really gone. */
     private static final int SHARE_OF_WORK = 4;
+
+    /** The upper bound for a process that has ended. A slow machine is no reason to scale it. */
+    private static final long MAX_MILLIS_AFTER_EXIT = 120_000;
 
     private final long minMillis;
     private final long maxMillis;
@@ -59,15 +65,49 @@ public final class OutputWait {
             if (millis < minMillis || worker.neededOutputs() == 0) {
                 continue;
             }
-            for (Job job : state.liveJobs()) {
-                if (isHeldUpBy(state, job, worker)
-                        && millis >= Math.min(maxMillis, workMillis(state, job, worker) / SHARE_OF_WORK)) {
-                    expired.add(new Command.GiveUpOutputs(job.id(), worker.ref()));
-                }
-            }
+            expired.addAll(expired(state, worker, millis, maxMillis));
         }
         waitedMillis = waited;
         return expired;
+    }
+
+    /**
+     * Returns commands that give up the outputs of workers whose process has ended. Only a restart can bring those
+     * back, so no time is allowed for a pause.
+     *
+     * @param awayMillis the result of {@link ExitDetector#outlived}
+     */
+    public static List<Command.GiveUpOutputs> expiredAfterExit(ClusterState state, Map<WorkerId, Long> awayMillis) {
+        List<Command.GiveUpOutputs> expired = new ArrayList<>();
+        awayMillis.forEach((id, millis) -> state.worker(id)
+                .filter(worker -> worker.neededOutputs() > 0)
+                .ifPresent(worker -> expired.addAll(expired(state, worker, millis, MAX_MILLIS_AFTER_EXIT))));
+        return expired;
+    }
+
+    private static List<Command.GiveUpOutputs> expired(ClusterState state, Worker worker, long millis, long maxMillis) {
+        List<Command.GiveUpOutputs> expired = new ArrayList<>();
+        for (Job job : state.liveJobs()) {
+            if (isHeldUpBy(state, job, worker)
+                    && millis >= Math.min(maxMillis, workMillis(state, job, worker) / SHARE_OF_WORK)) {
+                expired.add(new Command.GiveUpOutputs(job.id(), worker.ref()));
+            }
+        }
+        return expired;
+    }
+
+    /**
+     * Returns whether the task of an attempt that could not fetch its input has to wait for a suspected worker, or for
+     * the replacement of its outputs. The attempt has then not failed. This cannot repeat without end, because the task
+     * is not assigned again until the input is back.
+     */
+    public static boolean explainsFailedFetch(ClusterState state, TaskId task) {
+        return !state.suspected().isEmpty()
+                && state.step(task.step())
+                        .filter(step ->
+                                state.awaitedWorker(step.job(), task.kind()).isPresent()
+                                        || (task.kind() == TaskKind.REDUCE && !step.isCommitted(TaskKind.MAP)))
+                        .isPresent();
     }
 
     /**
@@ -105,6 +145,12 @@ public final class OutputWait {
                 .mapToLong(other -> other.profile().slots())
                 .sum();
         long longest = Math.max(maps.maxRunMillis(), reduces.maxRunMillis());
-        return Math.max(longest, (maps.runMillis() + reduces.runMillis()) / Math.max(1, slots));
+        // If a map may come out different, all finished reduces run again with it.
+        long reduceMillis = maps.size() > 0 && !step.isDeterministic()
+                ? step.stage(TaskKind.REDUCE)
+                        .map(stage -> stage.totals().runMillis())
+                        .orElse(0L)
+                : reduces.runMillis();
+        return Math.max(longest, (maps.runMillis() + reduceMillis) / Math.max(1, slots));
     }
 }

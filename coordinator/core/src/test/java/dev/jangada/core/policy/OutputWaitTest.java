@@ -14,8 +14,10 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.plan.ShuffleSize;
 import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.report.AttemptStatistics;
+import dev.jangada.core.report.PartMetadata;
 import dev.jangada.core.report.TaskUsage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,49 @@ class OutputWaitTest {
         suspect();
         assertThat(after(waitMillis - 1)).isEmpty();
         assertThat(after(1)).containsExactly(new Command.GiveUpOutputs(job, w1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 25", "200000, 50000", "3600000, 120000"})
+    void waitForAProcessThatHasEndedHasNoLowerBound(long runMillis, long waitMillis) {
+        JobId job = world.planned(w2, 1, 1);
+        map(job, 0, w1, runMillis);
+        suspect();
+        assertThat(OutputWait.expiredAfterExit(world.state(), Map.of(w1.worker(), waitMillis - 1)))
+                .isEmpty();
+        assertThat(OutputWait.expiredAfterExit(world.state(), Map.of(w1.worker(), waitMillis)))
+                .containsExactly(new Command.GiveUpOutputs(job, w1));
+    }
+
+    @Test
+    void finishedReducesCountAsWorkIfAMapMayComeOutDifferent() {
+        world.planRandomMaps();
+        JobId job = world.planned(w2, 1, 2);
+        map(job, 0, w1, 0);
+        AttemptId reduce = world.run(new TaskId(job, TaskKind.REDUCE, 0), w2);
+        world.at(world.state().timeMillis() + 400_000);
+        world.apply(new Command.CommitAttempt(
+                reduce,
+                w2,
+                new AttemptResult.Reduced(CounterSet.EMPTY, new PartMetadata("part-r-00000", 1, 1, 0), 1),
+                new AttemptStatistics(400_000, "", 0, TaskUsage.NONE)));
+        suspect();
+        assertThat(after(49_999)).isEmpty();
+        assertThat(after(1)).hasSize(1);
+    }
+
+    @Test
+    void suspicionExplainsAFailedFetchOnlyWhileTheTaskMustWait() {
+        JobId job = world.planned(w2, 1, 1);
+        map(job, 0, w1, 100);
+        TaskId reduce = new TaskId(job, TaskKind.REDUCE, 0);
+        assertThat(OutputWait.explainsFailedFetch(world.state(), reduce)).isFalse();
+        suspect();
+        assertThat(OutputWait.explainsFailedFetch(world.state(), reduce)).isTrue();
+        world.apply(new Command.GiveUpOutputs(job, w1));
+        assertThat(OutputWait.explainsFailedFetch(world.state(), reduce)).isTrue();
+        map(job, 0, w2, 100);
+        assertThat(OutputWait.explainsFailedFetch(world.state(), reduce)).isFalse();
     }
 
     @Test

@@ -38,6 +38,7 @@ final class TestCluster {
     private final Coordinator coordinator = new Coordinator(new ClusterState());
     private JobOrigin origin = JobOrigin.NONE;
     private List<Resources> needs = List.of();
+    private boolean isDeterministic = true;
     private long index;
     private long millis = 1_000;
 
@@ -109,7 +110,8 @@ final class TestCluster {
         AttemptId plan = new TaskId(job, TaskKind.PLAN, 0).attempt(0);
         assign(plan.task(), worker);
         apply(new Command.AddSplits(plan, worker, 0, splits));
-        PlanSummary summary = new PlanSummary(splits.size(), reduces, true, false, Blob.EMPTY, 1, 1).withNeeds(needs);
+        PlanSummary summary =
+                new PlanSummary(splits.size(), reduces, isDeterministic, false, Blob.EMPTY, 1, 1).withNeeds(needs);
         apply(new Command.CommitAttempt(
                 plan, worker, new AttemptResult.Planned(summary, Optional.empty(), CounterSet.EMPTY)));
         return job;
@@ -162,6 +164,11 @@ final class TestCluster {
     /** Sets the needs of the map tasks of later jobs. */
     void planWith(Resources ofMaps) {
         needs = List.of(ofMaps);
+    }
+
+    /** Makes the maps of later jobs nondeterministic. */
+    void planRandomMaps() {
+        isDeterministic = false;
     }
 
     void submitAs(String submitter) {

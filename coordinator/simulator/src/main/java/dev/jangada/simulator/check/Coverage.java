@@ -151,6 +151,10 @@ public enum Coverage {
     SIDE_FILE_PUBLISHED,
     /** A PUBLISH attempt found the output already published. */
     PUBLISHED_AGAIN,
+    /** A worker was suspected because its process had ended. */
+    EXIT_DETECTED,
+    /** A worker was suspected because its port refused connections, and the same process returned. */
+    EXIT_DISPROVED,
     /** A read was refused because the master could not confirm its leadership. */
     STALE_READ_REFUSED;
 

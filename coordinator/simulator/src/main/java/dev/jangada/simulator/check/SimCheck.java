@@ -147,7 +147,14 @@ public enum SimCheck {
     QUOTAS_ARE_KEPT,
     /** A worker that no fault has touched is never suspected or fenced, whatever happens to the masters. */
     HEALTHY_IS_NOT_SUSPECTED,
-    /** A finished task is rerun only if its output was destroyed or cut off, or its worker was away for over 10 s. */
+    /** The end of a worker's process is acted on before any timer expires, also by a new leader. */
+    EXIT_IS_ACTED_ON,
+    /** A leader takes a running process for ended at most once. */
+    WRONG_EVIDENCE_IS_NOT_REPEATED,
+    /**
+     * A finished task is rerun only if its output was destroyed or cut off, or its worker was outlived by another or
+     * was away for over 10 s.
+     */
     FINISHED_WORK_IS_KEPT,
     /** A job does not roll back in or after a step of over 5 s, if it could store its results before any fault. */
     LONG_STEPS_ARE_KEPT,

@@ -58,6 +58,7 @@ public final class ScheduleGenerator {
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x54A2).withContention(faults, jobs);
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x0E57).withOverstay(faults, jobs, workers);
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0xD1E5).withKiller(faults, jobs);
+        faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0xE817).withMisleadingExit(faults, workers);
         return new Schedule(seed, mode, masters, slots, hosts, snapshotEvery, jobs, faults, rates, Map.of(), false);
     }
 
@@ -124,6 +125,8 @@ public final class ScheduleGenerator {
                     && kind != SimFault.Kind.REST_WORKER
                     && kind != SimFault.Kind.OVERSTAY_WORKER
                     && kind != SimFault.Kind.FENCE_WORKER
+                    && kind != SimFault.Kind.CRASH_ALL_WORKERS
+                    && kind != SimFault.Kind.REJECT_WORKER
                     && kind != SimFault.Kind.PAUSE_JOB
                     && kind != SimFault.Kind.BUG_IN_JOB
                     && kind != SimFault.Kind.KILLER_TASK
@@ -250,6 +253,15 @@ public final class ScheduleGenerator {
         return merge(faults, List.of(new SimFault(0, SimFault.Kind.KILLER_TASK, job, step, restart)));
     }
 
+    /** In one run in eight with several workers, a port refuses connections although its outputs are not gone. */
+    private List<SimFault> withMisleadingExit(List<SimFault> faults, int workers) {
+        if (workers < 2 || random.nextInt(8) > 0) {
+            return faults;
+        }
+        SimFault.Kind kind = pick(SimFault.Kind.CRASH_ALL_WORKERS, SimFault.Kind.REJECT_WORKER);
+        return merge(faults, List.of(fault(kind, 1, workers)));
+    }
+
     private SimFault fault(SimFault.Kind kind, int masters, int workers) {
         long at = random.nextLong(FAULTS_UNTIL);
         long length = any(50, 300, 1_500, 3_000, 7_000) * EventQueue.MILLI;
@@ -262,13 +274,14 @@ public final class ScheduleGenerator {
             case JUMP_CLOCK ->
                 new SimFault(
                         at, kind, master, 0, any(-3 * DAY_SECONDS, -5, 3_600, 2 * DAY_SECONDS) * EventQueue.SECOND);
-            case CRASH_ALL_MASTERS, PAUSE_JOB, BUG_IN_JOB, LONG_JOB, KILLER_TASK, SET_PRIORITY ->
+            case CRASH_ALL_MASTERS, CRASH_ALL_WORKERS, PAUSE_JOB, BUG_IN_JOB, LONG_JOB, KILLER_TASK, SET_PRIORITY ->
                 new SimFault(at, kind, 0, 0, length);
             case CRASH_WORKER -> new SimFault(at, kind, worker, (int) (at % 3), length);
             case OVERSTAY_WORKER,
                     FENCE_WORKER,
                     FORGET_WORKER,
                     KILL_WORKER,
+                    REJECT_WORKER,
                     PAUSE_WORKER,
                     DOUBLE_WORKER,
                     DRAIN_WORKER,

@@ -29,6 +29,13 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
          * files.
          */
         CRASH_WORKER,
+        /** All workers are killed at once. They restart with their disks one after another, within {@code length}. */
+        CRASH_ALL_WORKERS,
+        /**
+         * A firewall makes a worker look dead. Its data port refuses probes, and its connections to the masters break
+         * every second and stay down for half of it.
+         */
+        REJECT_WORKER,
         /** A worker loses its memory but keeps its incarnation, like a restored virtual machine. */
         FORGET_WORKER,
         /** A worker is killed and not restarted. */
