@@ -214,6 +214,11 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     }
 
     @Override
+    public void discard(long epoch, AttemptRef output) {
+        cleaning.execute(() -> clean("an output of " + output.getJob(), () -> directory.discard(epoch, output)));
+    }
+
+    @Override
     public void keepArtifactsOf(Collection<JobDescription> jobs) {
         Set<String> needed = new HashSet<>();
         jobs.forEach(job -> needed.addAll(job.getRequest().getArtifactsList()));

@@ -12,9 +12,12 @@ import dev.jangada.core.state.Job;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptFailure;
+import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.Directive;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.Hello;
@@ -339,6 +342,94 @@ class WorkerHealthTest {
         assertThat(problems().get(0))
                 .startsWith("DEGRADED job/job-1")
                 .contains("has made no progress for", "The last failure, on w1: s3://in: no route.");
+    }
+
+    /** Fills the only worker with the first map output of a job, and returns that job. */
+    private Job fillDisk() {
+        space = Resources.newBuilder()
+                .setDiskBytes(100_000_000)
+                .setDiskFreeBytes(100_000_000)
+                .build();
+        mapOutputBytes = 100_000_000;
+        attach("w1");
+        pass(2);
+        Job job = submit(4);
+        FakeWorker worker = Objects.requireNonNull(workers.get("w1"));
+        take(new LeaderEvent.ReportReceived(
+                worker, run("w1", worker, worker.drain().get(0))));
+        full = Set.of("w1");
+        pass(5);
+        return job;
+    }
+
+    private List<Directive> directives() {
+        return Objects.requireNonNull(workers.get("w1")).heard().stream()
+                .map(LeaderMessage::getDirective)
+                .toList();
+    }
+
+    /** Answers the first request to store an output on w1, and returns that output. */
+    private AttemptRef answerUpload(Outcome.Builder outcome) {
+        Directive request = directives().stream()
+                .filter(directive -> directive.getUploadCount() > 0)
+                .findFirst()
+                .orElseThrow();
+        assertThat(request.getShortOfSpace()).isTrue();
+        take(new LeaderEvent.ReportReceived(
+                Objects.requireNonNull(workers.get("w1")),
+                Report.newBuilder()
+                        .addUploads(outcome.setAttempt(request.getUpload(0)))
+                        .build()));
+        return request.getUpload(0);
+    }
+
+    @Test
+    void retryWaitsIfItsFailureIsReportedWithAFullDisk() {
+        space = FULL.toBuilder()
+                .setDiskBytes(1L << 40)
+                .setDiskFreeBytes(500_000_000)
+                .build();
+        attach("w1");
+        pass(2);
+        submit(4);
+        FakeWorker worker = Objects.requireNonNull(workers.get("w1"));
+        Report.Builder report = failed(worker.drain().get(0).getAttempt(), FailureKind.ENVIRONMENT, "no space");
+        report.getMetricsBuilder().setResources(space.toBuilder().setDiskFreeBytes(0));
+
+        take(new LeaderEvent.ReportReceived(worker, report.build()));
+
+        assertThat(worker.drain()).isEmpty();
+    }
+
+    @Test
+    void fullWorkerMovesItsOutputsToTheStorageAndTheJobGoesOn() {
+        Job job = fillDisk();
+        assertThat(problems())
+                .filteredOn(problem -> problem.contains("is full"))
+                .hasSize(2)
+                .allMatch(problem -> problem.contains("Disk space in use: job-1"));
+        AttemptRef output = answerUpload(Outcome.newBuilder().setCommitted(AttemptOutcome.getDefaultInstance()));
+        pass(5);
+        assertThat(directives()).flatMap(Directive::getDiscardList).containsExactly(output);
+
+        full = Set.of();
+        space = Resources.getDefaultInstance();
+        pass(10);
+        assertThat(job.state()).isEqualTo(JobState.SUCCEEDED);
+    }
+
+    @Test
+    void jobThatFillsTheWorkersAndCannotStoreItsOutputsMakesWayForOthers() {
+        Job greedy = fillDisk();
+        answerUpload(Outcome.newBuilder().setFailed(AttemptFailure.newBuilder().setKind(FailureKind.PERMANENT)));
+        Job other = submit(4);
+        pass(15);
+        assertThat(findings(other)).anyMatch(finding -> finding.contains("Disk space in use: job-1"));
+        pass(25);
+        assertThat(greedy.state()).isEqualTo(JobState.FAILED);
+        assertThat(CauseText.PLAIN.of(greedy.failureCause().orElseThrow()))
+                .contains("filled the disks of the workers (100 MB on w1)");
+        assertThat(other.isEnded()).isFalse();
     }
 
     @Test

@@ -291,7 +291,10 @@ final class RandomCommands {
             case 2 -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done());
             case 3 -> new Command.FailAttempt(attempt, worker, failure());
             case 4 -> new Command.ReleaseAttempt(attempt, worker, new ReleaseReason.ByWorker("drawn"));
-            case 5 -> new Command.ExpireJob(anyJob());
+            case 5 ->
+                random.nextInt(4) > 0
+                        ? new Command.ExpireJob(anyJob())
+                        : new Command.ReclaimDisk(anyJob(), worker.worker(), 1, random.nextBoolean());
             case 6 -> new Command.ReportOutputLost(attempt, worker, other, errorKind(), "drawn");
             default -> new Command.AddSplits(attempt, worker, random.nextInt(3), List.of(Blob.EMPTY));
         };

@@ -62,6 +62,9 @@ final class TranscriptCommands {
             case "resume-job" -> resume(rest);
             case "expire" -> new Command.ExpireJob(new JobId(rest.get(0)));
             case "evict" -> new Command.EvictJob(new JobId(rest.get(0)));
+            case "reclaim" ->
+                new Command.ReclaimDisk(
+                        new JobId(rest.get(0)), new WorkerId(rest.get(1)), 5_000_000, rest.contains("others"));
             case "quota" -> new Command.SetQuota(Long.parseLong(rest.get(0)) << 20);
             case "summarize" -> new Command.SummarizeJob(new JobId(rest.get(0)));
             case "time" -> new Command.RecordTime(Long.parseLong(rest.get(0)), Long.parseLong(rest.get(1)));
@@ -168,6 +171,11 @@ final class TranscriptCommands {
             case "fail" ->
                 new Command.FailAttempt(
                         attempt, worker, new Failure(Failure.Kind.valueOf(rest.get(0)), text(rest, 1), "log"));
+            case "storage-full" ->
+                new Command.FailAttempt(
+                        attempt,
+                        worker,
+                        new Failure(Failure.Kind.ENVIRONMENT, "no space", "log", Optional.empty(), Blob.EMPTY, true));
             case "time-out" -> new Command.TimeOutAttempt(attempt, worker, Long.parseLong(rest.get(0)), "log");
             case "fail-at" ->
                 new Command.FailAttempt(

@@ -192,6 +192,7 @@ final class SimSession implements SimStream.Caller {
                     case Instruction.Stop it -> current().stop(it.attempt());
                     case Instruction.GrantCommit it -> current().grantCommit(it.attempt());
                     case Instruction.Forget it -> forget(it);
+                    case Instruction.Discard it -> self.discard(epoch(), it.output());
                     case Instruction.Abandon it -> abandon(it);
                     case Instruction.Reconnect _ -> {} // The connection has already reconnected.
                     case Instruction.End it -> end(it);

@@ -199,6 +199,10 @@ final class SimWorker extends SimProcess {
         }
     }
 
+    void discard(long epoch, AttemptRef output) {
+        disk.remove(Output.of(epoch, output));
+    }
+
     void deleteJob(long epoch, String job) {
         disk.keySet().removeIf(output -> output.epoch() == epoch && output.job().equals(job));
     }

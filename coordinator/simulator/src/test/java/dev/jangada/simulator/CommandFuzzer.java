@@ -253,7 +253,8 @@ final class CommandFuzzer {
             case 0, 1, 2, 3 -> apply(submit(job, false));
             case 4 -> apply(submit(job, true));
             case 5 -> apply(new Command.ForgetJob(id));
-            case 6, 7 -> apply(new Command.ExpireJob(id));
+            case 6 -> apply(new Command.ExpireJob(id));
+            case 7 -> apply(new Command.ReclaimDisk(id, new WorkerId("w0"), 1, random.nextBoolean()));
             case 8 -> {
                 term++;
                 apply(new Command.BeginTerm("m" + random.nextInt(3), 100));

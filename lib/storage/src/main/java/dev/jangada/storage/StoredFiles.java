@@ -1,6 +1,7 @@
 package dev.jangada.storage;
 
 import java.io.Closeable;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -22,6 +23,11 @@ public interface StoredFiles {
 
     /** Deletes the files whose names match. An unfinished file has its final name followed by a dot and a suffix. */
     void delete(Predicate<String> isSuperseded) throws StorageException;
+
+    /** Returns whether these files are known to take space on the disk of a local file. */
+    default boolean sharesDiskWith(Path file) {
+        return false;
+    }
 
     /** Writes one file. Closing without a commit discards it. Owned by one thread. */
     interface Writer extends Closeable {

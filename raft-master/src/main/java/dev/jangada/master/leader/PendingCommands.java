@@ -162,6 +162,7 @@ final class PendingCommands {
                 || command instanceof Command.TimeOutAttempt
                 || command instanceof Command.ExpireJob
                 || command instanceof Command.EvictJob
+                || command instanceof Command.ReclaimDisk
                 || command instanceof Command.SetQuota
                 || command instanceof Command.RaiseFormat
                 || command instanceof Command.BeginIncarnation

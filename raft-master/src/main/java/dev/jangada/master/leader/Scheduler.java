@@ -14,6 +14,7 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.Availability;
+import dev.jangada.core.policy.DiskRelief;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.policy.Liveness;
 import dev.jangada.core.policy.OutputWait;
@@ -22,6 +23,7 @@ import dev.jangada.core.policy.QueueDepth;
 import dev.jangada.core.policy.Retention;
 import dev.jangada.core.policy.ShareTracker;
 import dev.jangada.core.policy.SlowLinkRecovery;
+import dev.jangada.core.policy.SpareFiles;
 import dev.jangada.core.policy.Speculation;
 import dev.jangada.core.policy.StallDetector;
 import dev.jangada.core.policy.Timeouts;
@@ -245,6 +247,7 @@ final class Scheduler implements WorkerReports.Listener {
         soft.stalled(stalls.findStalls(state, nowMillis));
         health.update(state);
         updateExclusion(state);
+        freeDiskSpace(state, wanted);
         exclusion.releases(state).stream()
                 .filter(release -> !pendingCommands.isEnding(release.attempt()))
                 .limit(MAX_ASSIGNMENTS_PER_ROUND)
@@ -256,6 +259,18 @@ final class Scheduler implements WorkerReports.Listener {
                 .forEach(wanted::add);
         if (!soft.isSchedulingStopped()) {
             wanted.addAll(speculate(state));
+        }
+    }
+
+    private void freeDiskSpace(ClusterState state, List<Command> wanted) {
+        DiskRelief.Advice advice = health.relief(state);
+        Map<WorkerId, List<AttemptId>> spare = SpareFiles.on(state, advice.shortOfSpace());
+        for (WorkerSession session : sessions.registered()) {
+            WorkerId worker = session.worker();
+            session.freeSpace(state, advice.shortOfSpace().contains(worker), spare.getOrDefault(worker, List.of()));
+        }
+        if (!soft.isSchedulingStopped()) {
+            advice.reclaim().ifPresent(wanted::add);
         }
     }
 

@@ -34,6 +34,7 @@ final class UploadRequests {
     private final Set<AttemptId> justEnded = new HashSet<>();
     private final Map<AttemptId, Long> endedAt = new HashMap<>();
     private final LongSupplier logClock;
+    private boolean isShortOfSpace;
 
     UploadRequests(LongSupplier logClock) {
         this.logClock = logClock;
@@ -57,6 +58,15 @@ final class UploadRequests {
         }
     }
 
+    /** Sets whether the worker stores its outputs to free disk space. */
+    void setShortOfSpace(boolean isShort) {
+        isShortOfSpace = isShort;
+    }
+
+    boolean isShortOfSpace() {
+        return isShortOfSpace;
+    }
+
     boolean isInFlight(AttemptId output) {
         return inFlight.contains(output);
     }
@@ -74,8 +84,15 @@ final class UploadRequests {
 
     /** Returns whether {@link #update} may have something to do. */
     boolean hasWork(ClusterState state, Worker worker) {
-        return !inFlight.isEmpty()
-                || !Uploads.due(state, worker, 1, logClock.getAsLong()).isEmpty();
+        return !inFlight.isEmpty() || !due(state, worker, 1).isEmpty();
+    }
+
+    private List<Attempt> due(ClusterState state, Worker worker, int limit) {
+        List<Attempt> due = new ArrayList<>(Uploads.due(state, worker, limit, logClock.getAsLong()));
+        if (isShortOfSpace) {
+            due.addAll(0, Uploads.dueToFreeSpace(state, worker, limit));
+        }
+        return due;
     }
 
     /**
@@ -88,7 +105,7 @@ final class UploadRequests {
         stopObsolete(state, nowMillis, out);
         justEnded.forEach(output -> endedAt.put(output, nowMillis));
         justEnded.clear();
-        List<Attempt> due = Uploads.due(state, worker, MAX_IN_FLIGHT, logClock.getAsLong());
+        List<Attempt> due = due(state, worker, MAX_IN_FLIGHT);
         endedAt.keySet()
                 .removeIf(output -> due.stream().noneMatch(wanted -> wanted.id().equals(output)));
         for (Attempt output : due) {

@@ -7,6 +7,7 @@ import dev.jangada.core.cause.Unavailability;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.DirectoryTable;
+import dev.jangada.core.policy.DiskRelief;
 import dev.jangada.core.policy.DiskSpace;
 import dev.jangada.core.policy.OutputWait;
 import dev.jangada.core.policy.StorageOutage;
@@ -65,8 +66,8 @@ final class WorkerHealth {
     private final LinkTable links = new LinkTable();
     private final DirectoryTable directories = new DirectoryTable();
     private final LinkSpeeds speeds = new LinkSpeeds();
-    private final Map<WorkerId, Long> fullDisks = new TreeMap<>();
-    private final Map<WorkerId, Long> freeBytes = new TreeMap<>();
+    private final DiskRelief relief = new DiskRelief();
+    private final Map<WorkerId, DiskRelief.Measurement> disks = new TreeMap<>();
     private final Map<WorkerId, List<StorageOutage>> storageOutages = new TreeMap<>();
 
     private final Map<WorkerId, Unavailability> hanging = new TreeMap<>();
@@ -113,16 +114,21 @@ final class WorkerHealth {
 
     /** Records a worker's disk measurement. */
     void measured(WorkerId worker, Resources resources) {
-        if (resources.getDiskBytes() > 0) {
-            freeBytes.put(worker, resources.getDiskFreeBytes());
-        } else {
-            freeBytes.remove(worker);
-        }
-        if (ResourceUse.isDiskFull(resources)) {
-            isStale |= fullDisks.put(worker, resources.getDiskFreeBytes()) == null;
-        } else {
-            isStale |= fullDisks.remove(worker) != null;
-        }
+        boolean isFull = ResourceUse.isDiskFull(resources);
+        DiskRelief.Measurement before = resources.getDiskBytes() > 0
+                ? disks.put(
+                        worker,
+                        new DiskRelief.Measurement(resources.getDiskBytes(), resources.getDiskFreeBytes(), isFull))
+                : disks.remove(worker);
+        isStale |= isFull != (before != null && before.isFull());
+        isStale |= before != null
+                && before.freeBytes() >= Availability.LAST_RESORT_BYTES
+                && resources.getDiskFreeBytes() < Availability.LAST_RESORT_BYTES;
+    }
+
+    /** Returns how to get disk space back. Called about once per second. */
+    DiskRelief.Advice relief(ClusterState state) {
+        return relief.update(state, availability(state), disks, clock.getAsLong());
     }
 
     /** Records whether a worker that answers can also work. */
@@ -149,10 +155,9 @@ final class WorkerHealth {
     void update(ClusterState state) {
         rounds.keySet().removeIf(worker -> !isTrusted(state, worker));
         storageOutages.keySet().removeIf(worker -> !isTrusted(state, worker));
-        fullDisks.keySet().removeIf(worker -> !isTrusted(state, worker));
         hanging.keySet().removeIf(worker -> !isTrusted(state, worker));
         staleAddresses.removeIf(worker -> !isTrusted(state, worker));
-        freeBytes.keySet().removeIf(worker -> !isTrusted(state, worker));
+        disks.keySet().removeIf(worker -> !isTrusted(state, worker));
         hostIds = new LinkedHashMap<>();
         for (WorkerId id : rounds.keySet()) {
             Worker worker = state.worker(id).orElseThrow();
@@ -197,6 +202,13 @@ final class WorkerHealth {
     Availability availability(ClusterState state) {
         if (isStale) {
             isStale = false;
+            Map<WorkerId, Long> freeBytes = new TreeMap<>();
+            disks.forEach((worker, disk) -> freeBytes.put(worker, disk.freeBytes()));
+            Map<WorkerId, Long> fullDisks = new TreeMap<>(freeBytes);
+            fullDisks
+                    .keySet()
+                    .removeIf(
+                            worker -> !Objects.requireNonNull(disks.get(worker)).isFull());
             soft.decided(Availability.of(state, links.failedLinks(), fullDisks, staleAddresses, hanging)
                     .with(DiskSpace.of(freeBytes))
                     .with(directories.outages(clock.getAsLong()), speeds.slow())

@@ -64,6 +64,7 @@ final class WorkerSession {
     private final List<AttemptRef> settled = new ArrayList<>();
     private final List<AttemptRef> settledLosses = new ArrayList<>();
     private final UploadRequests uploads;
+    private final DiscardRequests discards = new DiscardRequests();
     private final List<WorkerToken> departed = new ArrayList<>();
     private final boolean hasMoved;
     private final Set<WorkerRef> moved = new LinkedHashSet<>();
@@ -280,6 +281,14 @@ final class WorkerSession {
         return uploads;
     }
 
+    /** Sets whether the worker must free disk space, and which files it can delete for that. */
+    void freeSpace(ClusterState state, boolean isShortOfSpace, List<AttemptId> spare) {
+        uploads.setShortOfSpace(isShortOfSpace);
+        if (discards.replace(state, spare)) {
+            markDirty();
+        }
+    }
+
     /** Queues the news that workers have left, so that readers go to the storage without waiting for them. */
     void departed(List<WorkerToken> workers) {
         if (!steps.isEmpty()) {
@@ -378,6 +387,7 @@ final class WorkerSession {
         for (AttemptId output : uploads.update(state, me.get(), given::contains, nowMillis, out)) {
             upload(output, state, out, terms);
         }
+        discards.addTo(out);
         addDepartures(state, out);
         if (!moved.isEmpty()) {
             steps.keySet().forEach(step -> outputs.addLocations(step, moved, out));
@@ -417,7 +427,7 @@ final class WorkerSession {
      */
     private void upload(AttemptId output, ClusterState state, DirectiveBuilder out, LeaderIdentity terms) {
         describe(state.step(output.task().step()).orElseThrow(), state, out, terms);
-        out.upload(IdCodec.encode(output));
+        out.upload(IdCodec.encode(output), uploads.isShortOfSpace());
     }
 
     private void describe(Step step, ClusterState state, DirectiveBuilder out, LeaderIdentity terms) {

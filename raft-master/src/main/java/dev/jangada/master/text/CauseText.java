@@ -94,6 +94,7 @@ public final class CauseText {
                         "it took longer than its deadline of " + it.deadlineMillis() + " ms";
                     case StopReason.TaskFailed it -> taskFailed(it);
                     case StopReason.OverQuota it -> overQuota(it);
+                    case StopReason.FilledDisks it -> filledDisks(it);
                 };
     }
 
@@ -297,6 +298,12 @@ public final class CauseText {
         return "the retries and counters of its tasks have grown it to " + (reason.jobBytes() >> 20)
                 + " MiB of master memory, and all jobs together may use " + (reason.quotaBytes() >> 20)
                 + " MiB: use fewer tasks or counters, or give the masters a larger heap";
+    }
+
+    private static String filledDisks(StopReason.FilledDisks reason) {
+        return "its intermediate outputs filled the disks of the workers (" + reason.jobBytes() / 1_000_000 + " MB on "
+                + reason.worker() + "), and could not be moved to the storage of its output: add workers or disk"
+                + " space, or write the output to another disk or to S3";
     }
 
     private static String withoutPeriod(String error) {

@@ -130,6 +130,7 @@ public final class SampleCommands {
                 new Command.TimeOutAttempt(MAP_ATTEMPT, REF, 600_001, "about to wait"),
                 new Command.ExpireJob(JOB),
                 new Command.EvictJob(JOB),
+                new Command.ReclaimDisk(JOB, REF.worker(), 5_000_000_000L, true),
                 new Command.SetQuota(100L << 20),
                 new Command.SetPriority(JOB, Priority.HIGH),
                 new Command.PauseJob(JOB),
@@ -165,7 +166,7 @@ public final class SampleCommands {
                 .map(kind -> new Command.FailAttempt(
                         MAP_ATTEMPT,
                         REF,
-                        new Failure(kind, "why", "tail", Optional.empty(), Blob.copyOf(new byte[] {1, 2}))));
+                        new Failure(kind, "why", "tail", Optional.empty(), Blob.copyOf(new byte[] {1, 2}), true)));
         Stream<Command> commits =
                 results().map(result -> new Command.CommitAttempt(REDUCE_ATTEMPT, REF, result, STATISTICS));
         return Stream.of(others, failures, commits).flatMap(commands -> commands);

@@ -66,6 +66,13 @@ public final class Outcomes {
                 .build();
     }
 
+    /** Returns a copy of a failure that says that the job's storage is full. */
+    public static Outcome withFullStorage(Outcome failed) {
+        return failed.toBuilder()
+                .setFailed(failed.getFailed().toBuilder().setStorageFull(true))
+                .build();
+    }
+
     /**
      * Returns a copy of a failure that describes an exception. Of a long chain, it keeps the start and the root cause.
      */

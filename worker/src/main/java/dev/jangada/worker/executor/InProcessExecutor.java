@@ -265,7 +265,7 @@ public final class InProcessExecutor implements Executor {
             }
             Outcome outcome;
             try {
-                outcome = assignment.getUpload() ? OutputUpload.run(job, attempt, control) : runAttempt();
+                outcome = assignment.getUpload() ? OutputUpload.run(job, assignment, control) : runAttempt();
             } catch (OutOfMemoryError e) {
                 outcome = outOfMemory.outOfMemory(attempt, e);
             }

@@ -2,6 +2,7 @@ package dev.jangada.worker.local;
 
 import dev.jangada.api.internal.Platform;
 import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Resources;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The directory of a running worker, which holds a file lock on it until it is closed. Opening it deletes the
@@ -32,6 +35,8 @@ public final class WorkerDirectory implements Closeable {
     public static final String WARM_UP = "warm";
 
     private static final String LOCK = "worker.lock";
+
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerDirectory.class);
 
     private final Path path;
     private final String worker;
@@ -159,8 +164,9 @@ public final class WorkerDirectory implements Closeable {
         return disks.directories().stream().map(ProcessDirectory::path).toList();
     }
 
-    /** Measures the heap, and the disk space that attempts can use. Blocks if a disk hangs. */
+    /** Measures the heap, and the disk space that attempts can use without the cache. Blocks if a disk hangs. */
     public Resources measure() {
+        emptyCacheIfFull(ResourceUse.of(path));
         return disks.measure(ResourceUse.of(path));
     }
 
@@ -242,12 +248,39 @@ public final class WorkerDirectory implements Closeable {
 
     /** Deletes a job's files in an epoch, except for its logs. */
     public void forgetJob(long epoch, String job) throws IOException {
-        List<Path> roots = new ArrayList<>(roots());
-        roots.addAll(SandboxDirectory.rootsOf(path, job));
         cleanEach(
-                roots,
+                rootsOf(job),
                 root -> UntrustedFiles.deleteTree(
                         JobDirectory.of(root, epoch, job).path()));
+    }
+
+    /** Deletes the file of a committed attempt, with the links to it. */
+    public void discard(long epoch, AttemptRef output) throws IOException {
+        cleanEach(
+                rootsOf(output.getJob()),
+                root -> UntrustedFiles.deleteTree(
+                        JobDirectory.of(root, epoch, output.getJob()).mapOutput(output)));
+    }
+
+    private List<Path> rootsOf(String job) {
+        List<Path> roots = new ArrayList<>(roots());
+        roots.addAll(SandboxDirectory.rootsOf(path, job));
+        return roots;
+    }
+
+    /**
+     * Deletes the cached parts of data sets if the disk is full. A task that misses one reads from the warehouse. Only
+     * tasks shrink the cache otherwise, and a worker with a full disk gets none.
+     */
+    void emptyCacheIfFull(Resources disk) {
+        Path cache = path.resolve(CACHE);
+        try {
+            if (ResourceUse.isDiskFull(disk)) {
+                cleanEach(LogReader.names(cache), name -> UntrustedFiles.deleteTree(cache.resolve(name)));
+            }
+        } catch (IOException e) {
+            LOG.debug("the cache is not emptied before the next measurement: {}", e.toString());
+        }
     }
 
     /** Deletes all files of an epoch, except for logs. */

@@ -2,6 +2,7 @@ package dev.jangada.worker.session;
 
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExecutorEvent;
+import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.worker.attempt.AttemptListener;
 import java.util.Queue;
@@ -15,7 +16,11 @@ final class InboxReporter implements AttemptListener {
     /** Receives the outcomes of attempts and uploads, on the session's thread. */
     private final Consumer<Outcome> observer;
 
-    InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer) {
+    /** Runs on the executor's thread, before the session learns of a failure of the environment. */
+    private final Runnable measureDisk;
+
+    InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer, Runnable measureDisk) {
+        this.measureDisk = measureDisk;
         this.core = core;
         this.inbox = inbox;
         this.observer = observer;
@@ -23,6 +28,9 @@ final class InboxReporter implements AttemptListener {
 
     @Override
     public void accept(ExecutorEvent event) {
+        if (event.getFinished().getFailed().getKind() == FailureKind.ENVIRONMENT) {
+            measureDisk.run();
+        }
         inbox.add(() -> {
             switch (event.getEventCase()) {
                 case STARTED -> core.started(event.getStarted());

@@ -33,6 +33,9 @@ public sealed interface Instruction {
     /** Tell a waiting attempt that it holds the right to commit. */
     record GrantCommit(AttemptRef attempt) implements Instruction {}
 
+    /** Delete the file of a committed attempt. */
+    record Discard(AttemptRef output) implements Instruction {}
+
     /** Delete a job's files. */
     record Forget(String job) implements Instruction {}
 

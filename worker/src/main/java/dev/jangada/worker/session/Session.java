@@ -89,7 +89,7 @@ public final class Session implements AutoCloseable {
                 message -> message.hasHello() ? telemetry.withHealth(message) : telemetry.withMetrics(message));
         this.masters = List.copyOf(configuredMasters);
         this.telemetry = telemetry;
-        this.reporter = new InboxReporter(core, inbox, this::finished);
+        this.reporter = new InboxReporter(core, inbox, this::finished, telemetry::measureDiskNow);
         this.mounts = new MountGuard(telemetry.directories(), inbox::add, this::report);
         this.linkMeter = new LinkMeter(place.security());
         thread.setDaemon(true);
@@ -345,6 +345,8 @@ public final class Session implements AutoCloseable {
                 stop(stop);
             } else if (instruction instanceof Instruction.GrantCommit grant) {
                 current().grantCommit(grant.attempt());
+            } else if (instruction instanceof Instruction.Discard discard) {
+                place.discard(executorEpoch, discard.output());
             } else if (instruction instanceof Instruction.Forget forget) {
                 forget(forget);
             } else if (instruction instanceof Instruction.Abandon abandon) {

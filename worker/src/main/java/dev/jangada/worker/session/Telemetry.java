@@ -76,6 +76,7 @@ public final class Telemetry implements AutoCloseable {
     private final Semaphore queries = new Semaphore(WAITING_QUERIES);
     private final AtomicReference<@Nullable WorkerMetrics> unreported = new AtomicReference<>();
     private volatile Resources resources;
+    private volatile @Nullable WorkerMetrics latest;
     private volatile String probeAddress = "";
     private volatile String staleAddress = "";
     private volatile SessionStatus status =
@@ -124,14 +125,34 @@ public final class Telemetry implements AutoCloseable {
         synchronized (totals) {
             metrics.mergeFrom(totals.build());
         }
-        unreported.set(metrics.setResources(resources)
+        latest = metrics.setResources(resources)
                 .addAllUnreachableStorage(storageProber.poll(monotonicMillis()))
                 .setDiskStallMillis(diskStallMillis())
                 .setProbeAddress(probeAddress)
                 .setStaleAddress(staleAddress)
                 .setClockMillis(System.currentTimeMillis())
                 .setShuttingDown(status.isDraining())
-                .build());
+                .build();
+        unreported.set(latest);
+    }
+
+    /**
+     * Measures the disk in the calling thread, for the report of a failure that it may have caused. Otherwise:
+     *
+     * <ol>
+     *   <li>Another program fills the disk, and an attempt fails.
+     *   <li>The leader assigns the retries to this worker before the next measurement, and the job fails.
+     * </ol>
+     */
+    void measureDiskNow() {
+        WorkerMetrics before = latest;
+        if (!isEmbedded && before != null) {
+            resources = measureResources();
+            unreported.set(before.toBuilder()
+                    .setResources(resources)
+                    .setClockMillis(System.currentTimeMillis())
+                    .build());
+        }
     }
 
     /** Sets the address of the health probes, which is reported to the leader. */

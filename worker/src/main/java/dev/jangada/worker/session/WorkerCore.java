@@ -304,7 +304,8 @@ public final class WorkerCore {
         directive.getStopList().stream()
                 .filter(uploading::contains)
                 .forEach(output -> out.add(new Instruction.Stop(output)));
-        directive.getUploadList().forEach(output -> upload(output, out));
+        directive.getUploadList().forEach(output -> upload(output, directive.getShortOfSpace(), out));
+        directive.getDiscardList().forEach(output -> out.add(new Instruction.Discard(AttemptNames.check(output))));
         directive.getForgetJobsList().forEach(job -> forget(job, out));
     }
 
@@ -379,10 +380,13 @@ public final class WorkerCore {
         return isTooEarly ? Optional.empty() : resources.take(assignment);
     }
 
-    private void upload(AttemptRef output, List<Instruction> out) {
+    private void upload(AttemptRef output, boolean isShortOfSpace, List<Instruction> out) {
         if (uploading.add(AttemptNames.check(output))) {
-            out.add(new Instruction.Start(
-                    Assignment.newBuilder().setAttempt(output).setUpload(true).build()));
+            out.add(new Instruction.Start(Assignment.newBuilder()
+                    .setAttempt(output)
+                    .setUpload(true)
+                    .setShortOfSpace(isShortOfSpace)
+                    .build()));
         }
     }
 

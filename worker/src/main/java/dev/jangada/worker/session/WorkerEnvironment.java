@@ -1,5 +1,6 @@
 package dev.jangada.worker.session;
 
+import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
@@ -34,6 +35,9 @@ public interface WorkerEnvironment {
      * @param closed completes when no attempt of the job is running
      */
     void forget(long epoch, String job, CompletableFuture<Void> closed);
+
+    /** Deletes the file of a committed attempt. */
+    void discard(long epoch, AttemptRef output);
 
     /** Sets the current jobs. Artifacts that none of them needs may be deleted. */
     void keepArtifactsOf(Collection<JobDescription> jobs);

@@ -36,7 +36,6 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
-import dev.jangada.worker.attempt.FullStorageBackoff;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.job.AttemptCommands;
 import dev.jangada.worker.job.JobClasses;
@@ -369,9 +368,6 @@ public final class AttemptRunner {
         if (outOfMemory != null) {
             throw outOfMemory;
         }
-        if (FailureClassifier.isStorageFull(thrown)) {
-            FullStorageBackoff.await(attempt, job.request().getOptions(), control);
-        }
         if (control.isStopped()) {
             return Outcomes.released(attempt, "stopped on request");
         }
@@ -406,6 +402,7 @@ public final class AttemptRunner {
                 ? Outcomes.failed(attempt, failureCause.kind(), withScope(message), log.tail())
                 : failed(failureCause.kind(), message);
         outcome = Outcomes.withException(outcome, Throwables.readable(reported));
+        outcome = FailureClassifier.isStorageFull(thrown) ? Outcomes.withFullStorage(outcome) : outcome;
         return thrown instanceof UserCodeException user && user.position().isPresent()
                 ? Outcomes.at(
                         outcome,

@@ -3,6 +3,7 @@ package dev.jangada.worker.task;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.protocol.TraceIds;
+import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
@@ -37,25 +38,33 @@ public final class OutputUpload {
     private OutputUpload() {}
 
     /** Stores an output in the calling thread. Every byte is verified, so a damaged file is never stored. */
-    public static Outcome run(JobRuntime job, AttemptRef output, AttemptControl control) {
+    public static Outcome run(JobRuntime job, Assignment upload, AttemptControl control) {
+        AttemptRef output = upload.getAttempt();
         control.enter();
         try {
-            copy(job, output, control);
+            copy(job, upload, control);
             return Outcomes.committed(output, AttemptOutcome.getDefaultInstance());
         } catch (IOException | CorruptSegmentException | RuntimeException e) {
-            return control.isStopped() ? stopped(output) : failed(output, e);
+            return control.isStopped() ? stopped(output) : failed(upload, e);
         } finally {
             control.leave();
         }
     }
 
-    private static void copy(JobRuntime job, AttemptRef output, AttemptControl control)
+    private static void copy(JobRuntime job, Assignment upload, AttemptControl control)
             throws IOException, CorruptSegmentException {
+        AttemptRef output = upload.getAttempt();
         WorkerToken self = job.context().worker();
         Path file = JobDirectory.mapOutput(job.context().directory(), self, output);
         String name = StoredNames.of(output, self.getEpoch());
+        StoredFiles storage = job.output().area().storedFiles();
+        // Such a copy would free nothing, and would take the last space from a master on the same disk.
+        if (upload.getShortOfSpace() && storage.sharesDiskWith(file)) {
+            throw StorageException.permanent("the disk of worker " + self.getWorker()
+                    + " is short of space, and the job's output is on the same disk: free some space there");
+        }
         try (FileChannel in = FileChannel.open(file);
-                StoredFiles.Writer out = job.output().area().storedFiles().create(name)) {
+                StoredFiles.Writer out = storage.create(name)) {
             RunFile.copy(in, file.toString(), name, (bytes, offset, length) -> {
                 if (control.isStopped()) {
                     throw new InterruptedIOException();
@@ -67,11 +76,14 @@ public final class OutputUpload {
         }
     }
 
-    private static Outcome failed(AttemptRef output, Exception e) {
+    private static Outcome failed(Assignment upload, Exception e) {
+        AttemptRef output = upload.getAttempt();
         if (e instanceof StorageException storage) {
+            // Other jobs may be waiting for this disk, so they do not wait for space in the storage too.
+            boolean isRetried = storage.retryable() && !(storage.isFull() && upload.getShortOfSpace());
             return Outcomes.failed(
                     output,
-                    storage.retryable() ? FailureKind.ENVIRONMENT : FailureKind.PERMANENT,
+                    isRetried ? FailureKind.ENVIRONMENT : FailureKind.PERMANENT,
                     String.valueOf(e.getMessage()),
                     "");
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.engine.run.RunWriter;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.worker.attempt.AttemptNames;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -54,6 +56,44 @@ class KeptOutputsTest {
         Path file = write(disks.isEmpty() ? first : disks.get(0), EPOCH, output);
         if (!disks.isEmpty()) {
             JobDirectory.of(first, EPOCH, output.getJob()).link(file, output);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void discardedOutputIsDeletedOnAnyDiskAndInASandbox(boolean hasSandbox, boolean hasDisk) throws Exception {
+        try (WorkerDirectory worker = open("w1", hasDisk)) {
+            Path first = worker.path();
+            List<Path> disks = worker.disks();
+            if (hasSandbox) {
+                SandboxDirectory sandbox = SandboxDirectory.create(first, worker.memory(), disks);
+                sandbox.assign("job-1");
+                first = sandbox.writable();
+                disks = sandbox.writableDisks();
+            }
+            write(first, disks, MAP);
+            write(first, disks, REDUCE);
+
+            worker.discard(EPOCH, REDUCE);
+
+            assertThat(path(first, EPOCH, MAP)).exists();
+            try (Stream<Path> files = Files.walk(base)) {
+                assertThat(files).noneMatch(file -> file.endsWith("reduce-5-1.run"));
+            }
+        }
+    }
+
+    @Test
+    void cacheOfDataSetsIsKeptUntilTheDiskIsFull() throws Exception {
+        try (WorkerDirectory worker = open("w1", false)) {
+            Path cache = Files.createDirectories(worker.path().resolve(WorkerDirectory.CACHE));
+            Path part = Files.writeString(cache.resolve("part"), "bytes");
+            Resources.Builder disk = Resources.newBuilder().setDiskBytes(1_000);
+
+            worker.emptyCacheIfFull(disk.setDiskFreeBytes(500).build());
+            assertThat(part).exists();
+            worker.emptyCacheIfFull(disk.setDiskFreeBytes(5).build());
+            assertThat(cache).isEmptyDirectory();
         }
     }
 

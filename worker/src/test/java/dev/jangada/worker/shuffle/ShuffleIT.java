@@ -329,7 +329,10 @@ class ShuffleIT {
     }
 
     private Outcome upload(int map) {
-        return OutputUpload.run(runtime(HOLDER, "w1", "here"), map(map), new AttemptControl());
+        return OutputUpload.run(
+                runtime(HOLDER, "w1", "here"),
+                Assignment.newBuilder().setAttempt(map(map)).build(),
+                new AttemptControl());
     }
 
     private void uploadAll() {
@@ -360,6 +363,31 @@ class ShuffleIT {
                 .allSatisfy(after -> assertThat(after.getCommitted().getReduced())
                         .isEqualTo(before.getCommitted().getReduced()));
         assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void readerOfALiveHolderUsesTheStoredCopiesOfItsDeletedFiles() throws Exception {
+        Outcome before = reduceOn("elsewhere");
+        for (int map = 0; map < MAPS; map += 2) {
+            assertThat(upload(map).hasCommitted()).isTrue();
+            Files.delete(runFile(map));
+        }
+
+        assertThat(List.of(reduceOn("elsewhere"), reduceOn("here")))
+                .allSatisfy(after -> assertThat(after.getCommitted().getReduced())
+                        .isEqualTo(before.getCommitted().getReduced()));
+        assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void outputIsNotMovedWithinADiskThatIsShortOfSpace() throws Exception {
+        Assignment upload =
+                Assignment.newBuilder().setAttempt(map(0)).setShortOfSpace(true).build();
+
+        Outcome outcome = OutputUpload.run(runtime(HOLDER, "w1", "here"), upload, new AttemptControl());
+
+        assertThat(outcome.getFailed().getKind()).isEqualTo(FailureKind.PERMANENT);
+        assertThat(storedFile(0)).isEmpty();
     }
 
     @Test

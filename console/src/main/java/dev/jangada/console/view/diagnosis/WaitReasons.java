@@ -3,6 +3,7 @@ package dev.jangada.console.view.diagnosis;
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
 import dev.jangada.console.view.Problems;
+import dev.jangada.core.cause.Unavailability;
 import dev.jangada.core.decide.FairShares;
 import dev.jangada.core.decide.ResourceLedger;
 import dev.jangada.core.journal.EventKind;
@@ -80,7 +81,7 @@ public final class WaitReasons {
         }
         List<String> reasons = new ArrayList<>();
         reasons.add("The job has " + Phrases.count(ready, "task") + " waiting to run: "
-                + diskShortage(job).orElseGet(() -> reason(job)) + ".");
+                + diskShortage(job).orElseGet(() -> reason(job)) + "." + diskUse(job));
         if (!others(job).isEmpty()) {
             reasons.add(heldBy(others(job)));
         }
@@ -116,7 +117,7 @@ public final class WaitReasons {
             return Optional.of(Problems.of(
                     EventKind.JOB_WAITING,
                     "job/" + job,
-                    Phrases.job(job) + " is waiting for disk space: " + shortage.get() + ".",
+                    Phrases.job(job) + " is waiting for disk space: " + shortage.get() + "." + diskUse(job),
                     "Free some space or add a worker. For smaller tasks, run the job with more --reduce-tasks or a"
                             + " smaller --split-size. To see the free space:",
                     "jangada status"));
@@ -133,7 +134,7 @@ public final class WaitReasons {
         return Optional.of(Problems.of(
                 EventKind.JOB_WAITING,
                 "job/" + job,
-                Phrases.job(job) + " is waiting for a slot: " + reason() + "."
+                Phrases.job(job) + " is waiting for a slot: " + reason() + "." + diskUse(job)
                         + (others.isEmpty() ? "" : " " + heldBy(others)),
                 others.isEmpty()
                         ? "Start a worker, or resume one:"
@@ -176,6 +177,17 @@ public final class WaitReasons {
                         + " MB of local disk, and worker " + best.worker() + " has only "
                         + Phrases.number(best.freeBytes() / 1_000_000) + " MB free")
                 .orElse("the workers with free slots need their remaining disk space for running tasks"));
+    }
+
+    /** Names the jobs whose files take the space that {@code job} waits for, if it waits for any. */
+    private String diskUse(Job job) {
+        boolean isTooLarge = diskShortage(job).isPresent();
+        return DiskUse.on(
+                state,
+                state.workers().stream()
+                        .filter(worker -> isTooLarge
+                                || soft.availability().unavailable().get(worker.id()) == Unavailability.DISK_FULL)
+                        .toList());
     }
 
     private boolean hasFreeSlots() {

@@ -44,7 +44,8 @@ final class WorkerProblems {
             problems.add(Problems.of(
                     EventKind.NO_WORKERS,
                     "worker",
-                    "No worker can run tasks, because the disk of every " + "active worker is full. Jobs are waiting.",
+                    "No worker can run tasks, because the disk of every active worker is full. Jobs are waiting."
+                            + DiskUse.on(state, state.workers()),
                     "Free disk space, or cancel a job to delete its files:",
                     "jangada jobs list"));
         }
@@ -70,7 +71,8 @@ final class WorkerProblems {
                         .ifPresent(disk -> problems.add(Problems.drain(
                                 EventKind.DISK_FULL,
                                 worker.id(),
-                                "The disk of worker " + worker.id() + " is full: " + Problems.freeSpace(disk) + ".",
+                                "The disk of worker " + worker.id() + " is full: " + Problems.freeSpace(disk) + "."
+                                        + DiskUse.on(state, List.of(worker)),
                                 (soft.availability().getsTasks(worker)
                                                 ? "Tasks that write there may fail."
                                                 : "It gets no tasks while the disk is full.")

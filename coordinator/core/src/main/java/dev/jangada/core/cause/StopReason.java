@@ -1,6 +1,7 @@
 package dev.jangada.core.cause;
 
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 
 /** Why a job cannot succeed. */
@@ -23,6 +24,13 @@ public sealed interface StopReason {
      * @param jobBytes the estimated size of the job in a master
      */
     record OverQuota(long jobBytes, long quotaBytes) implements StopReason {}
+
+    /**
+     * The job's outputs left no worker with the disk space for a task, and could not be moved to its storage.
+     *
+     * @param jobBytes their size on the disk of {@code worker}
+     */
+    record FilledDisks(WorkerId worker, long jobBytes) implements StopReason {}
 
     /**
      * A task cannot be tried again.

@@ -194,6 +194,14 @@ public sealed interface Command {
     record EvictJob(JobId job) implements Command {}
 
     /**
+     * Stops a job whose outputs fill the disks of the workers. Sent by the leader, from log format 2 on.
+     *
+     * @param heldBytes the size of its outputs on the disk of {@code worker}
+     * @param blocksOthers whether other jobs wait for that space; if none does, the job may be held
+     */
+    record ReclaimDisk(JobId job, WorkerId worker, long heldBytes, boolean blocksOthers) implements Command {}
+
+    /**
      * Returns an unfinished attempt so that its task can run elsewhere. A worker sends it when it was told to stop the
      * attempt or is draining. The leader sends it for attempts that are queued on an unavailable worker.
      *

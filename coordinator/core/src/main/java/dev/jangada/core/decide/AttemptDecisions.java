@@ -195,6 +195,9 @@ final class AttemptDecisions {
                 if (failure.kind() == Failure.Kind.EXECUTOR_LOST) {
                     context.emit(new Event.AttemptSuspected(command.attempt(), failure));
                     JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_LOST, failure.cause());
+                } else if (DiskDecisions.holdsForStorage(context, attempt, command.failure())) {
+                    context.emit(new Event.AttemptFailed(command.attempt(), failure));
+                    JobTermination.hold(context, attempt, failure);
                 } else {
                     context.emit(new Event.AttemptFailed(command.attempt(), failure));
                     JobTermination.retryOrFail(

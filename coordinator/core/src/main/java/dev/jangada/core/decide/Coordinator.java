@@ -69,6 +69,7 @@ public final class Coordinator {
             case Command.ExpireJob it -> JobDecisions.expire(context, it);
             case Command.SetQuota it -> StateQuota.set(context, it);
             case Command.EvictJob it -> StateQuota.evict(context, it);
+            case Command.ReclaimDisk it -> DiskDecisions.reclaim(context, it);
             case Command.SetPriority it -> PreemptionDecisions.setPriority(context, it);
             case Command.GiveUpOutputs it -> RecoveryDecisions.giveUp(context, it);
             case Command.ResumeJob it -> ResumeDecisions.resume(context, it);

@@ -86,6 +86,13 @@ final class JobTermination {
         }
     }
 
+    /** Holds the job of a failed attempt without a retry. */
+    static void hold(CommandContext context, Attempt failed, RecordedFailure failure) {
+        FailureCause cause = RetryBudgets.failureCause(
+                StopReason.Limit.PERMANENT_FAILURE, failed, failed.task().failures(), failure.cause());
+        SuspensionDecisions.suspend(context, context.job(failed.id().task()), Optional.of(withDetails(cause, failure)));
+    }
+
     /**
      * Returns whether no worker is left that may see the files of a task. A silent worker may still return. The task
      * gets as many tries as after other errors, because a file server may be down briefly for all workers.

@@ -61,16 +61,17 @@ final class SuspensionDecisions {
                 Refusal.WRONG_STATE, job + " is " + job.state() + " and cannot be " + action + advice);
     }
 
-    /**
-     * Returns whether the failure of a task holds its job. A job without output has no place for its
-     * results.
-     */
+    /** Returns whether the failure of a task holds its job. */
     static boolean holdsAfterFailure(CommandContext context, Job job) {
         HoldPolicy policy = job.spec().options().hold();
+        return canBeHeld(job) && context.position().timeMillis() - job.startedMillis() >= policy.afterMillis();
+    }
+
+    /** A job without output has no place for its results. */
+    static boolean canBeHeld(Job job) {
         return job.state().isWorking()
                 && StoredOutputs.isPossible(job.firstStep())
-                && policy.forMillis() > 0
-                && context.position().timeMillis() - job.startedMillis() >= policy.afterMillis();
+                && job.spec().options().hold().forMillis() > 0;
     }
 
     /**

@@ -49,7 +49,7 @@ public final class Availability {
             new Availability(List.of(), Map.of(), Map.of(), List.of(), DiskSpace.UNKNOWN, List.of(), Map.of());
 
     /** If every disk is nearly full, workers with at least this much free space still get tasks. */
-    static final long LAST_RESORT_BYTES = 16L << 20;
+    public static final long LAST_RESORT_BYTES = 16L << 20;
 
     private static final int FAILURES_TO_DISTRUST = 2;
 

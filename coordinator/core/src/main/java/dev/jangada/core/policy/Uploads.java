@@ -13,6 +13,7 @@ import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Selects the outputs that a worker should copy to the storage now. The choice affects only the cost of a job, never
@@ -48,6 +49,21 @@ public final class Uploads {
             }
         }
         return due;
+    }
+
+    /**
+     * Returns at most {@code limit} outputs for a worker that is short of disk space, from the job that holds the most.
+     */
+    public static List<Attempt> dueToFreeSpace(ClusterState state, Worker worker, int limit) {
+        return DiskHolder.on(state, List.of(worker)).stream()
+                .filter(DiskHolder::canStore)
+                .flatMap(holder -> worker.stepsWithOutputs().stream()
+                        .filter(step -> step.job().equals(holder.job())))
+                .filter(step -> StoredOutputs.isPossible(state.step(step).orElseThrow()))
+                .flatMap(step -> Stream.of(worker.outputs(step, TaskKind.MAP), worker.outputs(step, TaskKind.REDUCE)))
+                .flatMap(outputs -> outputs.stream().limit(Math.min(limit, outputs.sizeWithRetries())))
+                .limit(limit)
+                .toList();
     }
 
     /** Returns how many outputs of a stage a worker should copy. They are the first ones of its outputs. */

@@ -11,8 +11,15 @@ import java.util.Optional;
  * @param logTail the last output of the attempt; at most 8,000 characters
  * @param record the record that user code was processing, if known
  * @param exception what the attempt threw, in a form that the core does not read; empty if it threw nothing
+ * @param isStorageFull whether the job's storage had no space for a write
  */
-public record Failure(Kind kind, String message, String logTail, Optional<PoisonRecord> record, Blob exception) {
+public record Failure(
+        Kind kind,
+        String message,
+        String logTail,
+        Optional<PoisonRecord> record,
+        Blob exception,
+        boolean isStorageFull) {
     /** The category of a failure. It determines which retry budget the failure counts against. */
     public enum Kind {
         /** User code threw an exception. Counts against the failure budget. */
@@ -47,11 +54,11 @@ public record Failure(Kind kind, String message, String logTail, Optional<Poison
 
     /** Creates a failure without an exception. */
     public Failure(Kind kind, String message, String logTail, Optional<PoisonRecord> record) {
-        this(kind, message, logTail, record, Blob.EMPTY);
+        this(kind, message, logTail, record, Blob.EMPTY, false);
     }
 
     /** Creates a failure that is not tied to a record. */
     public Failure(Kind kind, String message, String logTail) {
-        this(kind, message, logTail, Optional.empty(), Blob.EMPTY);
+        this(kind, message, logTail, Optional.empty(), Blob.EMPTY, false);
     }
 }

@@ -39,6 +39,7 @@ final class TestCluster {
     private JobOrigin origin = JobOrigin.NONE;
     private List<Resources> needs = List.of();
     private boolean isDeterministic = true;
+    private boolean publishes;
     private long index;
     private long millis = 1_000;
 
@@ -111,7 +112,7 @@ final class TestCluster {
         assign(plan.task(), worker);
         apply(new Command.AddSplits(plan, worker, 0, splits));
         PlanSummary summary =
-                new PlanSummary(splits.size(), reduces, isDeterministic, false, Blob.EMPTY, 1, 1).withNeeds(needs);
+                new PlanSummary(splits.size(), reduces, isDeterministic, publishes, Blob.EMPTY, 1, 1).withNeeds(needs);
         apply(new Command.CommitAttempt(
                 plan, worker, new AttemptResult.Planned(summary, Optional.empty(), CounterSet.EMPTY)));
         return job;
@@ -169,6 +170,11 @@ final class TestCluster {
     /** Makes the maps of later jobs nondeterministic. */
     void planRandomMaps() {
         isDeterministic = false;
+    }
+
+    /** Lets later jobs publish their output, without which they cannot store outputs. */
+    void planToPublish() {
+        publishes = true;
     }
 
     void submitAs(String submitter) {

@@ -6,6 +6,7 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StoredFiles;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.LocalPaths;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -17,6 +18,9 @@ import java.util.function.Predicate;
  * Keeps stored outputs in the staging directory. Each file is written under a temporary name, synced, and renamed.
  */
 final class LocalStoredFiles implements StoredFiles {
+    /** How much the free space of one disk may change between two measurements. */
+    private static final long MAX_DRIFT_BYTES = 256L << 20;
+
     private final OutputLayout layout;
 
     LocalStoredFiles(OutputLayout layout) {
@@ -65,6 +69,16 @@ final class LocalStoredFiles implements StoredFiles {
         } catch (IOException e) {
             throw DraftFile.failure("Cannot delete old stored outputs in " + directory(), e);
         }
+    }
+
+    /** Compares the space, because bind mounts, overlays and subvolumes of one disk differ in all else. */
+    @Override
+    public boolean sharesDiskWith(Path file) {
+        File own = layout.staging().directory().toFile();
+        File other = file.toFile();
+        return own.getTotalSpace() > 0
+                && own.getTotalSpace() == other.getTotalSpace()
+                && Math.abs(own.getUsableSpace() - other.getUsableSpace()) < MAX_DRIFT_BYTES;
     }
 
     private Path directory() {

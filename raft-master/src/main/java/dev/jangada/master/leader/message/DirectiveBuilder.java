@@ -48,8 +48,12 @@ public final class DirectiveBuilder {
         withRoomFor(SMALL_ITEM_BYTES).addCommitGrants(attempt);
     }
 
-    public void upload(AttemptRef output) {
-        withRoomFor(SMALL_ITEM_BYTES).addUpload(output);
+    public void upload(AttemptRef output, boolean isShortOfSpace) {
+        withRoomFor(SMALL_ITEM_BYTES).addUpload(output).setShortOfSpace(isShortOfSpace);
+    }
+
+    public void discard(AttemptRef output) {
+        withRoomFor(SMALL_ITEM_BYTES).addDiscard(output);
     }
 
     /** Tells the readers of a step that these workers have left. */

@@ -180,20 +180,17 @@ class DiskFaultIT {
     }
 
     @Test
-    @LongForm
-    void fullOutputStorageDelaysAJobAndThenHoldsIt() throws IOException {
+    void fullOutputStorageHoldsAJobAtOnce() throws IOException {
         String name = OUTPUTS + "/held";
         try (LoopDisk disk = mountOutputs()) {
             JobHandle job = RUNS.startGated(name);
             disk.fill();
             RUNS.openGate(name);
-            cluster.awaitThat(
-                    "the full storage is reported",
-                    () -> job.explain().findings().stream().anyMatch(finding -> finding.contains(NO_SPACE)));
             JobStatus end = job.watch(status -> {});
             assertThat(end.state())
                     .as("%s%n%s", end.reason(), end.failureLogTail())
                     .isEqualTo(JobState.HELD);
+            assertThat(end.reason()).contains(NO_SPACE);
 
             disk.free();
             job.resume(JobHandle.ResumeOptions.NONE);
