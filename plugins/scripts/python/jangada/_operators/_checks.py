@@ -78,10 +78,12 @@ class Context(NamedTuple):
         call: The operator and its line, for messages.
         samples: The last values of each key before a shuffle. The tasks of `run_local` share them, because they are
             tiny.
+        verdicts: Takes empty iterators that run after the operator's last result. Async calls outlast their input.
     """
 
     call: str
     samples: dict
+    verdicts: list[Iterator[Any]]
 
 
 def several(results: Iterable[Any]) -> list:
@@ -145,7 +147,10 @@ def state(
                 )
             yield from ()
 
-        return itertools.chain(head(), records, tail()) if before.has_state else records
+        if not before.has_state:
+            return records
+        context.verdicts.append(tail())
+        return itertools.chain(head(), records)
 
     return Watch("STATE", watch)
 

@@ -77,10 +77,13 @@ class Chain(NamedTuple):
         side_records = iter(sides)
         for function, label in zip(self.functions, self.labels):
             values = [convert(next(side_records)) for convert in function.sides]
+            context = _checks.Context(label, samples, [])
             if function.watch is not None:
-                records = function.watch.run(_checks.Context(label, samples), records, values)
+                records = function.watch.run(context, records, values)
             records = iter(function.stage(records, *values))
             stages.append(records)
+            if context.verdicts:
+                records = itertools.chain(records, *context.verdicts)
         pack = self.functions[-1].pack
         try:
             if any(function.skips for function in self.functions):
