@@ -78,12 +78,12 @@ class Context(NamedTuple):
         call: The operator and its line, for messages.
         samples: The last values of each key before a shuffle. The tasks of `run_local` share them, because they are
             tiny.
-        verdicts: Takes empty iterators that run after the operator's last result. Async calls outlast their input.
+        endings: Takes empty iterators that run after the operator's last result. Async calls outlast their input.
     """
 
     call: str
     samples: dict
-    verdicts: list[Iterator[Any]]
+    endings: list[Iterator[Any]]
 
 
 def several(results: Iterable[Any]) -> list:
@@ -149,7 +149,7 @@ def state(
 
         if not before.has_state:
             return records
-        context.verdicts.append(tail())
+        context.endings.append(tail())
         return itertools.chain(head(), records)
 
     return Watch("STATE", watch)

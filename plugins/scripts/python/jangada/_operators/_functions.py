@@ -82,8 +82,8 @@ class Chain(NamedTuple):
                 records = function.watch.run(context, records, values)
             records = iter(function.stage(records, *values))
             stages.append(records)
-            if context.verdicts:
-                records = itertools.chain(records, *context.verdicts)
+            if context.endings:
+                records = itertools.chain(records, *context.endings)
         pack = self.functions[-1].pack
         try:
             if any(function.skips for function in self.functions):

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Check I: no worker is lost, and no finished task runs again, unless a fault touched that worker. A pause of up to 10 s
- * explains no repeated task. Each loss is charged to the latest fault that explains it. Used by one thread.
+ * Check I: no worker is lost, and no finished task runs again, unless a fault touched that worker. A pause of up to
+ * 10 s explains no repeated task. Each loss is charged to the latest fault that explains it. Used by one thread.
  *
  * <p>Times are measured on the observer's monotonic clock, from any origin. The cluster's own times are not used,
  * because some faults set its clocks.

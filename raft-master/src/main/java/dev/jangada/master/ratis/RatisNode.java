@@ -151,6 +151,7 @@ public final class RatisNode implements Replica {
             DataDirectory directory,
             Function<String, CompletableFuture<Reachability>> ports)
             throws IOException {
+        // Long because it sets the final fields, which depend on each other.
         this.directory = directory;
         MasterAddress self = configuration.self();
         String master = self.id();

@@ -54,9 +54,7 @@ final class WorkerProblems {
         Exclusion exclusion = Exclusion.of(state, nowMillis, soft.availability());
         Map<WorkerId, String> excludedFromJobs = excludedFromJobs(state, exclusion);
         for (Worker worker : state.workers()) {
-            String subject = "worker/" + worker.id();
-
-            int lost = losses.alone(subject);
+            int lost = losses.alone("worker/" + worker.id());
             if (lost >= WorkerLosses.REPEATED && !worker.isDrained()) {
                 problems.add(flapping(worker, lost));
             } else {

@@ -27,7 +27,7 @@ public final class EarlyElection {
      *   <li>Both stand, and get two votes each. The next election waits for a timeout.
      * </ol>
      */
-    public static final Duration PATIENCE = Duration.ofMillis(100);
+    public static final Duration WITNESS_TIMEOUT = Duration.ofMillis(100);
 
     /** A witness that hears the leader again tells nobody, so its testimony must expire. */
     static final Duration VALIDITY = Duration.ofSeconds(1);
@@ -100,8 +100,8 @@ public final class EarlyElection {
     }
 
     /**
-     * Returns whether this follower should stand now. The answer can change after each event, and {@link #PATIENCE}
-     * later.
+     * Returns whether this follower should stand now. The answer can change after each event, and
+     * {@link #WITNESS_TIMEOUT} later.
      *
      * @param own describes this follower
      * @param members all members, with the leader
@@ -120,7 +120,7 @@ public final class EarlyElection {
         boolean isMajority = 2 * witnesses > members.size();
         // A witness with a longer log would refuse its vote.
         boolean isBest = agreeing.stream().allMatch(other -> BEST_FIRST.compare(own, other) < 0);
-        boolean isSettled = witnesses >= members.size() - 1 || nowNanos - changedNanos >= PATIENCE.toNanos();
+        boolean isSettled = witnesses >= members.size() - 1 || nowNanos - changedNanos >= WITNESS_TIMEOUT.toNanos();
         return isMajority && isBest && isSettled;
     }
 }

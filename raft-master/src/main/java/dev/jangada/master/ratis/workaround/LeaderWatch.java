@@ -99,7 +99,7 @@ final class LeaderWatch implements AutoCloseable {
         boolean agrees = election.isWitness(testimony.term());
         if (agrees) {
             later(0, this::decide);
-            later(EarlyElection.PATIENCE.toMillis(), this::decide);
+            later(EarlyElection.WITNESS_TIMEOUT.toMillis(), this::decide);
         }
         return agrees;
     }

@@ -15,7 +15,7 @@ class EarlyElectionTest {
     private static final Set<String> THREE = Set.of("m1", "m2", "m3");
     private static final Set<String> FIVE = Set.of("m1", "m2", "m3", "m4", "m5");
     private static final Testimony OWN = upTo("m3", 10);
-    private static final long PATIENCE = EarlyElection.PATIENCE.toNanos();
+    private static final long WITNESS_TIMEOUT = EarlyElection.WITNESS_TIMEOUT.toNanos();
 
     private final EarlyElection election = new EarlyElection();
 
@@ -34,7 +34,7 @@ class EarlyElectionTest {
 
     private boolean standsAfter(Set<String> members, Testimony... others) {
         loseLeader(Reachability.CONNECTION_REFUSED, others);
-        return election.shouldStand(OWN, members, PATIENCE);
+        return election.shouldStand(OWN, members, WITNESS_TIMEOUT);
     }
 
     @Test
@@ -75,8 +75,8 @@ class EarlyElectionTest {
     @Test
     void majorityWaitsBrieflyForTheOtherFollowers() {
         loseLeader(Reachability.CONNECTION_REFUSED, upTo("m2", 9), upTo("m4", 9));
-        assertThat(election.shouldStand(OWN, FIVE, PATIENCE - 1)).isFalse();
-        assertThat(election.shouldStand(OWN, FIVE, PATIENCE)).isTrue();
+        assertThat(election.shouldStand(OWN, FIVE, WITNESS_TIMEOUT - 1)).isFalse();
+        assertThat(election.shouldStand(OWN, FIVE, WITNESS_TIMEOUT)).isTrue();
     }
 
     @ParameterizedTest
@@ -111,6 +111,6 @@ class EarlyElectionTest {
         long later = EarlyElection.VALIDITY.toNanos();
         loseLeader(Reachability.CONNECTION_REFUSED, upTo("m2", 9));
         election.told(upTo("m4", 9), later);
-        assertThat(election.shouldStand(OWN, FIVE, later + PATIENCE)).isFalse();
+        assertThat(election.shouldStand(OWN, FIVE, later + WITNESS_TIMEOUT)).isFalse();
     }
 }

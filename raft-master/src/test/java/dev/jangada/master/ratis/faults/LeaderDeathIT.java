@@ -61,7 +61,7 @@ class LeaderDeathIT {
 
             reject(proxies, "m2", term);
 
-            await().during(EarlyElection.PATIENCE.multipliedBy(3))
+            await().during(EarlyElection.WITNESS_TIMEOUT.multipliedBy(3))
                     .atMost(Timeouts.SHORT)
                     .until(() -> group.node("m2").leadership().term() == term);
             group.register("w3");
