@@ -1,6 +1,5 @@
 """Tests of the package that need no Java."""
 
-import asyncio
 import collections
 import dataclasses
 import functools
@@ -245,7 +244,7 @@ class StateCheckTest(unittest.TestCase):
             return next(numbers) + 1 // len(line)
 
         async def later(line):
-            await asyncio.sleep(0.05)  # The input ends before the first call does.
+            sum(range(3_000_000))  # The input ends before the first call does.
             return next(numbers)
 
         options = [{"retries": 1}, {"on_error": "skip"}, {"remember": True}, {"memory": "1GiB"}, {"concurrency": 1}]
