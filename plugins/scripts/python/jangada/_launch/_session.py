@@ -154,7 +154,8 @@ class JobHandle:
         counters = {name: int(count) for name, count in json.loads(self._request.check()).get("counters", {}).items()}
         if not self._is_reported:
             self._is_reported = True
-            sys.stderr.writelines(f"{line}\n" for line in self._request.messages if "warning" in line)
+            shown = [line for line in self._request.messages if "warning" in line or line.startswith("  input ")]
+            sys.stderr.writelines(f"{line}\n" for line in shown)
             if counters.get("rejected"):
                 print(
                     f"jangada: {self.id} has skipped {counters['rejected']:,} records; a written output lists them in"

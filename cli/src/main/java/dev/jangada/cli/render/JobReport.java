@@ -1,6 +1,7 @@
 package dev.jangada.cli.render;
 
 import dev.jangada.api.internal.CacheReport;
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JobStatus;
@@ -122,8 +123,9 @@ public final class JobReport {
         });
     }
 
-    /** Prints what a successful job has reused, left out or left unfinished. */
+    /** Prints what a successful job has guessed, reused, left out or left unfinished. */
     public static void notes(JobStatus job, PrintStream to) {
+        InputNote.in(job.counters()).forEach(note -> to.println("  input   " + note.sentence()));
         CacheReport.summary(job.counters()).ifPresent(summary -> to.println("  cache   " + summary));
         CacheReport.warnings(job.counters()).forEach(warning -> to.println("  warning " + warning));
         long skipped = job.counters().getOrDefault(SKIPPED_RECORDS, 0L);

@@ -266,9 +266,7 @@ public final class MapRunner {
         tally.add(Counter.MAP_INPUT_RECORDS, isGenerated ? 0 : records - firstRecord + reader.filteredRecords());
         tally.add(Counter.MAP_INPUT_BYTES, reader.bytesRead());
         tally.add(Counter.DATA_FETCHED_BYTES, reader.fetchedBytes());
-        for (Counter counter : Counter.values()) {
-            tally.add(counter, reader.counters().get(counter));
-        }
+        tally.addAll(reader.counters());
     }
 
     /** Takes records from batches as long as the reader has any, and returns their number. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.function.Operator;
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.staged.Size;
 import dev.jangada.api.staged.StagePlan;
 import dev.jangada.api.staged.StageTask;
@@ -86,6 +87,11 @@ final class StageRunner extends StageSources implements StageTask {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    protected void note(InputNote note) {
+        tally.add(note);
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.jangada.engine.input;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -21,6 +23,7 @@ public final class FormatReader extends RecordReader {
     private final ReadFormat<?> format;
     private final RangeOpener ranges;
     private final CancellationCheck cancellation;
+    private final CounterTally notes = new CounterTally();
 
     /** The current range and its reader; both are null before the first range and after the last. */
     private @Nullable StorageRange range;
@@ -116,6 +119,7 @@ public final class FormatReader extends RecordReader {
             cancellation.check();
             StorageRange opened = new StorageRange(ranges.next(), ranges.open(), cancellation);
             range = opened;
+            opened.reportTo(notes);
             opened.prepare(format, expectedBytes);
             reader = format.open(opened);
             batches = reader instanceof RecordBatch.Source source ? source : null;
@@ -167,6 +171,11 @@ public final class FormatReader extends RecordReader {
     @Override
     public long filteredRecords() {
         return finishedFilteredRecords + (reader == null ? 0 : reader.filteredRecords());
+    }
+
+    @Override
+    public Counters counters() {
+        return notes.snapshot();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.internal.OutputNames;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.InputException;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A format is user code and may catch or wrap exceptions. This class therefore records its first failure, and the
  * engine reports that failure regardless of what the format does.
  */
-public final class StorageRange implements InputRange, Closeable {
+public final class StorageRange implements InputRange, InputNote.Sink, Closeable {
 
     /** How much of a bzip2 file a format sees when it decides whether the file has independent lines. */
     private static final int EXAMINED_BYTES = 128 << 10;
@@ -63,11 +64,23 @@ public final class StorageRange implements InputRange, Closeable {
      */
     private @Nullable Exception damage;
 
+    private InputNote.Sink notes = note -> {};
+
     /** Takes ownership of an open file. Call {@link #prepare} or {@link #canSplit} next. */
     public StorageRange(FileRange range, ReadableFile file, CancellationCheck cancellation) {
         this.range = range;
         this.file = file;
         this.cancellation = cancellation;
+    }
+
+    /** Passes the notes of the format on. Without this call they are dropped. */
+    public void reportTo(InputNote.Sink sink) {
+        notes = sink;
+    }
+
+    @Override
+    public void add(InputNote note) {
+        notes.add(note);
     }
 
     /** Prepares the range for a reader that will probably read at most {@code expectedBytes}. */

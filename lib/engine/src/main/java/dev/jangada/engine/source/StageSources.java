@@ -6,6 +6,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.staged.StageContext;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.input.FileRange;
@@ -56,6 +57,7 @@ public abstract class StageSources implements StageContext {
             throws Exception {
         try (StorageRange range =
                 new StorageRange(part, environment.storage().open(part.path()), environment.cancellation())) {
+            range.reportTo(this::note);
             range.prepare(format, expectedBytes);
             try {
                 visitor.visit(range);
@@ -64,6 +66,9 @@ public abstract class StageSources implements StageContext {
             }
         }
     }
+
+    /** Receives a note about an input file. Only a task reports it. */
+    protected void note(InputNote note) {}
 
     final String step(int result) {
         return requireNonNull(steps.get(result), "the result was not kept");

@@ -1,25 +1,44 @@
 package dev.jangada.engine.task;
 
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.CounterNames;
 import dev.jangada.planner.graph.CountingScope;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The mutable counters of a running task. Owned by the task's thread. */
-public final class CounterTally {
+public final class CounterTally implements InputNote.Sink {
 
     private final Map<Counter, Long> counts = new EnumMap<>(Counter.class);
     private final Map<String, long[]> user = new HashMap<>();
+    private final Set<InputNote> notes = new HashSet<>();
 
     /** Adds to a built-in counter. This is too slow to call for every record; add totals instead. */
     public void add(Counter counter, long n) {
         counts.merge(counter, n, Long::sum);
+    }
+
+    @Override
+    public void add(InputNote note) {
+        if (notes.size() < InputNote.MAX_NOTES) {
+            notes.add(note);
+        }
+    }
+
+    /** Adds the built-in counters and the notes of a reader. */
+    public void addAll(Counters counters) {
+        for (Counter counter : Counter.values()) {
+            add(counter, counters.get(counter));
+        }
+        InputNote.in(counters.builtIn()).forEach(this::add);
     }
 
     /**
@@ -90,6 +109,7 @@ public final class CounterTally {
                 builtIn.put(counter.label(), count);
             }
         });
+        notes.forEach(note -> builtIn.put(note.counter(), 1L));
         SortedMap<String, Long> named = new TreeMap<>();
         user.forEach((name, count) -> named.put(name, count[0]));
         return new Counters(builtIn, named);

@@ -76,6 +76,7 @@ public final class DescribedRows implements ReadFormat.Reader<Object[]> {
         FileFormat format = implied instanceof CsvDialect csv ? table.complete(csv) : implied;
         this.isJson = format instanceof JsonFormat;
         this.skipsBadRows = options.skipsBadRows();
+        table.notes().forEach(note -> note.addTo(range));
         Map<String, Shape> own = new LinkedHashMap<>();
         format.describe(range).fields().forEach(field -> own.put(field.column(), field.shape()));
         Map<String, Column> known = new HashMap<>();

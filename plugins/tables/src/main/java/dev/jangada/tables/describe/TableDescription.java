@@ -1,6 +1,7 @@
 package dev.jangada.tables.describe;
 
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.Notation;
@@ -34,8 +35,9 @@ import java.util.zip.InflaterInputStream;
  *
  * @param layouts the guesses for CSV files, by the separator that their options or their extension imply
  * @param columns the stored columns, and then those that only paths have
+ * @param notes what the summary of a job says about the table as a whole
  */
-public record TableDescription(Map<Character, Layout> layouts, List<Column> columns) {
+public record TableDescription(Map<Character, Layout> layouts, List<Column> columns, List<InputNote> notes) {
     /** The description is stored with each split. */
     private static final int MAX_ENCODED_BYTES = 256 << 10;
 
@@ -133,6 +135,12 @@ public record TableDescription(Map<Character, Layout> layouts, List<Column> colu
             ShapeCodec.writeCount(layout.names().size(), out);
             layout.names().forEach(name -> ShapeCodec.writeText(name, out));
         });
+        ShapeCodec.writeCount(notes.size(), out);
+        for (InputNote note : notes) {
+            ShapeCodec.writeCount(note.kind().ordinal(), out);
+            ShapeCodec.writeText(note.subject(), out);
+            ShapeCodec.writeText(note.detail(), out);
+        }
         for (Column column : columns) {
             ShapeCodec.writeText(column.name(), out);
             ShapeCodec.writeShape(column.guess(), out);
@@ -174,6 +182,11 @@ public record TableDescription(Map<Character, Layout> layouts, List<Column> colu
             }
             layouts.put(implied, new Layout(separator, skipped, List.copyOf(names)));
         }
+        List<InputNote> notes = new ArrayList<>();
+        for (int left = ShapeCodec.readCount(in); left > 0; left--) {
+            InputNote.Kind kind = InputNote.Kind.values()[ShapeCodec.readCount(in)];
+            notes.add(new InputNote(kind, ShapeCodec.readText(in), ShapeCodec.readText(in)));
+        }
         List<Column> columns = new ArrayList<>();
         while (in.hasRemaining()) {
             columns.add(new Column(
@@ -183,6 +196,6 @@ public record TableDescription(Map<Character, Layout> layouts, List<Column> colu
                     ShapeCodec.readText(in),
                     ShapeCodec.readText(in)));
         }
-        return new TableDescription(layouts, List.copyOf(columns));
+        return new TableDescription(layouts, List.copyOf(columns), List.copyOf(notes));
     }
 }

@@ -216,7 +216,7 @@ public final class TableSurvey implements ReadFormat.Survey {
             }
             columns.add(new Column(name, new Shape.Maybe(Shape.Scalar.of(Primitive.STRING)), Origin.FILE_NAME, "", ""));
         }
-        return new TableDescription(text.layouts(), List.copyOf(columns));
+        return new TableDescription(text.layouts(), List.copyOf(columns), text.notes());
     }
 
     /** Other systems take {@code id} in one file and {@code ID} in another for one column, and we would find two. */

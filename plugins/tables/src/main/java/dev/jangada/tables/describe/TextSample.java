@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
@@ -44,6 +45,7 @@ public final class TextSample {
     private final Map<Character, CsvDialect> dialects = new TreeMap<>();
     private final Map<String, TextSurvey> fields = new LinkedHashMap<>();
     private final ValueSurvey objects;
+    private final Set<InputNote> notes = new LinkedHashSet<>();
     private @Nullable String doubtfulHeader;
     private boolean isComplete;
     private long rows;
@@ -236,6 +238,11 @@ public final class TextSample {
         return values != null && shape.content() instanceof Shape.Scalar scalar
                 ? values.patternOf(scalar.kind()).map(TimePattern::toString).orElse("")
                 : "";
+    }
+
+    /** Returns what the summary of a job says about the layout of the files. */
+    List<InputNote> notes() {
+        return notes.stream().limit(InputNote.MAX_NOTES).toList();
     }
 
     Map<Character, TableDescription.Layout> layouts() {
