@@ -169,6 +169,7 @@ nav:
       - internals/sql.md
       - internals/planner.md
       - internals/engine.md
+      - internals/security.md
       - internals/simulator.md
       - internals/verification.md
       - Storage and wire formats:
@@ -184,4 +185,4 @@ nav:
           - internals/formats/cache.md
           - internals/formats/scripts.md
           - internals/formats/session.md
-      - decisions/README.md
+      - internals/dependencies.md

@@ -83,7 +83,7 @@
     <!-- Hadoop before 3.4.3 needs an older Java. The modules that run in its JVM are compiled for this release. -->
     <hadoop.java.release>17</hadoop.java.release>
 
-    <!-- Libraries. docs/decisions/0001-dependencies.md gives the reason for each. -->
+    <!-- Libraries. docs/internals/dependencies.md gives the reason for each. -->
     <asm.version>9.11.1</asm.version>
     <awssdk.version>2.61.10</awssdk.version>
     <hadoop.version>3.5.0</hadoop.version>
@@ -909,7 +909,7 @@
           <artifactId>maven-resources-plugin</artifactId>
           <version>${resources-plugin.version}</version>
         </plugin>
-        <!-- Builds the published client and embedded cluster. See docs/decisions/0140-relocated-libraries.md. -->
+        <!-- Builds the published client and embedded cluster. See docs/internals/dependencies.md. -->
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
           <version>${shade-plugin.version}</version>

@@ -4,7 +4,7 @@ import json
 import re
 from pathlib import Path
 
-FOR_CONTRIBUTORS = ("internals/", "decisions/")
+FOR_CONTRIBUTORS = "internals/"
 
 
 def on_page_markdown(markdown, page, **_):

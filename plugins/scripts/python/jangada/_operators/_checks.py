@@ -1,4 +1,4 @@
-"""Finds mistakes that would give a wrong result without an error; see decision 143.
+"""Finds mistakes that would give a wrong result without an error.
 
 A check of a function watches the first records of a task, and calls only copies. Whatever it cannot copy or compare
 passes, so each trial ignores all exceptions.

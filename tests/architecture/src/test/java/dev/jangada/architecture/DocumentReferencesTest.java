@@ -18,27 +18,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the decision records and the internals pages match the repository. */
+/** Checks that the internals pages match the repository, and that the pages which the code names exist. */
 class DocumentReferencesTest {
-    private static final String RECORDS = "docs/decisions/";
+    private static final String DEPENDENCIES = "docs/internals/dependencies.md";
     private static final String SELF = "DocumentReferencesTest.java";
 
     private static final Pattern TEXT_FILE = Pattern.compile(
             ".*\\.(java|proto|md|js|py|xml|ya?ml|sh|service)|(bin|docker|\\.ci)/[^.]+|tests/benchmarks/[^./]+");
 
-    private static final Pattern RECORD_FILE = Pattern.compile("\\b0\\d{3}-[a-z0-9-]+\\.md");
-
-    /** Matches "decision 4" and "decision records 4 and 5", also if a comment wraps the line. */
-    private static final Pattern RECORD_NUMBERS =
-            Pattern.compile("\\b[Dd]ecisions?(?: records?)?\\s[\\s*/#]*(\\d+(?:(?:, | and )\\d+)*)\\b");
+    private static final Pattern PAGE = Pattern.compile("\\bdocs/[a-z-]+/[A-Za-z0-9/-]+\\.md");
 
     private static final Pattern DEPENDENCY =
             Pattern.compile("<dependency>\\s*<groupId>[^<]+</groupId>\\s*<artifactId>([^<]+)<");
-
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     /** Matches `Name` and `Name.member`. Constants, which have no lower-case letter, are not class names. */
     private static final Pattern CLASS_NAME =
@@ -47,7 +39,7 @@ class DocumentReferencesTest {
     private static final Pattern DECLARATION =
             Pattern.compile("(?:class|interface|enum|record|message|service|rpc) ([A-Z]\\w*)");
 
-    /** The names in the internals pages and the records that belong to the JDK, Hadoop or S3. */
+    /** The names in the internals pages that belong to the JDK, Hadoop or S3. */
     private static final Set<String> FOREIGN_NAMES = Set.of(
             "AbortIncompleteMultipartUpload",
             "AtomicReference",
@@ -103,24 +95,15 @@ class DocumentReferencesTest {
     }
 
     @Test
-    void everyReferencedRecordExists() {
-        List<String> records = records();
-        Stream<SourceFile> candidates = FILES.stream()
-                .filter(file -> file.text().contains("ecision") || file.text().contains(".md"));
-        assertThat(report(candidates, text -> missingRecords(text, records)))
-                .as("references to records that are not in " + RECORDS)
+    void everyPageThatAFileNamesExists() {
+        assertThat(report(FILES.stream().filter(file -> file.text().contains("docs/")), this::missingPages))
+                .as("references to pages that do not exist")
                 .isEmpty();
     }
 
     @Test
-    void indexListsEveryRecord() {
-        assertThat(RECORD_FILE.matcher(textOf(RECORDS + "README.md")).results().map(MatchResult::group))
-                .containsExactlyInAnyOrderElementsOf(records());
-    }
-
-    @Test
     void everyDependencyHasAReason() {
-        String reasons = textOf(RECORDS + "0001-dependencies.md");
+        String reasons = textOf(DEPENDENCIES);
         // Spark, the test applications and the systems that the benchmarks compare with are not part of the build.
         Stream<SourceFile> poms = FILES.stream()
                 .filter(file -> file.path().endsWith("pom.xml"))
@@ -133,7 +116,7 @@ class DocumentReferencesTest {
                                 .map(match -> match.group(1))
                                 .filter(id -> !id.startsWith("jangada-") && !id.endsWith("-bom"))
                                 .filter(id -> !reasons.contains("`" + id + "`"))))
-                .as("libraries that decision 1 does not list")
+                .as("libraries that " + DEPENDENCIES + " does not list")
                 .isEmpty();
     }
 
@@ -146,22 +129,16 @@ class DocumentReferencesTest {
             }
         }
         Stream<SourceFile> documents =
-                FILES.stream().filter(file -> file.path().matches("docs/(architecture\\.md|(decisions|internals)/.*)"));
+                FILES.stream().filter(file -> file.path().matches("docs/(architecture\\.md|internals/.*)"));
         assertThat(report(documents, text -> missingClasses(text, names)))
                 .as("unknown classes; correct the page, or add a name of another project to FOREIGN_NAMES")
                 .isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "See decision 5.",
-                "Decision records 4 and 5 give the reasons.",
-                "// See decision\n    // 5.",
-                "[Decision 4](../decisions/0004-old-name.md)"
-            })
-    void missingRecordIsReported(String text) {
-        assertThat(missingRecords(text, List.of("0004-name.md"))).hasSize(1);
+    @Test
+    void missingPageIsReported() {
+        assertThat(missingPages("See " + DEPENDENCIES + " and docs/internals/gone.md."))
+                .containsExactly("docs/internals/gone.md");
     }
 
     @Test
@@ -178,14 +155,6 @@ class DocumentReferencesTest {
                 .text();
     }
 
-    private static List<String> records() {
-        return FILES.stream()
-                .map(SourceFile::path)
-                .filter(path -> path.startsWith(RECORDS + "0"))
-                .map(path -> path.substring(RECORDS.length()))
-                .toList();
-    }
-
     private static List<String> report(Stream<SourceFile> files, Function<String, Stream<String>> check) {
         return files.flatMap(file -> check.apply(file.text()).map(name -> file.path() + ": " + name))
                 .distinct()
@@ -193,17 +162,11 @@ class DocumentReferencesTest {
                 .toList();
     }
 
-    private static Stream<String> missingRecords(String text, List<String> records) {
-        Stream<String> files =
-                RECORD_FILE.matcher(text).results().map(MatchResult::group).filter(name -> !records.contains(name));
-        Stream<String> numbers = RECORD_NUMBERS
-                .matcher(text)
+    private Stream<String> missingPages(String text) {
+        return PAGE.matcher(text)
                 .results()
-                .flatMap(match -> NUMBER.matcher(match.group(1)).results())
                 .map(MatchResult::group)
-                .filter(number -> records.stream().noneMatch(name -> name.matches("0*" + number + "-.*")))
-                .map(number -> "decision " + number);
-        return Stream.concat(files, numbers);
+                .filter(page -> FILES.stream().noneMatch(file -> file.path().equals(page)));
     }
 
     private static Stream<String> missingClasses(String text, Set<String> names) {

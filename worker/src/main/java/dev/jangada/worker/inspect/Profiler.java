@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It reads the stack of each attempt's thread 20 times a second. That costs almost nothing and also sees waiting
  * threads, but the JVM can stop a running thread only at certain points. Java Flight Recorder has no such bias, but
  * takes a second of CPU time to start. It is therefore started once a job has used a minute of CPU time here, or if the
- * job asks for it. Its samples then replace those of running code. See decision 123.
+ * job asks for it. Its samples then replace those of running code.
  */
 public final class Profiler implements AutoCloseable {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A healthy worker must reach a new leader before that leader's grace period of two leases ends. A failed host
  * closes no connection, so the worker sets {@code ping} in its reports and looks for another leader when no
- * {@code pong} comes within a second. Decision 74 has the arithmetic.
+ * {@code pong} comes within a second. That is at most 2.25 s after the failure. A new leader waits 10 s, which leaves
+ * about 8 s for the search.
  *
  * <p>The class has no clock, threads or I/O, and the simulator runs it unchanged. Times are nanoseconds since the
  * worker started. Not thread-safe.

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 
 /**
  * Decides how a job continues without a suspected worker, and how it uses that worker's outputs if it returns. Giving
- * up an output starts its task again but destroys nothing, because the worker may be alive. See decision 127.
+ * up an output starts its task again but destroys nothing, because the worker may be alive.
  */
 final class RecoveryDecisions {
     private RecoveryDecisions() {}

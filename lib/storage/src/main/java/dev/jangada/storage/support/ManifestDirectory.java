@@ -21,7 +21,7 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * Stores a manifest in the names of empty files. Polars reads every file below a directory as a part of the table,
- * whatever its name, unless the file is empty. Decision 139 lists the alternatives.
+ * whatever its name, unless the file is empty.
  */
 public final class ManifestDirectory {
 
