@@ -21,8 +21,11 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: mamba-org/setup-micromamba@v2
-      - name: Check the Python code and the shell scripts
-        run: tests/install-tools ruff shellcheck && .ci/lint
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
+      - name: Check Python, JavaScript and the shell scripts
+        run: tests/install-tools eslint mypy ruff shellcheck && .ci/lint
 
   verify:
     runs-on: ubuntu-24.04

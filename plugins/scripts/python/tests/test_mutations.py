@@ -25,7 +25,7 @@ SAMPLE = 60
 #: Of the mutations that leave the first step's result as it is, at least this share must keep that result.
 FLOOR = 0.5
 
-_OPERATORS = {
+_OPERATORS: dict[type, type] = {
     **{ast.Add: ast.Sub, ast.Sub: ast.Add, ast.Mult: ast.Add, ast.Div: ast.Mult, ast.FloorDiv: ast.Mult},
     **{ast.Mod: ast.FloorDiv, ast.BitXor: ast.BitOr, ast.BitOr: ast.BitAnd, ast.RShift: ast.LShift},
     **{ast.And: ast.Or, ast.Or: ast.And, ast.Not: ast.UAdd, ast.USub: ast.UAdd},
@@ -85,14 +85,14 @@ def jobs() -> list[Job]:
     ]
 
 
-def _edits(node: ast.AST) -> Iterator[Callable[[Any], None]]:
+def _edits(node: Any) -> Iterator[Callable[[Any], None]]:
     """Yields functions that each change a node in one way."""
 
     def setter(name: str, value: Any) -> Callable[[Any], None]:
         return lambda same: setattr(same, name, value)
 
     if isinstance(node, ast.Constant):
-        value = node.value
+        value: Any = node.value
         if type(value) in (int, float):
             yield from (setter("value", other) for other in dict.fromkeys((value + 1, value - 1, -value - 7)))
         elif type(value) in (str, bytes):

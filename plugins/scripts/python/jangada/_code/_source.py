@@ -184,7 +184,7 @@ class Source:
             return self._is_harmless(node.func) and all(map(self._is_literal, arguments))
         attributes: list[str] = []
         while isinstance(node, ast.Attribute):
-            node, attributes = node.value, [node.attr, *attributes]
+            attributes, node = [node.attr, *attributes], node.value
         if not isinstance(node, ast.Name) or node.id in self._assigned or "*" in self.aliases:
             return False
         meanings = self.aliases.get(node.id, [("builtins", (node.id,))])
