@@ -128,6 +128,7 @@ nav:
       - architecture.md
       - concepts/execution-model.md
       - concepts/fault-tolerance.md
+      - concepts/comparison.md
       - performance.md
       - concepts/glossary.md
   - Reference:
