@@ -111,7 +111,6 @@ nav:
   - Operations:
       - operations/deployment.md
       - operations/field-trial.md
-      - operations/releasing.md
       - operations/processes.md
       - security.md
       - operations/monitoring.md

@@ -69,7 +69,7 @@
   <properties>
     <!-- The version of everything that the build makes. It is written nowhere else. -->
     <revision>1.0.0-rc.1</revision>
-    <!-- The owners supply these when they publish. See docs/operations/releasing.md. -->
+    <!-- The owners supply these when they publish. See release/RELEASING.md. -->
     <release.repository/>
     <release.developer/>
     <release.email/>
@@ -1173,7 +1173,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Builds the release in release/target/files. It runs no tests and uploads nothing. See docs/operations/releasing.md. -->
+    <!-- Builds the release in release/target/files. It runs no tests and uploads nothing. See release/RELEASING.md. -->
     <profile>
       <id>release</id>
       <modules>

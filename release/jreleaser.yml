@@ -1,5 +1,5 @@
 # Signs the files that "mvn -Prelease" has built, checks the rules of Maven Central, and uploads both. It builds nothing.
-# The repository, the key and the accounts come from the environment. See docs/operations/releasing.md.
+# The repository, the key and the accounts come from the environment. See release/RELEASING.md.
 project:
   name: jangada
   copyright: The Jangada authors

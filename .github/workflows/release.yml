@@ -1,4 +1,4 @@
-# A tag such as v1.0.0 builds, tests and publishes a release. docs/operations/releasing.md lists the settings.
+# A tag such as v1.0.0 builds, tests and publishes a release. release/RELEASING.md lists the settings.
 name: Release
 
 on:
