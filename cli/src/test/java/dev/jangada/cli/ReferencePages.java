@@ -33,7 +33,7 @@ final class ReferencePages {
             progress and messages to stderr. A `TIME` is a number with a unit, such as `500ms`, `30s`, `5m`, `2h` or `1d`.
             For `jangada chaos`, which injects faults, run `jangada chaos --help`.
 
-            An option that several commands share is described under the first of them. The others link to it.
+            An argument or option that several commands share is described under the first of them.
 
             """;
 
@@ -61,11 +61,8 @@ final class ReferencePages {
 
     /** Returns the content of {@code cli.md}. */
     String commands() {
-        StringBuilder page = new StringBuilder(NOTICE + COMMANDS_INTRODUCTION + header("Command", "Purpose"));
-        for (CommandSpec command : commands) {
-            String summary = text(command.usageMessage().description()).split("(?<=\\.) ", 2)[0];
-            page.append(row(link(command), summary));
-        }
+        StringBuilder page = new StringBuilder(NOTICE + COMMANDS_INTRODUCTION);
+        page.append(commands.stream().map(ReferencePages::link).collect(Collectors.joining(", ", "Commands: ", ".\n")));
         Map<String, CommandSpec> described = new HashMap<>();
         for (CommandSpec command : commands) {
             page.append(section("##", command, described));
@@ -97,7 +94,7 @@ final class ReferencePages {
     /**
      * Returns the section of a command. It links to the options that an earlier section has described.
      *
-     * @param described the command that describes each option, by its table row; this method adds to it
+     * @param described the command that describes each argument, by its table row; this method adds to it
      */
     private static String section(String level, CommandSpec command, Map<String, CommandSpec> described) {
         StringBuilder section = new StringBuilder("\n" + level + " " + command.qualifiedName() + "\n\n");
@@ -105,6 +102,7 @@ final class ReferencePages {
         section.append("```text\n").append(synopsis(command)).append("\n```\n");
 
         List<ArgSpec> arguments = new ArrayList<>(command.positionalParameters());
+        arguments.removeIf(argument -> described.putIfAbsent(row(argument), command) != null);
         List<OptionSpec> options = new ArrayList<>();
         Map<CommandSpec, List<String>> shared = new LinkedHashMap<>();
         for (OptionSpec option : options(command)) {

@@ -14,7 +14,7 @@ import dev.jangada.core.state.Step;
 import java.util.List;
 import java.util.Optional;
 
-/** Adapts a step to the measured size of its data. Decision record 114 gives the reasons. */
+/** Adapts a step to the measured size of its data. */
 final class SizingDecisions {
 
     private SizingDecisions() {}

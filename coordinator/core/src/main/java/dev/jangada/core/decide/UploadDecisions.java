@@ -14,10 +14,7 @@ import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
 import java.util.List;
 
-/**
- * Decides which outputs are stored, and how long a step waits for its result to be stored. Decision record 110 gives
- * the reasons.
- */
+/** Decides which outputs are stored, and how long a step waits for its result to be stored. */
 final class UploadDecisions {
     private UploadDecisions() {}
 

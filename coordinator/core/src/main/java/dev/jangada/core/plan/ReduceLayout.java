@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * The division of a step's partitions among its reduce tasks. The partitions form ranges of equal length. Each range
- * has one task, unless it is split. Decision record 114 gives the reasons.
+ * has one task, unless it is split.
  *
  * <p>If the number of ranges did not divide the number of partitions, the result would not be a hash partitioning with
  * fewer partitions. A merge join or a named data set would then look for a key in the wrong part.

@@ -1,5 +1,11 @@
 package dev.jangada.core.lifecycle;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+
+import java.util.LinkedHashMap;
+
 /** Generates the documentation page that lists every state and transition, with a diagram for each lifecycle. */
 final class StatesPage {
     private StatesPage() {}
@@ -18,17 +24,17 @@ final class StatesPage {
     private static <S extends Enum<S> & DocumentedState> void append(StringBuilder page, Transitions<S> table) {
         page.append("\n## ").append(table.entity()).append("\n\n| State | Description |\n|---|---|\n");
         for (S state : table.states()) {
-            page.append("| ").append(state).append(state.isEnded() ? " (final)" : "");
+            page.append("| ").append(state).append(table.initial().contains(state) ? " (initial)" : "");
+            page.append(state.isEnded() ? " (final)" : "");
             page.append(" | ").append(state.description()).append(" |\n");
         }
         page.append("\n| From | To | When |\n|---|---|---|\n");
-        for (S state : table.initial()) {
-            page.append("| | ").append(state).append(" | initial state |\n");
-        }
-        for (Transitions.Edge<S> edge : table.edges()) {
-            page.append("| ").append(edge.from()).append(" | ").append(edge.to());
-            page.append(" | ").append(edge.trigger()).append(" |\n");
-        }
+        table.edges().stream()
+                .collect(groupingBy(
+                        edge -> edge.to() + " | " + edge.trigger(),
+                        LinkedHashMap::new,
+                        mapping(edge -> edge.from().name(), joining(", "))))
+                .forEach((rest, from) -> page.append("| " + from + " | " + rest + " |\n"));
         page.append("\n```mermaid\nstateDiagram-v2\n");
         for (S state : table.initial()) {
             page.append("    [*] --> ").append(state).append('\n');

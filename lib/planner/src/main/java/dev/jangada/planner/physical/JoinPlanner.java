@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses the strategy of each adaptive join while the job runs. Decision record 116 gives the reasons.
+ * Chooses the strategy of each adaptive join while the job runs.
  *
  * <p>The side that seems smaller runs first, in a step of its own, and is partitioned as for a shuffle join. Its
  * measured size then decides. If it is small, it is broadcast. Otherwise the reduce tasks read it as it is, so no work
