@@ -81,12 +81,15 @@ class CsvOptions(TableOptions, total=False):
         columns: The names of the columns, for files without a header.
         nulls: Further texts that stand for None, such as ``["NA"]``.
         encoding: UTF-8, or another encoding such as ``"windows-1252"``.
-        skip_lines: The number of lines before the header.
+        skip_lines: The number of lines before the header. By default, titles and comments are found.
         comments: The character that starts a line to skip.
         backslash_escapes: Whether a backslash escapes a quote, as in the files of Spark.
         no_quotes: Whether quotes are ordinary characters.
         allow_ragged_rows: Whether a row may lack its last fields.
         repeated_headers: What happens to a row that repeats the header.
+        empty_rows: What happens to a row of empty fields. By default it is skipped.
+        total_row: What happens to a last row with the totals of the others. By default it fails the job.
+        trim_spaces: Whether the spaces around fields are removed. By default they are if each separator has one.
         decimal_comma: Whether numbers have a decimal comma.
         patterns: Patterns of dates and times, such as ``["%d/%m/%Y"]``.
         max_record_bytes: The limit on a row, such as ``"16MiB"``. The default is 1 MiB.
@@ -103,6 +106,9 @@ class CsvOptions(TableOptions, total=False):
     no_quotes: bool
     allow_ragged_rows: bool
     repeated_headers: Literal["fail", "skip", "keep"]
+    empty_rows: Literal["skip", "keep"]
+    total_row: Literal["fail", "skip", "keep"]
+    trim_spaces: bool
     decimal_comma: bool
     patterns: Sequence[str]
     max_record_bytes: str

@@ -28,6 +28,16 @@ public record InputNote(Kind kind, String subject, String detail) {
 
     /** What a note says. In a sentence, {@code %1$s} is the subject and {@code %2$s} is the detail. */
     public enum Kind {
+        SEPARATOR("the separator is %1$s"),
+        BACKSLASH_ESCAPES("a backslash escapes a quote"),
+        NO_QUOTES("quotes are ordinary characters"),
+        PADDING("the spaces around fields are left out"),
+        TITLES("the lines above the table are titles or comments, and are left out"),
+        TEXT_HEADER("the first row is taken for the header, although no column has numbers or dates below it"),
+        NO_HEADER("the first row is no header"),
+        ROW_NAMES("the first column has no name in the header"),
+        EMPTY_ROWS("empty rows are left out"),
+        COMMENTS("comments and notes between or below the rows are left out"),
         MISSING_VALUE("%2$s is a missing value in %1$s"),
         NUMBERS("the numbers in %1$s are written like %2$s"),
         PATTERN("the dates or times in %1$s have the pattern %2$s"),

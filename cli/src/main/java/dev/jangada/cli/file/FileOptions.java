@@ -90,7 +90,7 @@ final class FileOptions {
             names = "--repeated-headers",
             paramLabel = "ACTION",
             description = "fail, skip or keep a CSV row that repeats the header")
-    private CsvDialect.Repeats repeats = CsvDialect.Repeats.FAIL;
+    private CsvDialect.@Nullable Repeats repeats;
 
     @Option(
             names = "--allow-ragged-rows",
@@ -151,7 +151,7 @@ final class FileOptions {
         put.accept(TableOption.SKIP_LINES, Optional.ofNullable(skippedLines));
         put.accept(TableOption.COMMENTS, Optional.of(comment).filter(start -> start != 0));
         put.accept(TableOption.NULLS, asList(nulls));
-        put.accept(TableOption.REPEATED_HEADERS, Optional.of(repeats).filter(each -> each != CsvDialect.Repeats.FAIL));
+        put.accept(TableOption.REPEATED_HEADERS, Optional.ofNullable(repeats));
         put.accept(TableOption.ALLOW_RAGGED_ROWS, Optional.of(isRagged).filter(isOn -> isOn));
         put.accept(TableOption.HEADER, Optional.ofNullable(hasHeader));
         put.accept(TableOption.TYPES, Optional.ofNullable(types));

@@ -3,8 +3,10 @@ package dev.jangada.formats;
 import static dev.jangada.formats.Signature.matches;
 
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
 import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.internal.text.ByteScan;
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -44,6 +46,12 @@ public final class TextEncoding {
         }
         requireText(fileName, bytes, from, to);
         return true;
+    }
+
+    /** Does the same for a file. */
+    public static boolean isPlainText(InputRange file) throws IOException {
+        byte[] head = new byte[HEAD_BYTES];
+        return isPlainText(file.fileName(), head, 0, file.read(0, head, 0, head.length));
     }
 
     /** Returns the UTF-16 or UTF-32 encoding that a byte order mark at {@code bytes[from]} declares. */

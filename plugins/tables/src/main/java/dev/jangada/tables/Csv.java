@@ -4,6 +4,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvRowWriter;
 import dev.jangada.tables.csv.CsvSniffer;
+import dev.jangada.tables.describe.TableOption;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TimePattern;
 import java.nio.charset.Charset;
@@ -11,7 +12,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Reads and writes comma-separated values (RFC 4180). By default a file is UTF-8 and has a header.
+ * Reads and writes comma-separated values (RFC 4180). By default a file is UTF-8. Its separator, quotes, titles and
+ * header are found in its first lines, and a file with several readings is refused. Each option replaces one guess.
  *
  * <pre>{@code
  * job.read(Csv.of(Visit.class).separator(';').nulls("NA")).write(Csv.output());
@@ -19,8 +21,8 @@ import java.util.function.UnaryOperator;
  *
  * <p>Lines end with LF or CRLF, or with CR if the first one does. A quoted field may contain line breaks, and several
  * tasks can still share the file. An empty field is a missing value, except that a {@code String} reads it as the empty
- * text unless it is {@code @Nullable} or in an {@code Optional}. Blank lines are skipped, unless the file has only one
- * column.
+ * text unless it is {@code @Nullable} or in an {@code Optional}. Empty rows are skipped, except in the output of a
+ * job.
  *
  * <p>A column without a name is named by its position, from {@code column0}. Columns with the same name {@code a} are
  * named {@code a_1}, {@code a_2} and so on.
@@ -85,7 +87,11 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
         return with(source.with(source.table().with(change.apply(source.table().csv()))));
     }
 
-    /** Keeps a survey of {@link Row}s from guessing an option. */
+    private Csv<R> set(TableOption option, Object value) {
+        return with(source.with(source.table().with(option, value.toString())));
+    }
+
+    /** Keeps a survey from guessing an option. */
     private Csv<R> deciding(CsvSniffer.Choice choice) {
         return with(source.with(source.table().deciding(choice, true)));
     }
@@ -171,7 +177,7 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
      * @return the changed format
      */
     public Csv<R> backslashEscapes() {
-        return change(dialect -> dialect.with(CsvDialect.Quoting.BACKSLASH));
+        return set(TableOption.BACKSLASH_ESCAPES, true);
     }
 
     /**
@@ -180,7 +186,62 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
      * @return the changed format
      */
     public Csv<R> noQuotes() {
-        return change(dialect -> dialect.with(CsvDialect.Quoting.NONE));
+        return set(TableOption.NO_QUOTES, true);
+    }
+
+    /**
+     * Reads quotes as RFC 4180 defines them, even if the file has another reading.
+     *
+     * @return the changed format
+     */
+    public Csv<R> doubledQuotes() {
+        return change(dialect -> dialect.with(CsvDialect.Quoting.DOUBLED)).deciding(CsvSniffer.Choice.QUOTING);
+    }
+
+    /**
+     * Reads the first row as a header, even if it looks like a row. With {@link #columns}, it is replaced.
+     *
+     * @return the changed format
+     */
+    public Csv<R> header() {
+        return set(TableOption.HEADER, true);
+    }
+
+    /**
+     * Sets whether the spaces around a field are removed. By default they are if a space follows each separator.
+     *
+     * @param trims whether to remove them; spaces in quotes always stay
+     * @return the changed format
+     */
+    public Csv<R> trimSpaces(boolean trims) {
+        return set(TableOption.TRIM_SPACES, trims);
+    }
+
+    /**
+     * Reads a row of empty fields as a row of missing values. In a file with one column, that is a blank line.
+     *
+     * @return the changed format
+     */
+    public Csv<R> keepEmptyRows() {
+        return set(TableOption.EMPTY_ROWS, "keep");
+    }
+
+    /**
+     * Skips the last row of a file if it has the totals of the others. By default it is a bad row.
+     *
+     * @return the changed format
+     */
+    public Csv<R> skipTotalRow() {
+        return set(TableOption.TOTAL_ROW, "skip");
+    }
+
+    /**
+     * Reads a last row that has the totals of the others like any other row. By default it is a bad row.
+     *
+     * @return the changed format
+     */
+    public Csv<R> keepTotalRow() {
+        return set(TableOption.TOTAL_ROW, "keep");
     }
 
     /**
@@ -191,7 +252,7 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
      * @throws JobDefinitionException if the number is negative
      */
     public Csv<R> skipLines(int count) {
-        return change(dialect -> dialect.withSkippedLines(count));
+        return change(dialect -> dialect.withSkippedLines(count)).deciding(CsvSniffer.Choice.PREAMBLE);
     }
 
     /**
@@ -202,7 +263,7 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
      * @throws JobDefinitionException if the character is a quote, a line break or the separator, or is not ASCII
      */
     public Csv<R> comments(char start) {
-        return change(dialect -> dialect.withComments(start));
+        return change(dialect -> dialect.withComments(start)).deciding(CsvSniffer.Choice.PREAMBLE);
     }
 
     /**
@@ -216,7 +277,8 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
     }
 
     /**
-     * Skips rows that repeat the header, as in files that were concatenated. By default they are bad rows.
+     * Skips rows that repeat the header, as in files that were concatenated. By default they are bad rows if all
+     * columns are text, and are skipped otherwise.
      *
      * @return the changed format
      */
@@ -225,7 +287,7 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
     }
 
     /**
-     * Reads a row whose values are the names of the columns like any other row. By default it is a bad row.
+     * Reads a row whose values are the names of the columns like any other row.
      *
      * @return the changed format
      */

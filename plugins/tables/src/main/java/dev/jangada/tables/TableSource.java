@@ -8,10 +8,14 @@ import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
 import dev.jangada.api.type.Type;
+import dev.jangada.tables.csv.CsvDialect;
+import dev.jangada.tables.csv.CsvSniffer;
+import dev.jangada.tables.describe.LayoutSurvey;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
 import dev.jangada.tables.detect.DetectedFormat;
 import dev.jangada.tables.model.ColumnFilter;
+import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.ColumnSurvey;
 import dev.jangada.tables.model.FileFormat;
 import dev.jangada.tables.model.PartitionPath;
@@ -21,11 +25,14 @@ import dev.jangada.tables.model.Spellings;
 import dev.jangada.tables.model.TableReader;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,10 +111,27 @@ record TableSource(
             return new TableSurvey(table, selected);
         }
         Scan.Options all = new Scan.Options(List.of(), options.zone(), true, options.spellings());
-        return new ColumnSurvey(
-                selected,
-                allowsMissing,
-                (file, noting) -> with(all).open(file, noting, TableReader.Mode.ALL, row -> row.offset()));
+        LayoutSurvey layouts = new LayoutSurvey(table, selected, wanted());
+        return new RecordSurvey(layouts, new ColumnSurvey(selected, allowsMissing, (file, noting) -> {
+            FileFormat implied = table.formatOf(file);
+            FileFormat format = implied instanceof CsvDialect csv ? named(layouts.add(file, csv)) : implied;
+            return with(all).open(format, file, noting, TableReader.Mode.ALL, row -> row.offset());
+        }));
+    }
+
+    private Set<String> wanted() {
+        return shape.fields().stream()
+                .map(field -> ColumnNames.normalize(field.column()))
+                .collect(Collectors.toSet());
+    }
+
+    /** The columns of a file that turns out to have no header are the components, if there are as many of both. */
+    private CsvDialect named(CsvDialect dialect) {
+        List<String> names = shape.fields().stream().map(Shape.Field::column).toList();
+        boolean isPositional = dialect.has(CsvDialect.Trait.NO_HEADER)
+                && dialect.columns().size() == names.size()
+                && Collections.disjoint(dialect.columns(), names);
+        return isPositional ? dialect.withColumns(names) : dialect;
     }
 
     <T> ReadFormat.Reader<T> open(InputRange range, TableReader.Mode mode, Function<TableReader<T>, T> result)
@@ -117,20 +141,29 @@ record TableSource(
         }
         String notes = range.survey();
         if (notes.isEmpty()) { // A format that wraps this one may not have passed the survey on.
-            ReadFormat.Survey own = survey(List.of(), true);
+            ReadFormat.Survey own = survey(List.of(new ListedFile(range.fileName(), Math.max(1, range.fileLength()))), true);
             own.read(range);
             notes = own.result();
         }
-        return open(range, new Spellings(notes), mode, result);
+        FileFormat format = table.formatOf(range);
+        if (format instanceof CsvDialect csv) {
+            CsvSniffer.Known known = new CsvSniffer.Known(csv, table.given(), wanted());
+            format = named(RecordSurvey.layoutsIn(notes).dialectOf(range, known));
+        }
+        return open(format, range, new Spellings(RecordSurvey.columnsIn(notes)), mode, result);
     }
 
     private <T> ReadFormat.Reader<T> open(
-            InputRange range, Spellings spellings, TableReader.Mode mode, Function<TableReader<T>, T> result)
+            FileFormat format,
+            InputRange range,
+            Spellings spellings,
+            TableReader.Mode mode,
+            Function<TableReader<T>, T> result)
             throws IOException {
         Scan.Options given =
                 new Scan.Options(options.filters(), options.zone(), options.allowsMissingColumns(), spellings);
         Scan scan = new Scan(range, shape, PartitionPath.constants(range.fileName(), shape, options.zone()), given);
-        return new TableReader<>(scan, format().open(scan), mode, result);
+        return new TableReader<>(scan, format.open(scan), mode, result);
     }
 
     /** Returns the format that reads the rows that this source leaves out. */

@@ -137,7 +137,7 @@ class CsvBatchTest {
     @Test
     void onlyWellFormedRowsAreExcludedDespiteBadValues() throws IOException {
         record Sale(LocalDate day, long id) {}
-        Csv<Sale> format = Csv.of(Sale.class).where("id", Where.atLeast(2));
+        Csv<Sale> format = Csv.of(Sale.class).doubledQuotes().where("id", Where.atLeast(2));
 
         assertThat(TableFiles.read(format, "day,id\nnever,1\n\"a\"\"b\",1\n2026-01-31,2\n"))
                 .containsExactly(new Sale(LocalDate.of(2026, 1, 31), 2));

@@ -53,7 +53,8 @@ class CsvTest {
         }
         String file = rows.stream().map(row -> row.a() + "," + row.b()).collect(Collectors.joining("\n"));
 
-        assertThat(TableFiles.read(Csv.of(Two.class).columns(), file)).isEqualTo(rows);
+        assertThat(TableFiles.read(Csv.of(Two.class).columns().keepEmptyRows(), file))
+                .isEqualTo(rows);
     }
 
     @Test
@@ -117,9 +118,9 @@ class CsvTest {
     void repeatedHeaderIsNeverARowByAccident() throws IOException {
         Csv<Two> format = Csv.of(Two.class);
         for (String second : List.of("a,b", "\"a\",\"b\"\r", "\ufeffa,b", "\ufeff\"a\",b")) {
-            String file = "a,b\n1,2\n" + second + "\na,4";
+            String file = "a,b\nx,y\n" + second + "\na,z";
             assertThatThrownBy(() -> TableFiles.read(format, file)).hasMessageContaining("repeats the header");
-            assertAtEverySplitSize(format.skipRepeatedHeaders(), file, List.of(new Two("1", "2"), new Two("a", "4")));
+            assertAtEverySplitSize(format.skipRepeatedHeaders(), file, List.of(new Two("x", "y"), new Two("a", "z")));
             assertThat(TableFiles.read(format.keepRepeatedHeaders(), file)).hasSize(3);
         }
         assertThatThrownBy(() -> TableFiles.read(format.skipRepeatedHeaders().rejects("bad"), "a,b\n1,2\nb,a\n3,4\n"))
@@ -172,11 +173,11 @@ class CsvTest {
     }
 
     @Test
-    void emptyLineIsARowOnlyInAFileWithOneColumn() throws IOException {
+    void emptyLineIsARowInAPartWithOneColumn() throws IOException {
         record One(Optional<String> a) {}
         List<One> rows = List.of(new One(Optional.empty()), new One(Optional.of("")), new One(Optional.empty()));
 
-        assertThat(TableFiles.read(Csv.of(One.class), "in", TableFiles.write(Csv.output(), One.class, rows)))
+        assertThat(TableFiles.read(Csv.of(One.class), "part-r-00000.csv", TableFiles.write(Csv.output(), One.class, rows)))
                 .isEqualTo(rows);
     }
 
@@ -212,7 +213,7 @@ class CsvTest {
                         "1,\"a\\\"b\",c", "backslashEscapes",
                         "1,a\rb,c", "carriage return")
                 .forEach(
-                        (row, message) -> assertThatThrownBy(() -> TableFiles.read(ROWS, "id,name,note\n" + row + "\n"))
+                        (row, message) -> assertThatThrownBy(() -> TableFiles.read(ROWS.doubledQuotes(), "id,name,note\n" + row + "\n"))
                                 .isInstanceOf(BadRecordException.class)
                                 .hasMessageContaining(message));
     }
@@ -239,7 +240,7 @@ class CsvTest {
                         "truncated",
                         "id,name,note\n1,\"a\n" + "2,b,c\n".repeat(20),
                         "more than 50 bytes",
-                        "id;name;note\n",
+                        "id:name:note\n",
                         "separator(...)",
                         "id,Name,NAME,note\n",
                         "several columns")

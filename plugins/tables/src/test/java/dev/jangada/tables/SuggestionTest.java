@@ -50,7 +50,7 @@ class SuggestionTest {
     @Test
     void findsSeparatorsAndQuotes() throws Exception {
         assertThat(csv("city;n\nRio;1\n", "{'city':'Rio','n':1}"))
-                .contains("Csv.of(Item.class).separator(';')", "Guessed");
+                .contains("job.read(Csv.of(Item.class))", "the separator is ';'");
         csv("a;b\n1,5;2,5\n", "{'a':1.5,'b':2.5}");
         csv("a|b\r1|x,y\r", "{'a':1,'b':'x,y'}");
         csv("name\nRio\nPorto\n", "{'name':'Rio'}", "{'name':'Porto'}");
@@ -65,21 +65,19 @@ class SuggestionTest {
                         "1,2.5,Rio\n2,3.5,Porto\n",
                         "{'column0':1,'column1':2.5,'column2':'Rio'}",
                         "{'column0':2,'column1':3.5,'column2':'Porto'}"))
-                .contains("--columns");
-        assertThat(csv("# made by X\n# on Y\na,b\n1,2\n", "{'a':1,'b':2}")).contains("Left out the 2 lines");
+                .contains("no header");
+        assertThat(csv("# made by X\n# on Y\na,b\n1,2\n", "{'a':1,'b':2}")).contains("titles or comments");
         csv(
                 "Report\n\nFrom,2026\na,b,c,d\n1,2,3,4\n# note\n5,6,7,8\n",
                 "{'a':1,'b':2,'c':3,'d':4}",
                 "{'a':5,'b':6,'c':7,'d':8}");
         csv("a,b\n1,2,\n3,4\n", "{'a':1,'b':2}", "{'a':3,'b':4}");
-        assertThat(csv("n,a,b\n1,x\t\n2,y\t\n", "{'column0':1,'column1':'x\\t'}", "{'column0':2,'column1':'y\\t'}"))
-                .contains("The header has 3 fields");
         csv("#id,b\n1,2\n", "{'#id':1,'b':2}");
         csv("land,2019,2020\nBR,1,2\n", "{'land':'BR','2019':1,'2020':2}");
-        csv("a,b\nr1,1,2\nr2,3,4\n", "{'column0':'r1','a':1,'b':2}", "{'column0':'r2','a':3,'b':4}");
-        csv("a,,\n1,,\n", "{'a':1,'column1':null,'column2':null}");
+        csv("a\tb\nr1\t1\t2\nr2\t3\t4\n", "{'column0':'r1','a':1,'b':2}", "{'column0':'r2','a':3,'b':4}");
+        csv("a,,\n1,,\n", "{'a':1}");
         csv("a,a\n1,2\n", "{'a_1':1,'a_2':2}");
-        assertThat(csv("a,b\n1,x\na,b\n2,y\n", "{'a':1,'b':'x'}", "{'a':2,'b':'y'}"))
+        assertThat(csv("a,b\nv,x\na,b\nw,y\n", "{'a':'v','b':'x'}", "{'a':'w','b':'y'}"))
                 .contains("repeat the header");
     }
 

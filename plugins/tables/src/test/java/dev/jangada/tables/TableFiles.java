@@ -42,13 +42,45 @@ final class TableFiles {
         if (splitBytes < content.length && !format.canSplit(whole)) {
             return read(format, whole);
         }
+        String surveyed = splitBytes < content.length ? survey(format, Map.of(name, content)) : "";
         List<R> records = new ArrayList<>();
         for (int start = 0; start < content.length; start += splitBytes) {
             records.addAll(read(
                     format,
-                    new ByteArrayRange(name, content, start, Math.min(content.length, start + splitBytes), false)));
+                    new ByteArrayRange(name, content, start, Math.min(content.length, start + splitBytes), false)
+                            .surveyed(surveyed)));
         }
         return records;
+    }
+
+    /** Reads the files of a table, in the order of their names. */
+    static <R> List<R> read(ReadFormat<R> format, Map<String, byte[]> files) throws IOException {
+        String surveyed = survey(format, files);
+        List<R> records = new ArrayList<>();
+        for (String name : new TreeMap<>(files).keySet()) {
+            records.addAll(read(format, whole(name, files).surveyed(surveyed)));
+        }
+        return records;
+    }
+
+    private static String survey(ReadFormat<?> format, Map<String, byte[]> files) throws IOException {
+        ReadFormat.Survey survey = format.survey(listed(files)).orElse(null);
+        while (survey != null && survey.next().isPresent()) {
+            survey.read(whole(survey.next().orElseThrow().name(), files));
+        }
+        return survey == null ? "" : survey.result();
+    }
+
+    private static List<ListedFile> listed(Map<String, byte[]> files) {
+        return new TreeMap<>(files)
+                .entrySet().stream()
+                        .map(file -> new ListedFile(file.getKey(), file.getValue().length))
+                        .toList();
+    }
+
+    private static ByteArrayRange whole(String name, Map<String, byte[]> files) {
+        byte[] content = Objects.requireNonNull(files.get(name));
+        return new ByteArrayRange(name, content, 0, content.length, false);
     }
 
     static <R> List<R> read(ReadFormat<R> format, InputRange range) throws IOException {
@@ -82,12 +114,7 @@ final class TableFiles {
     }
 
     static RecordSuggester.Suggestion schema(TableOptions options, Map<String, byte[]> files) throws IOException {
-        List<ListedFile> listed = new TreeMap<>(files)
-                .entrySet().stream()
-                        .map(file -> new ListedFile(file.getKey(), file.getValue().length))
-                        .toList();
-        TableSurvey.Opener opener = (file, visitor) -> visitor.read(new ByteArrayRange(
-                file.name(), Objects.requireNonNull(files.get(file.name())), 0, (int) file.length(), false));
-        return new RecordSuggester(options, listed, opener).suggest("Item");
+        TableSurvey.Opener opener = (file, visitor) -> visitor.read(whole(file.name(), files));
+        return new RecordSuggester(options, listed(files), opener).suggest("Item");
     }
 }

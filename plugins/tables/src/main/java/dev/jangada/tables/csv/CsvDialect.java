@@ -6,7 +6,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.type.Schema;
-import dev.jangada.formats.TextFormat;
+import dev.jangada.formats.TextEncoding;
 import dev.jangada.tables.model.FileFormat;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
@@ -14,7 +14,10 @@ import dev.jangada.tables.model.Shape;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The options of a CSV file.
@@ -46,7 +49,7 @@ public record CsvDialect(
     public static final CsvDialect DEFAULT = new CsvDialect(
             ',',
             Quoting.DOUBLED,
-            new Layout(0, '\0', List.of(), Repeats.FAIL, false),
+            new Layout(0, '\0', List.of(), Repeats.FAIL, Set.of()),
             Notation.DEFAULT,
             UTF_8,
             1 << 20);
@@ -68,6 +71,39 @@ public record CsvDialect(
         KEEP
     }
 
+    /** The properties of a layout that either apply or not. A user sets some, and {@link CsvSniffer} finds others. */
+    public enum Trait {
+        /** A row may lack its last fields, or have further empty ones. */
+        RAGGED,
+        /** Lines may end with separators that start no column. */
+        TRAILING_SEPARATORS,
+        /** The spaces around a field are no part of it. */
+        PADDED,
+        /** The header lacks the name of the first column. */
+        ROW_NAMES,
+        /** A line of dashes follows the header. */
+        RULE,
+        /** A program wrote the file, so each line is a row, and each name is exact. */
+        VERBATIM,
+        /** Nobody has said that quotes have a meaning, and many files like this one have none. */
+        ASSUMED_QUOTES,
+        /** The names do not fit the columns, so a row that repeats them is the header of a concatenated file. */
+        NAMES_ARE_NO_ROW,
+        KEEPS_EMPTY_ROWS,
+        SKIPS_TOTALS,
+        KEEPS_TOTALS,
+        /** A last row is compared with the sums of the others even if it has no label. */
+        SEEKS_TOTALS,
+        /** The skipped lines are a guess. */
+        TITLES,
+        /** The header is a guess, because all rows are text. */
+        TEXT_HEADER,
+        /** It is a guess that the first row is no header. */
+        NO_HEADER,
+        /** The separator was chosen because the file does not have it. */
+        ONE_COLUMN
+    }
+
     /**
      * Which lines of a file are rows.
      *
@@ -75,9 +111,12 @@ public record CsvDialect(
      * @param comment the character that starts a comment line, or 0
      * @param columns the names of the columns of a file without a header; empty if the first record has them
      * @param repeats what happens to a row that repeats the header
-     * @param isRagged whether a row may lack its last fields, or have further empty ones
      */
-    public record Layout(int skippedLines, char comment, List<String> columns, Repeats repeats, boolean isRagged) {}
+    public record Layout(int skippedLines, char comment, List<String> columns, Repeats repeats, Set<Trait> traits) {
+        public boolean isRagged() {
+            return traits.contains(Trait.RAGGED);
+        }
+    }
 
     /** Rejects options with which records cannot be found by their bytes. */
     public CsvDialect {
@@ -113,6 +152,28 @@ public record CsvDialect(
         return layout.columns();
     }
 
+    public boolean has(Trait trait) {
+        return layout.traits().contains(trait);
+    }
+
+    /** Returns whether a row of empty fields is a row of missing values. */
+    boolean keepsEmptyRows() {
+        return has(Trait.VERBATIM) || has(Trait.KEEPS_EMPTY_ROWS);
+    }
+
+    boolean skipsRepeats() {
+        return layout.repeats() == Repeats.SKIP || (layout.repeats() == Repeats.FAIL && has(Trait.NAMES_ARE_NO_ROW));
+    }
+
+    /** Returns whether a row with a number of fields fits, if it has no value beyond the last column. */
+    boolean allowsWidth(int fields, int columns) {
+        return fields == columns || has(Trait.RAGGED) || (fields > columns && has(Trait.TRAILING_SEPARATORS));
+    }
+
+    boolean allowsBackslashes() {
+        return charset.equals(UTF_8) || hasAsciiSyntax(charset, separator, Quoting.BACKSLASH);
+    }
+
     boolean hasBackslashEscapes() {
         return quoting == Quoting.BACKSLASH;
     }
@@ -134,24 +195,40 @@ public record CsvDialect(
     }
 
     public CsvDialect with(Repeats other) {
-        return with(new Layout(layout.skippedLines(), layout.comment(), columns(), other, layout.isRagged()));
+        return with(new Layout(layout.skippedLines(), layout.comment(), columns(), other, layout.traits()));
     }
 
     public CsvDialect withColumns(List<String> names) {
         return with(new Layout(
-                layout.skippedLines(), layout.comment(), List.copyOf(names), layout.repeats(), layout.isRagged()));
+                layout.skippedLines(), layout.comment(), List.copyOf(names), layout.repeats(), layout.traits()));
     }
 
     public CsvDialect withSkippedLines(int lines) {
-        return with(new Layout(lines, layout.comment(), columns(), layout.repeats(), layout.isRagged()));
+        return with(new Layout(lines, layout.comment(), columns(), layout.repeats(), layout.traits()));
     }
 
     public CsvDialect withComments(char start) {
-        return with(new Layout(layout.skippedLines(), start, columns(), layout.repeats(), layout.isRagged()));
+        return with(new Layout(layout.skippedLines(), start, columns(), layout.repeats(), layout.traits()));
     }
 
     public CsvDialect withRaggedRows() {
-        return with(new Layout(layout.skippedLines(), layout.comment(), columns(), layout.repeats(), true));
+        return with(Trait.RAGGED, true);
+    }
+
+    /** Returns this dialect with or without a trait. */
+    public CsvDialect with(Trait trait, boolean applies) {
+        if (has(trait) == applies) {
+            return this;
+        }
+        Set<Trait> traits = EnumSet.of(trait);
+        traits.addAll(layout.traits());
+        traits.removeIf(each -> each == trait && !applies);
+        return with(new Layout(
+                layout.skippedLines(),
+                layout.comment(),
+                columns(),
+                layout.repeats(),
+                Collections.unmodifiableSet(traits)));
     }
 
     public CsvDialect withNulls(List<String> texts) {
@@ -173,7 +250,7 @@ public record CsvDialect(
 
     @Override
     public boolean canSplit(InputRange file) throws IOException {
-        return TextFormat.LINES.canSplit(file);
+        return TextEncoding.isPlainText(file);
     }
 
     @Override

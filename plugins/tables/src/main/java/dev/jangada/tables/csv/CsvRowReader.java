@@ -34,8 +34,8 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
     private final RecordScanner scanner;
     private final FieldSplitter splitter;
     private final Header header;
-    private final boolean skipsRepeats;
-    private final boolean isRagged;
+    private final RowFilter filter;
+    private final CsvDialect dialect;
     private final Charset charset;
     private final long end;
 
@@ -69,8 +69,8 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         // A file in UTF-16 is not split, and may be longer in UTF-8 than the range.
         this.end = range.start() == 0 && range.end() >= range.fileLength() ? Long.MAX_VALUE : range.end();
         this.header = Header.read(dialect, scanner, splitter);
-        this.skipsRepeats = dialect.layout().repeats() == CsvDialect.Repeats.SKIP;
-        this.isRagged = dialect.layout().isRagged();
+        this.filter = new RowFilter(dialect, range, scanner, header.columns().size());
+        this.dialect = dialect;
         List<String> columns = header.columns();
         checkOptions(dialect.notation(), scan, columns);
         this.targets = new ColumnConverter[columns.size()];
@@ -141,7 +141,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
     public boolean next(Object[] row) throws IOException {
         catchUp();
         record = null;
-        while (batchRow < batch.rows() || loadBatch() || nextSingleRecord()) {
+        while (batchRow < batch.rows() || loadBatch() || filter.next(end)) {
             isInBatch = batchRow < batch.rows();
             isWellFormed = false;
             int index = batchRow;
@@ -151,6 +151,11 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                 record = records == null ? null : records.take();
             }
             if (record != null) {
+                return true;
+            }
+            RowProblem doubt = isInBatch ? null : filter.problem();
+            if (doubt != null) {
+                reject(doubt);
                 return true;
             }
             boolean mayRepeat = isInBatch
@@ -164,7 +169,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                         + " columns at byte offset " + offset() + ": read the original files instead of their"
                         + " concatenation, or call keepRepeatedHeaders() or add --repeated-headers keep if"
                         + " this is a row");
-            } else if (!skipsRepeats) {
+            } else if (!dialect.skipsRepeats()) {
                 reject(new RowProblem(
                         RowProblem.Kind.REPEATED_HEADER,
                         "the row repeats the header",
@@ -246,16 +251,6 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         }
     }
 
-    private boolean nextSingleRecord() throws IOException {
-        do {
-            if (!scanner.next(end)) {
-                return false;
-            }
-            bytesRead += scanner.length();
-        } while (targets.length != 1 && scanner.record().isEmpty());
-        return true;
-    }
-
     /** Converts the scanner's current record, or records its problem. Returns true. */
     private boolean split(Object[] row) {
         values = row;
@@ -266,11 +261,11 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         }
         int count = splitter.split(scanner.record(), this);
         isWellFormed = true;
-        if (isRagged
+        if (dialect.allowsWidth(count, targets.length)
                 && (count <= targets.length
                         || splitter.texts(scanner.record()).stream()
                                 .skip(targets.length)
-                                .allMatch(String::isEmpty))) {
+                                .allMatch(String::isBlank))) {
             for (int index = count; index < targets.length; index++) {
                 if (wants(index)) {
                     accept(index, Utf8.of(""), false);
@@ -318,7 +313,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
     @Override
     public long bytesRead() {
         catchUp();
-        return bytesRead;
+        return bytesRead + filter.bytesRead();
     }
 
     @Override

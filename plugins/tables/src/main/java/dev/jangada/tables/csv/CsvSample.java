@@ -18,7 +18,7 @@ public final class CsvSample implements FieldSplitter.Fields {
     private final RecordScanner scanner;
     private final FieldSplitter splitter;
     private final Header header;
-    private final boolean isPart;
+    private final RowFilter filter;
     private final List<String> texts = new ArrayList<>();
     private final BitSet quoted = new BitSet();
     private @Nullable RowProblem problem;
@@ -29,7 +29,7 @@ public final class CsvSample implements FieldSplitter.Fields {
         this.scanner = new RecordScanner(dialect, file);
         this.splitter = new FieldSplitter(dialect);
         this.header = Header.read(dialect, scanner, splitter);
-        this.isPart = Header.isPart(file.fileName());
+        this.filter = new RowFilter(dialect, file, scanner, header.columns().size());
     }
 
     /** Returns the names of the columns. A file without records has none. */
@@ -39,17 +39,14 @@ public final class CsvSample implements FieldSplitter.Fields {
 
     /** Moves to the next row, which may be bad. Returns false at the end of the file. */
     public boolean next() throws IOException {
-        while (scanner.next(Long.MAX_VALUE)) {
-            problem = null;
-            if (scanner.syntaxError() != null) {
-                problem = RowProblem.of(String.valueOf(scanner.syntaxError()));
-                return true;
-            } else if (!scanner.record().isEmpty() || columns().size() == 1) {
+        while (filter.next(Long.MAX_VALUE)) {
+            String error = scanner.syntaxError();
+            problem = error == null ? filter.problem() : RowProblem.of(error);
+            if (problem == null) {
                 split();
-                boolean isRepeat = problem != null && problem.kind() == RowProblem.Kind.REPEATED_HEADER;
-                if (!isRepeat || dialect.layout().repeats() != CsvDialect.Repeats.SKIP) {
-                    return true;
-                }
+            }
+            if (problem == null || problem.kind() != RowProblem.Kind.REPEATED_HEADER || !dialect.skipsRepeats()) {
+                return true;
             }
         }
         return false;
@@ -61,18 +58,14 @@ public final class CsvSample implements FieldSplitter.Fields {
         splitter.split(scanner.record(), this);
         int width = columns().size();
         boolean fits = texts.size() == width
-                || (dialect.layout().isRagged() && texts.stream().skip(width).allMatch(String::isEmpty));
+                || (dialect.allowsWidth(texts.size(), width)
+                        && texts.stream().skip(width).allMatch(String::isBlank));
         if (!fits) {
             problem = new RowProblem(
                     RowProblem.Kind.FIELD_COUNT, "the row has " + texts.size() + " fields instead of " + width, "");
         } else if (header.mayBeRepeatedBy(texts.get(0)) && header.isRepeatedBy(scanner.record(), splitter)) {
             problem = new RowProblem(RowProblem.Kind.REPEATED_HEADER, "the row repeats the header", "");
         }
-    }
-
-    @Override
-    public boolean wants(int index) {
-        return true;
     }
 
     @Override
@@ -94,7 +87,7 @@ public final class CsvSample implements FieldSplitter.Fields {
 
     /** Returns whether a job has marked a field as text, by quotes that it would not need otherwise. */
     public boolean isMarkedAsText(int column) {
-        return isPart && quoted.get(column);
+        return dialect.has(CsvDialect.Trait.VERBATIM) && quoted.get(column);
     }
 
     /** Returns the offset of the current row. */

@@ -13,13 +13,16 @@ final class FieldSplitter {
 
     private final CsvDialect dialect;
     private final boolean isUtf8;
+    private final boolean isPadded;
     private final ByteSink unquoted = new ByteSink(256);
 
     /** Receives the fields of a record. */
     interface Fields {
 
         /** Returns whether the field with an index is needed. */
-        boolean wants(int index);
+        default boolean wants(int index) {
+            return true;
+        }
 
         /** Receives a field as UTF-8, which is valid only during the call. */
         void accept(int index, Utf8 text, boolean isQuoted);
@@ -28,22 +31,13 @@ final class FieldSplitter {
     FieldSplitter(CsvDialect dialect) {
         this.dialect = dialect;
         this.isUtf8 = dialect.charset().equals(UTF_8);
+        this.isPadded = dialect.has(CsvDialect.Trait.PADDED);
     }
 
     /** Returns the fields of a record in a new list. */
     List<String> texts(Utf8 record) {
         List<String> texts = new ArrayList<>();
-        split(record, new Fields() {
-            @Override
-            public boolean wants(int index) {
-                return true;
-            }
-
-            @Override
-            public void accept(int index, Utf8 text, boolean isQuoted) {
-                texts.add(text.toString(UTF_8));
-            }
-        });
+        split(record, (index, text, isQuoted) -> texts.add(text.toString(UTF_8)));
         return texts;
     }
 
@@ -53,6 +47,9 @@ final class FieldSplitter {
         int end = record.offset() + record.length();
         int count = 0;
         for (int start = record.offset(); start <= end; count++) {
+            while (isPadded && start < end && bytes[start] == ' ') {
+                start++;
+            }
             boolean isQuoted = start < end && bytes[start] == '"' && dialect.quoting() != CsvDialect.Quoting.NONE;
             int stop = isQuoted
                     ? unquote(bytes, start + 1, end)
@@ -60,12 +57,20 @@ final class FieldSplitter {
             if (fields.wants(count)) {
                 Utf8 text = isQuoted
                         ? Utf8.wrap(unquoted.bytes(), 0, unquoted.length())
-                        : Utf8.wrap(bytes, start, stop - start);
+                        : Utf8.wrap(bytes, start, endOfText(bytes, start, stop) - start);
                 fields.accept(count, isUtf8 ? text : transcoded(text), isQuoted);
             }
-            start = stop + 1;
+            start = 1 + (isPadded ? ByteScan.find(bytes, stop, end, (byte) dialect.separator()) : stop);
         }
         return count;
+    }
+
+    private int endOfText(byte[] bytes, int start, int stop) {
+        int end = stop;
+        while (isPadded && end > start && bytes[end - 1] == ' ') {
+            end--;
+        }
+        return end;
     }
 
     /** Copies the text of a quoted field to {@link #unquoted}, and returns the index after its closing quote. */

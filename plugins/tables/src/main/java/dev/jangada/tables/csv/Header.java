@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.tables.csv.CsvDialect.Trait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,7 +46,7 @@ final class Header {
             if (!scanner.next(Long.MAX_VALUE)) {
                 return new Header(List.of(), List.of());
             }
-        } while (scanner.record().isEmpty());
+        } while (dialect.has(Trait.VERBATIM) ? scanner.record().isEmpty() : RowFilter.isEmpty(scanner.record(), dialect));
         if (scanner.syntaxError() != null) {
             throw new FormatException(
                     "file " + scanner.fileName() + " has an invalid header: " + scanner.syntaxError());
@@ -53,9 +54,26 @@ final class Header {
         List<String> fields = splitter.texts(scanner.record());
         // A job's part file has exactly one header, and any of its rows may look like it.
         boolean isChecked = dialect.layout().repeats() != CsvDialect.Repeats.KEEP
-                && !isPart(scanner.fileName())
+                && !dialect.has(Trait.VERBATIM)
                 && !fields.stream().allMatch(String::isEmpty);
-        return new Header(isChecked ? fields : List.of(), unique(fields));
+        List<String> names = names(scanner.record(), dialect, splitter);
+        if (dialect.has(Trait.RULE)) {
+            scanner.next(Long.MAX_VALUE);
+        }
+        return new Header(isChecked ? fields : List.of(), unique(names));
+    }
+
+    /** Returns the name of each column. Spaces around a name count only in quotes. */
+    private static List<String> names(Utf8 header, CsvDialect dialect, FieldSplitter splitter) {
+        List<String> names = new ArrayList<>(dialect.has(Trait.ROW_NAMES) ? List.of("") : List.of());
+        splitter.split(header, (index, text, isQuoted) -> {
+            String name = text.toString(UTF_8);
+            names.add(isQuoted || dialect.has(Trait.VERBATIM) ? name : name.strip());
+        });
+        while (dialect.has(Trait.TRAILING_SEPARATORS) && names.size() > 1 && names.getLast().isEmpty()) {
+            names.removeLast();
+        }
+        return names;
     }
 
     /**

@@ -28,6 +28,9 @@ final class RecordScanner {
     private static final int TOO_LONG = -1;
     private static final int UNCLOSED = -2;
 
+    /** The search for the end of a file looks past this many bytes of empty rows. */
+    private static final int MAX_TAIL_BYTES = 16 << 20;
+
     private final CsvDialect dialect;
     private final InputRange range;
 
@@ -35,7 +38,13 @@ final class RecordScanner {
     private final char quote;
 
     private final boolean endsAtReturn;
+    private final boolean isPadded;
     private InputWindow window;
+
+    /** The offset of the last whole line in the window that may be a row, and the window's end when it was found. */
+    private long lastRow;
+
+    private long lastRowFoundAt = -1;
 
     /** The length of the current record with its line break. The record is at the start of the window. */
     private int length;
@@ -49,6 +58,8 @@ final class RecordScanner {
         QUOTED,
         /** After a quote in a quoted field. */
         QUOTE,
+        /** After a closing quote and a space. */
+        CLOSED,
         /** After a backslash in a quoted field. */
         ESCAPE,
         /** After a carriage return outside quotes. */
@@ -63,6 +74,7 @@ final class RecordScanner {
         this.range = range;
         this.window = InputWindow.ofText(range, 0, true);
         this.quote = dialect.quoting() == CsvDialect.Quoting.NONE ? '\n' : '"';
+        this.isPadded = dialect.has(CsvDialect.Trait.PADDED);
         this.endsAtReturn = startsWithLoneReturn();
         for (int line = 0; line < dialect.layout().skippedLines() && window.require(1); line++) {
             window.drop(scanOrFail(State.SKIPPING));
@@ -116,7 +128,51 @@ final class RecordScanner {
     /** Fills a batch with the buffered rows that follow the current record and start before {@code end}. */
     int fill(RowBatch batch, long end) {
         long startLimit = window.start() + Math.min(end - window.position(), window.length());
-        return batch.scan(window.bytes(), window.start() + length, window.limit(), startLimit);
+        int limit = window.start() + (int) Math.max(0, lastRow() - window.position());
+        return batch.scan(window.bytes(), window.start() + length, limit, startLimit);
+    }
+
+    /** Returns whether only empty rows and notes follow the current record. A batch never has such a record. */
+    boolean isAtEnd() throws IOException {
+        while (lastRow() < window.position() + length && window.length() < MAX_TAIL_BYTES) {
+            if (!window.readMore()) {
+                return lastLine(window.limit()) < window.start() + length;
+            }
+        }
+        return false;
+    }
+
+    private long lastRow() {
+        if (lastRowFoundAt != window.position() + window.length()) {
+            lastRowFoundAt = window.position() + window.length();
+            lastRow = window.position() + lastLine(startOfLine(window.limit())) - window.start();
+        }
+        return lastRow;
+    }
+
+    /** Returns the index of the last line before another that is neither empty nor a note, or the window's start. */
+    private int lastLine(int before) {
+        byte[] bytes = window.bytes();
+        int start = before;
+        while (start > window.start()) {
+            int end = start;
+            while (end > window.start() && RowFilter.isBlank(bytes[end - 1], dialect)) {
+                end--;
+            }
+            start = startOfLine(end);
+            if (!RowFilter.isFooter(Utf8.wrap(bytes, start, end - start), dialect)) {
+                break;
+            }
+        }
+        return start;
+    }
+
+    private int startOfLine(int index) {
+        int start = index;
+        while (start > window.start() && !RowFilter.isLineBreak(window.bytes()[start - 1])) {
+            start--;
+        }
+        return start;
     }
 
     /** Moves to the next record, which a batch has found to be well-formed and to have the given length. */
@@ -207,7 +263,7 @@ final class RecordScanner {
                             ? ByteScan.find(bytes, at, limit, (byte) '"', escape, escape)
                             : ByteScan.find(bytes, at, limit, (byte) quote, (byte) '\n', (byte) '\r');
                     if (special > at && state != State.QUOTED) {
-                        state = bytes[special - 1] == dialect.separator() ? State.FIELD_START : State.UNQUOTED;
+                        state = afterText(state, bytes, at, special);
                     }
                     at = special;
                 }
@@ -228,6 +284,15 @@ final class RecordScanner {
         return state == State.QUOTED || state == State.ESCAPE ? UNCLOSED : done;
     }
 
+    /** Returns the state after some bytes outside quotes, none of which is a quote or a line break. */
+    private State afterText(State state, byte[] bytes, int from, int to) {
+        int end = to;
+        while (isPadded && end > from && bytes[end - 1] == ' ') {
+            end--;
+        }
+        return end == from ? state : bytes[end - 1] == dialect.separator() ? State.FIELD_START : State.UNQUOTED;
+    }
+
     /** Returns the end of a line break that starts with a CR. Python on Windows writes CR CR LF by a common mistake. */
     private int afterReturn(int end) throws IOException {
         int lineFeed = window.require(end + 1) && byteAt(end) == '\r' ? end + 1 : end;
@@ -241,9 +306,11 @@ final class RecordScanner {
                 next == '\r' ? State.RETURN : state == State.FIELD_START ? State.QUOTED : State.UNQUOTED;
             case QUOTED -> next == '"' ? State.QUOTE : State.ESCAPE;
             case ESCAPE -> State.QUOTED;
-            case QUOTE -> {
-                if (next == '"' || next == '\r') {
+            case QUOTE, CLOSED -> {
+                if ((next == '"' && state == State.QUOTE) || next == '\r') {
                     yield next == '"' ? State.QUOTED : State.RETURN;
+                } else if (next == ' ' && isPadded) {
+                    yield State.CLOSED;
                 }
                 yield next == dialect.separator()
                         ? State.FIELD_START

@@ -1,6 +1,7 @@
 package dev.jangada.tables.csv;
 
 import dev.jangada.api.internal.text.ByteScan;
+import dev.jangada.api.text.Utf8;
 
 /**
  * Finds the fields of consecutive simple rows in one pass. Owned by one thread.
@@ -20,7 +21,9 @@ final class RowBatch {
     private final byte separator;
     private final byte comment;
     private final boolean allowsQuotes;
+    private final boolean allowsLineBreaks;
     private final int maxRecordBytes;
+    private final CsvDialect dialect;
 
     /** The index of the byte before the first field, and then of the separator or line feed after each field. */
     private final int[] ends;
@@ -32,7 +35,9 @@ final class RowBatch {
         this.columns = columns;
         this.capacity = Math.max(1, Math.min(MAX_ROWS, MAX_FIELDS / Math.max(1, columns)));
         this.separator = (byte) dialect.separator();
-        this.allowsQuotes = dialect.quoting() == CsvDialect.Quoting.DOUBLED;
+        this.allowsQuotes = dialect.quoting() != CsvDialect.Quoting.NONE;
+        this.allowsLineBreaks = !dialect.has(CsvDialect.Trait.ASSUMED_QUOTES);
+        this.dialect = dialect;
         this.comment = (byte) dialect.layout().comment();
         this.maxRecordBytes = dialect.maxRecordBytes();
         this.ends = new int[1 + capacity * columns + Long.SIZE]; // A row's length is checked after each block.
@@ -51,7 +56,7 @@ final class RowBatch {
     int scan(byte[] text, int from, int to, long startLimit) {
         bytes = text;
         rows = 0;
-        if (from < startLimit) {
+        if (from < startLimit && !dialect.has(CsvDialect.Trait.PADDED)) {
             ends[0] = from - 1;
             findEnds(from, to, startLimit);
         }
@@ -79,7 +84,12 @@ final class RowBatch {
                     if (!allowsQuotes || !(isQuoted ? endsField(at + 1, to) : at == found[count - 1] + 1)) {
                         return;
                     }
+                    if (isQuoted && hasEscape(found[count - 1] + 1, at)) {
+                        return;
+                    }
                     isQuoted = !isQuoted;
+                } else if (isQuoted && !allowsLineBreaks && RowFilter.isLineBreak(next)) {
+                    return;
                 } else if (next == '\r' && !isQuoted && (at + 1 == to || text[at + 1] != '\n')) {
                     return;
                 }
@@ -88,17 +98,28 @@ final class RowBatch {
     }
 
     /**
-     * Adds the row that ends with a line feed, if it has the right number of fields and is neither too long nor a
-     * comment.
+     * Adds the row that ends with a line feed, if it has the right number of fields and is neither too long, nor a
+     * comment, nor empty.
      */
     private boolean addRow(int count, int lineFeed) {
         if (count != 1 + (rows + 1) * columns
                 || lineFeed - ends[rows * columns] > maxRecordBytes
-                || bytes[ends[rows * columns] + 1] == comment) {
+                || bytes[ends[rows * columns] + 1] == comment
+                || isEmpty(ends[rows * columns] + 1, lineFeed)) {
             return false;
         }
         rows++;
         return true;
+    }
+
+    private boolean isEmpty(int from, int to) {
+        byte first = bytes[from];
+        return (first <= ' ' || first == separator)
+                && RowFilter.isEmpty(Utf8.wrap(bytes, from, to - from), dialect);
+    }
+
+    private boolean hasEscape(int from, int to) {
+        return dialect.hasBackslashEscapes() && ByteScan.find(bytes, from, to, (byte) '\\') < to;
     }
 
     private boolean endsField(int at, int to) {

@@ -73,7 +73,7 @@ public final class DescribedRows implements ReadFormat.Reader<Object[]> {
     public DescribedRows(TableOptions options, TableDescription table, InputRange range, Selection selection)
             throws IOException {
         FileFormat implied = options.formatOf(range);
-        FileFormat format = implied instanceof CsvDialect csv ? table.complete(csv) : implied;
+        FileFormat format = implied instanceof CsvDialect csv ? table.complete(csv, options.given(), range) : implied;
         this.isJson = format instanceof JsonFormat;
         this.skipsBadRows = options.skipsBadRows();
         table.notes().forEach(note -> note.addTo(range));

@@ -1,9 +1,12 @@
 package dev.jangada.tables.describe;
 
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
 import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.tables.csv.CsvDialect;
+import dev.jangada.tables.csv.CsvLayouts;
+import dev.jangada.tables.csv.CsvSniffer;
 import dev.jangada.tables.csv.Notation;
 import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.PartitionPath;
@@ -26,27 +29,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
  * What a {@link TableSurvey} has decided. Every task of every language reads a table by it. Immutable.
  *
- * @param layouts the guesses for CSV files, by the separator that their options or their extension imply
+ * @param layouts what is known about the dialects of CSV files
  * @param columns the stored columns, and then those that only paths have
  * @param notes what the summary of a job says about the table as a whole
  */
-public record TableDescription(Map<Character, Layout> layouts, List<Column> columns, List<InputNote> notes) {
+public record TableDescription(CsvLayouts layouts, List<Column> columns, List<InputNote> notes) {
     /** The description is stored with each split. */
     private static final int MAX_ENCODED_BYTES = 256 << 10;
-
-    /**
-     * The options of CSV files that a guess may change.
-     *
-     * @param names the names of the columns, if the files have no header
-     */
-    public record Layout(char separator, int skippedLines, List<String> names) {}
 
     /** Where the values of a column are. */
     public enum Origin {
@@ -82,20 +78,15 @@ public record TableDescription(Map<Character, Layout> layouts, List<Column> colu
     }
 
     /** Completes the options of a CSV file. */
-    CsvDialect complete(CsvDialect options) {
-        Layout layout = layouts.get(options.separator());
+    CsvDialect complete(CsvDialect implied, Set<CsvSniffer.Choice> given, InputRange range) throws IOException {
+        CsvDialect options = layouts.dialectOf(range, new CsvSniffer.Known(implied, given, Set.of()));
         Notation notation = options.notation().withBase64(); // Only a declared column has bytes.
         for (Column column : columns) {
             if (!column.pattern().isEmpty()) {
                 notation = notation.withPattern(column.name(), new TimePattern(column.pattern()));
             }
         }
-        return layout == null
-                ? options.with(notation)
-                : options.with(notation)
-                        .withSeparator(layout.separator())
-                        .withSkippedLines(layout.skippedLines())
-                        .withColumns(layout.names());
+        return options.with(notation);
     }
 
     /**
@@ -127,14 +118,7 @@ public record TableDescription(Map<Character, Layout> layouts, List<Column> colu
     @SuppressWarnings("EnumOrdinal") // An encoding does not outlive its job.
     public String encode() throws FormatException {
         ByteSink out = new ByteSink(256);
-        ShapeCodec.writeCount(layouts.size(), out);
-        new TreeMap<>(layouts).forEach((implied, layout) -> {
-            ShapeCodec.writeCount(implied, out);
-            ShapeCodec.writeCount(layout.separator(), out);
-            ShapeCodec.writeCount(layout.skippedLines(), out);
-            ShapeCodec.writeCount(layout.names().size(), out);
-            layout.names().forEach(name -> ShapeCodec.writeText(name, out));
-        });
+        ShapeCodec.writeText(layouts.encode(), out);
         ShapeCodec.writeCount(notes.size(), out);
         for (InputNote note : notes) {
             ShapeCodec.writeCount(note.kind().ordinal(), out);
@@ -171,17 +155,7 @@ public record TableDescription(Map<Character, Layout> layouts, List<Column> colu
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Map<Character, Layout> layouts = new TreeMap<>();
-        for (int left = ShapeCodec.readCount(in); left > 0; left--) {
-            char implied = (char) ShapeCodec.readCount(in);
-            char separator = (char) ShapeCodec.readCount(in);
-            int skipped = ShapeCodec.readCount(in);
-            List<String> names = new ArrayList<>();
-            for (int more = ShapeCodec.readCount(in); more > 0; more--) {
-                names.add(ShapeCodec.readText(in));
-            }
-            layouts.put(implied, new Layout(separator, skipped, List.copyOf(names)));
-        }
+        CsvLayouts layouts = CsvLayouts.decode(ShapeCodec.readText(in));
         List<InputNote> notes = new ArrayList<>();
         for (int left = ShapeCodec.readCount(in); left > 0; left--) {
             InputNote.Kind kind = InputNote.Kind.values()[ShapeCodec.readCount(in)];

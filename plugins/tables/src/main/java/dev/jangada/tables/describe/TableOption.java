@@ -37,6 +37,11 @@ public enum TableOption {
     ALLOW_RAGGED_ROWS,
     /** fail, skip or keep. */
     REPEATED_HEADERS,
+    /** skip or keep. */
+    EMPTY_ROWS,
+    /** fail, skip or keep. */
+    TOTAL_ROW,
+    TRIM_SPACES,
     DECIMAL_COMMA,
     /** Patterns of dates and times that a survey tries first. */
     PATTERNS,

@@ -5,6 +5,7 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvDialect.Quoting;
+import dev.jangada.tables.csv.CsvDialect.Trait;
 import dev.jangada.tables.csv.CsvSniffer.Choice;
 import dev.jangada.tables.detect.DetectedFormat;
 import dev.jangada.tables.model.FileFormat;
@@ -118,16 +119,29 @@ public record TableOptions(
             case ENCODING -> with(csv.withCharset(value.charset())).deciding(Choice.CHARSET, true);
             case SKIP_LINES -> with(csv.withSkippedLines(value.count())).deciding(Choice.PREAMBLE, true);
             case COMMENTS -> with(csv.withComments(value.character())).deciding(Choice.PREAMBLE, true);
-            case BACKSLASH_ESCAPES ->
-                value.flag() ? with(csv.with(Quoting.BACKSLASH)).deciding(Choice.QUOTING, true) : this;
-            case NO_QUOTES -> value.flag() ? with(csv.with(Quoting.NONE)).deciding(Choice.QUOTING, true) : this;
+            case BACKSLASH_ESCAPES -> withQuoting(Quoting.BACKSLASH, value.flag());
+            case NO_QUOTES -> withQuoting(Quoting.NONE, value.flag());
             case ALLOW_RAGGED_ROWS -> value.flag() ? with(csv.withRaggedRows()) : this;
             case REPEATED_HEADERS ->
                 with(csv.with(CsvDialect.Repeats.valueOf(
-                        value.oneOf("fail", "skip", "keep").toUpperCase(Locale.ROOT))));
+                        value.oneOf("fail", "skip", "keep").toUpperCase(Locale.ROOT))))
+                        .deciding(Choice.REPEATS, true);
+            case EMPTY_ROWS -> with(csv.with(Trait.KEEPS_EMPTY_ROWS, value.oneOf("skip", "keep").equals("keep")));
+            case TOTAL_ROW -> withTotalRow(value.oneOf("fail", "skip", "keep"));
+            case TRIM_SPACES -> with(csv.with(Trait.PADDED, value.flag())).deciding(Choice.PADDING, true);
             case DECIMAL_COMMA -> value.flag() ? with(csv.with(csv.notation().withDecimalCommas(List.of()))) : this;
             case MAX_RECORD_BYTES -> with(csv.withMaxRecordBytes(value.recordBytes()));
         };
+    }
+
+    /** Two options choose the quoting, so turning one off does not undo the other. */
+    private TableOptions withQuoting(Quoting quoting, boolean isOn) {
+        Quoting without = csv.quoting() == quoting ? Quoting.DOUBLED : csv.quoting();
+        return with(csv.with(isOn ? quoting : without)).deciding(Choice.QUOTING, true);
+    }
+
+    private TableOptions withTotalRow(String action) {
+        return with(csv.with(Trait.SKIPS_TOTALS, action.equals("skip")).with(Trait.KEEPS_TOTALS, action.equals("keep")));
     }
 
     private TableOptions withHeader(String header) {

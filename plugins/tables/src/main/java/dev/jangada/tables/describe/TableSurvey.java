@@ -99,7 +99,7 @@ public final class TableSurvey implements ReadFormat.Survey {
                 .mapToObj(i -> filled.get((int) ((filled.size() - 1L) * i / Math.max(1, count - 1))))
                 .toList();
         this.chosenBytes = chosen.stream().mapToLong(ListedFile::length).sum();
-        this.text = new TextSample(options, new WrittenTypes(filled), proposes, count == filled.size());
+        this.text = new TextSample(options, filled, proposes, count == filled.size());
     }
 
     /** Reads all files that this survey needs, and returns it. */
@@ -184,7 +184,6 @@ public final class TableSurvey implements ReadFormat.Survey {
      * @throws FormatException if the files are not one table, or do not have a column that the options name
      */
     public TableDescription describe() throws FormatException {
-        text.checkHeaders();
         if (!proposes) {
             checkColumns();
         }

@@ -1,16 +1,15 @@
 package dev.jangada.tables.describe;
 
 import com.fasterxml.jackson.core.JsonParser;
-import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.InputNote;
-import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.csv.CsvDialect;
+import dev.jangada.tables.csv.CsvLayouts;
 import dev.jangada.tables.csv.CsvSample;
-import dev.jangada.tables.csv.CsvSniffer;
 import dev.jangada.tables.json.JsonFormat;
 import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.RowProblem;
@@ -18,14 +17,12 @@ import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TimePattern;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link TableSurvey} that examines the rows of CSV and JSON files. Owned by one thread. */
@@ -42,11 +39,10 @@ public final class TextSample {
     private final TableOptions options;
     private final WrittenTypes written;
     private final boolean proposes;
-    private final Map<Character, CsvDialect> dialects = new TreeMap<>();
+    private final LayoutSurvey layouts;
     private final Map<String, TextSurvey> fields = new LinkedHashMap<>();
     private final ValueSurvey objects;
     private final Set<InputNote> notes = new LinkedHashSet<>();
-    private @Nullable String doubtfulHeader;
     private boolean isComplete;
     private long rows;
     private long bytes;
@@ -62,29 +58,20 @@ public final class TextSample {
         void add(String name, Shape shape, String place);
     }
 
-    TextSample(TableOptions options, WrittenTypes written, boolean proposes, boolean hasAllFiles) {
-        this.written = written;
+    TextSample(TableOptions options, List<ListedFile> files, boolean proposes, boolean hasAllFiles) {
+        this.written = new WrittenTypes(files);
+        this.layouts = new LayoutSurvey(options, files, Set.of());
         this.options = options;
         this.proposes = proposes;
         this.objects = new ValueSurvey(proposes);
         this.isComplete = hasAllFiles;
     }
 
-    /** Examines the first bytes of a file, and returns the names of its columns. The first file decides the dialect. */
+    /** Examines the first bytes of a file, and returns the names of its columns. */
     List<String> addCsv(InputRange file, CsvDialect implied, long share) throws IOException {
-        TableOptions known = written.withLayout(options, implied);
-        CsvDialect dialect = dialects.get(implied.separator());
-        if (dialect == null) {
-            dialect = CsvSniffer.guess(file, known.csv(), known.given());
-        }
-        if (doubtfulHeader == null && isHeaderGuessed(dialect, known)) {
-            doubtfulHeader = doubtAboutHeader(file, dialect, !dialects.containsKey(implied.separator()));
-        }
+        CsvDialect dialect = layouts.add(file, implied);
         CsvSample sample = new CsvSample(dialect, file);
         List<String> names = sample.columns();
-        if (!names.isEmpty()) {
-            dialects.put(implied.separator(), dialect);
-        }
         List<TextSurvey> columns = names.stream().map(this::column).toList();
         boolean[] hasComma = new boolean[names.size()];
         for (int i = 0; i < hasComma.length; i++) {
@@ -104,27 +91,6 @@ public final class TextSample {
             }
         }
         return names;
-    }
-
-    private static @Nullable String doubtAboutHeader(InputRange file, CsvDialect dialect, boolean isFirst)
-            throws IOException {
-        if (dialect.columns().isEmpty()) {
-            return (isFirst ? CsvSniffer.valueInHeader(file, dialect) : Optional.<String>empty())
-                    .map(value -> "the first line of file " + file.fileName() + " may be a header or a row, because "
-                            + PrintableText.quoted(value) + " looks like a value: set the option header to true or"
-                            + " false")
-                    .orElse(null);
-        }
-        return !isFirst && CsvSniffer.showsHeader(file, dialect)
-                ? "file " + file.fileName() + " seems to have a header, but the first file of its table has none: read"
-                        + " them as separate tables, or set the option header to true or false"
-                : null;
-    }
-
-    private static boolean isHeaderGuessed(CsvDialect dialect, TableOptions options) {
-        return dialect.layout().skippedLines() == options.csv().layout().skippedLines()
-                && Collections.disjoint(
-                        options.given(), List.of(CsvSniffer.Choice.HEADER, CsvSniffer.Choice.NO_HEADER));
     }
 
     private TextSurvey column(String name) {
@@ -186,13 +152,6 @@ public final class TextSample {
         }
     }
 
-    /** A wrong guess would turn a row into names, or the header of a later file into a row. */
-    void checkHeaders() throws FormatException {
-        if (doubtfulHeader != null) {
-            throw new FormatException(doubtfulHeader);
-        }
-    }
-
     /** Returns the names of the columns, in the order in which they were found. */
     Set<String> names() {
         Set<String> names = new LinkedHashSet<>(fields.keySet());
@@ -245,13 +204,9 @@ public final class TextSample {
         return notes.stream().limit(InputNote.MAX_NOTES).toList();
     }
 
-    Map<Character, TableDescription.Layout> layouts() {
-        Map<Character, TableDescription.Layout> layouts = new TreeMap<>();
-        dialects.forEach((implied, dialect) -> layouts.put(
-                implied,
-                new TableDescription.Layout(
-                        dialect.separator(), dialect.layout().skippedLines(), dialect.columns())));
-        return layouts;
+    /** Returns what is known about the dialects of the CSV files. */
+    public CsvLayouts layouts() {
+        return layouts.result();
     }
 
     /** Returns the values of each CSV column, by its name. */

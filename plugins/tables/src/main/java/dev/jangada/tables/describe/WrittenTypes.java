@@ -54,7 +54,8 @@ final class WrittenTypes {
 
     /** Returns the options of CSV files, with the separator and the header of their writer unless they are given. */
     TableOptions withLayout(TableOptions options, CsvDialect implied) {
-        TableOptions known = options.with(implied);
+        TableOptions known = options.with(
+                implied.with(CsvDialect.Trait.VERBATIM, types.hasHeader().isPresent()));
         if (!options.given().contains(Choice.SEPARATOR)
                 && types.separator().filter(implied::allowsSeparator).isPresent()) {
             known = known.with(TableOption.SEPARATOR, types.separator().get().toString());

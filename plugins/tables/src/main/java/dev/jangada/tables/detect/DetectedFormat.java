@@ -48,8 +48,8 @@ public record DetectedFormat(CsvDialect csv) implements FileFormat {
             return Optional.of(head.startsWith(AvroFormat.MAGIC) ? AvroFormat.INSTANCE : ParquetFormat.INSTANCE);
         }
         return switch (extension) {
-            case "csv" -> Optional.of(csv);
-            case "tsv" -> Optional.of(csv.separator() == ',' ? csv.withSeparator('\t') : csv);
+            case "csv", "psv" -> Optional.of(csv);
+            case "tsv", "tab" -> Optional.of(csv.separator() == ',' ? csv.withSeparator('\t') : csv);
             case "json", "jsonl", "ndjson" -> Optional.of(JsonFormat.INSTANCE);
             default -> Optional.empty();
         };

@@ -9,8 +9,10 @@ import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.formats.InputWindow;
 import dev.jangada.tables.csv.CsvDialect;
-import dev.jangada.tables.csv.CsvSniffer;
+import dev.jangada.tables.csv.CsvDialect.Trait;
+import dev.jangada.tables.csv.CsvGuess;
 import dev.jangada.tables.csv.CsvSniffer.Choice;
+import dev.jangada.tables.csv.SuggestedEncoding;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
@@ -34,7 +36,7 @@ import java.util.stream.Collectors;
 
 /**
  * Suggests a record class for a table, and the format that reads it. It proposes options that a job would not guess,
- * such as lines to skip. Either the two read all examined rows without loss, or a comment says what they leave out.
+ * such as the encoding. Either the two read all examined rows without loss, or a comment says what they leave out.
  * Owned by one thread.
  */
 public final class RecordSuggester {
@@ -47,6 +49,7 @@ public final class RecordSuggester {
     private final TextSample text;
     private final Map<String, TextSurvey> texts;
     private final FileFormat format;
+    private final String layoutOptions;
     private boolean isGuessedFormat;
 
     /**
@@ -73,7 +76,7 @@ public final class RecordSuggester {
             options = options.withFormat(Optional.of(detected.get(0)));
         }
         if (detected.get(0) instanceof CsvDialect dialect) {
-            options = options.with(dialect).deciding(Choice.SEPARATOR, true).deciding(Choice.HEADER, true);
+            options = options.with(dialect);
         }
         TableSurvey first = new TableSurvey(options, allFiles, true).run(opener);
         TextSample.BadRow repeat = first.text().firstRepeatedHeader().orElse(null);
@@ -87,8 +90,12 @@ public final class RecordSuggester {
         }
         this.survey = repeat == null ? first : new TableSurvey(options, allFiles, true).run(opener);
         this.format = detected.get(0) instanceof CsvDialect ? options.csv() : detected.get(0);
+        this.layoutOptions = format instanceof CsvDialect dialect ? options(dialect, options.given()) : "";
         this.text = survey.text();
         this.texts = text.csvColumns();
+        text.layouts().first().stream()
+                .flatMap(guess -> guess.notes(given.csv()).stream())
+                .forEach(note -> notes.add("Guessed that " + note.sentence() + "."));
         survey.checkFiles();
         if (survey.formats().size() > 1) {
             throw new FormatException("some files are not " + format.id() + " like the largest file:"
@@ -108,7 +115,9 @@ public final class RecordSuggester {
             isGuessedFormat = true;
             notes.add("Guessed the format from the content. To choose another, pass --format.");
         }
-        return known instanceof CsvDialect options ? CsvSniffer.sniff(file, options, given.given(), notes) : known;
+        return known instanceof CsvDialect options && !given.given().contains(Choice.CHARSET)
+                ? options.withCharset(SuggestedEncoding.of(file, notes))
+                : known;
     }
 
     private List<Shape.Field> storedFields() throws FormatException {
@@ -132,7 +141,7 @@ public final class RecordSuggester {
      */
     public Suggestion suggest(String className) throws FormatException {
         Map<String, Shape.Field> fields = new LinkedHashMap<>();
-        StringBuilder options = new StringBuilder(format instanceof CsvDialect dialect ? options(dialect) : "");
+        StringBuilder options = new StringBuilder(layoutOptions);
         StringBuilder columnOptions = new StringBuilder();
         (format instanceof CsvDialect dialect
                         ? csvFields(dialect, columnOptions)
@@ -240,7 +249,7 @@ public final class RecordSuggester {
      * the file has decimal commas. There 1.234 may be a whole number, and in other files 1,234 may be one.
      */
     private String decimalCommas(CsvDialect dialect) {
-        boolean hasCommas = dialect.separator() != ','
+        boolean hasCommas = text.layouts().first().map(CsvGuess::separator).orElse(dialect.separator()) != ','
                 && texts.values().stream().anyMatch(values -> values.hasSeparator(',') && !values.mayBeGrouped());
         texts.forEach((name, values) -> {
             if (!hasCommas && values.hasSeparator(',')) {
@@ -264,16 +273,23 @@ public final class RecordSuggester {
         return ".decimalComma(" + literals(columns) + ")";
     }
 
-    /** Returns the calls that set the options of a dialect, except its encoding. */
-    private static String options(CsvDialect csv) {
+    /** Returns the calls that set the options which the user has given, except the encoding. A job finds the rest. */
+    private static String options(CsvDialect csv, Set<Choice> given) {
         CsvDialect.Layout layout = csv.layout();
-        return (csv.separator() == ',' ? "" : ".separator(" + character(csv.separator()) + ")")
+        return (given.contains(Choice.SEPARATOR) ? ".separator(" + character(csv.separator()) + ")" : "")
                 + switch (csv.quoting()) {
-                    case DOUBLED -> "";
+                    case DOUBLED -> given.contains(Choice.QUOTING) ? ".doubledQuotes()" : "";
                     case BACKSLASH -> ".backslashEscapes()";
                     case NONE -> ".noQuotes()";
                 }
-                + (layout.skippedLines() == 0 ? "" : ".skipLines(" + layout.skippedLines() + ")")
+                + (given.contains(Choice.PREAMBLE) || layout.skippedLines() > 0
+                        ? ".skipLines(" + layout.skippedLines() + ")"
+                        : "")
+                + (given.contains(Choice.HEADER) && csv.columns().isEmpty() ? ".header()" : "")
+                + (given.contains(Choice.NO_HEADER) ? ".columns()" : "")
+                + (given.contains(Choice.PADDING) ? ".trimSpaces(" + csv.has(Trait.PADDED) + ")" : "")
+                + (csv.has(Trait.KEEPS_EMPTY_ROWS) ? ".keepEmptyRows()" : "")
+                + (csv.has(Trait.SKIPS_TOTALS) ? ".skipTotalRow()" : csv.has(Trait.KEEPS_TOTALS) ? ".keepTotalRow()" : "")
                 + (layout.comment() == 0 ? "" : ".comments(" + character(layout.comment()) + ")")
                 + (csv.columns().isEmpty() ? "" : ".columns(" + literals(csv.columns()) + ")")
                 + switch (layout.repeats()) {

@@ -1,0 +1,54 @@
+package dev.jangada.tables.csv;
+
+import dev.jangada.api.format.FormatException;
+
+/** Describes two readings of the layout of a file, each with the option that chooses it. */
+final class Ambiguity {
+    private Ambiguity() {}
+
+    /**
+     * A reading.
+     *
+     * @param meaning what holds in it, as a clause
+     * @param name the option of Python, SQL and the command line
+     * @param value its value, as Python and SQL write it
+     * @param method the call that does the same in Java
+     */
+    record Option(String meaning, String name, String value, String method) {
+        static Option separator(String meaning, char separator) {
+            String literal = separator == '\t' ? "'\\t'" : "'" + separator + "'";
+            return new Option(meaning, "separator", literal, "separator(" + literal + ")");
+        }
+
+        static Option skipLines(String meaning, int lines) {
+            return new Option(meaning, "skip_lines", String.valueOf(lines), "skipLines(" + lines + ")");
+        }
+
+        static Option header(String meaning, boolean hasHeader) {
+            return new Option(meaning, "header", String.valueOf(hasHeader), hasHeader ? "header()" : "columns(...)");
+        }
+
+        static Option quotes(String meaning, boolean hasQuotes) {
+            return new Option(
+                    meaning, "no_quotes", String.valueOf(!hasQuotes), hasQuotes ? "doubledQuotes()" : "noQuotes()");
+        }
+
+        static Option totalRow(String meaning, String action) {
+            return new Option(meaning, "total_row", "'" + action + "'", action + "TotalRow()");
+        }
+
+        @Override
+        public String toString() {
+            return "with the option " + name + "=" + value + " (in Java, " + method + "), " + meaning;
+        }
+    }
+
+    /** Returns the exception for a file. {@code problem} continues the sentence "file NAME ...". */
+    static FormatException in(String fileName, String problem, Option one, Option other) {
+        return new FormatException(describe("file " + fileName + " " + problem, one, other));
+    }
+
+    static String describe(String problem, Option one, Option other) {
+        return problem + ": " + one + "; " + other;
+    }
+}
