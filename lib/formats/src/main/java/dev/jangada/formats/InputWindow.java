@@ -110,10 +110,25 @@ public final class InputWindow {
         if (range.end() < range.fileLength()) {
             throw new IllegalStateException("file " + fileName + " is " + charset.get() + " and must not be split");
         }
-        InputStream head = new ByteArrayInputStream(Arrays.copyOfRange(bytes, start, limit));
-        in = new UnicodeTranscoder(fileName, new SequenceInputStream(head, in), charset.get());
-        limit = start;
+        in = new UnicodeTranscoder(fileName, takeBack(), charset.get());
         end = Long.MAX_VALUE;
+    }
+
+    /** Makes each line end with LF, if the lines of the file end with CR. The window must be at the file's start. */
+    public void replaceLoneReturns() throws IOException {
+        if (LoneReturns.mayEndLines(range.fileName(), bytes, start, limit)) {
+            require(LoneReturns.HEAD_BYTES);
+            if (LoneReturns.endLines(range.fileName(), bytes, start, limit)) {
+                in = new LoneReturns(takeBack());
+            }
+        }
+    }
+
+    /** Empties the window, and returns a stream of its bytes and all later ones. */
+    private InputStream takeBack() {
+        InputStream head = new ByteArrayInputStream(Arrays.copyOfRange(bytes, start, limit));
+        limit = start;
+        return new SequenceInputStream(head, in);
     }
 
     private void skipFirstBom() throws IOException {

@@ -27,19 +27,26 @@ public abstract class LineFormat<T> implements ReadFormat<T> {
      */
     public abstract T parse(Utf8 line);
 
-    /** Throws if the first line of a file is not a record. */
-    void checkFirstLine(Utf8 line) {}
+    /** Throws if the first line of a file is not a record. Some of the text after it may show that. */
+    void checkFirstLine(Utf8 line, Utf8 after) {}
+
+    /** Returns whether a line is left out, without being a bad record. */
+    boolean skips(Utf8 line) {
+        return false;
+    }
 
     @Override
     public final Splitting splitting() {
         return isNumbered ? Splitting.NUMBERED_LINES : Splitting.LINES;
     }
 
-    /** A UTF-16 or UTF-32 file cannot be split, because offsets refer to its UTF-8 form. */
+    /**
+     * A UTF-16 or UTF-32 file cannot be split, because offsets refer to its UTF-8 form. Nor can a file whose lines end
+     * with CR.
+     */
     @Override
     public final boolean canSplit(InputRange file) throws IOException {
-        byte[] head = new byte[TextEncoding.HEAD_BYTES];
-        return TextEncoding.isPlainText(file.fileName(), head, 0, file.read(0, head, 0, head.length));
+        return TextEncoding.isPlainText(file) && !LoneReturns.endLines(file);
     }
 
     @Override

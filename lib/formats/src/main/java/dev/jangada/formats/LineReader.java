@@ -3,6 +3,7 @@ package dev.jangada.formats;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.text.Utf8;
 import java.io.IOException;
 
@@ -19,11 +20,12 @@ class LineReader<T> implements ReadFormat.Reader<T> {
 
     private final LineFormat<T> format;
     private final boolean isNumbered;
-    private final boolean isAtFileStart;
+    private final boolean mayStartWithHeader;
     private Utf8 line = new Utf8();
     private long offset;
     private long lineNumber;
     private long bytesRead;
+    private long records;
 
     /** The length of the current line with its LF. These bytes stay in the window until the next call of next. */
     private int consumed;
@@ -36,10 +38,12 @@ class LineReader<T> implements ReadFormat.Reader<T> {
         this.format = format;
         this.window = window;
         this.isNumbered = range.firstLineNumber() > 0;
-        this.isAtFileStart = range.start() == 0;
+        this.mayStartWithHeader = range.start() == 0 && !OutputNames.isPart(range.fileName());
         this.lineNumber = range.firstLineNumber() - 1;
         if (range.start() > 0) {
             skipPartialLine();
+        } else if (range.end() > 0) {
+            window.replaceLoneReturns();
         }
     }
 
@@ -57,10 +61,16 @@ class LineReader<T> implements ReadFormat.Reader<T> {
 
     @Override
     public final boolean next() throws IOException {
-        EngineAccess.expire(line);
-        window.drop(consumed);
-        consumed = 0;
-        return window.isInRange() && seek() && readLine();
+        do {
+            EngineAccess.expire(line);
+            window.drop(consumed);
+            consumed = 0;
+            if (!window.isInRange() || !seek() || !readLine()) {
+                return false;
+            }
+        } while (format.skips(line));
+        records++;
+        return true;
     }
 
     /** Skips lines that the job does not need; returns false if the range has no more lines. */
@@ -94,8 +104,9 @@ class LineReader<T> implements ReadFormat.Reader<T> {
 
     @Override
     public final T record() {
-        if (bytesRead == consumed && isAtFileStart) {
-            format.checkFirstLine(line);
+        if (records == 1 && mayStartWithHeader) {
+            int length = Math.min(TextEncoding.HEAD_BYTES, window.length() - consumed);
+            format.checkFirstLine(line, Utf8.wrap(window.bytes(), window.start() + consumed, length));
         }
         return format.parse(line);
     }

@@ -1,11 +1,16 @@
 package dev.jangada.formats;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.model.Description;
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.RecordType;
-import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads each line as a Java record, with one tab-separated column for each component. This is the format of {@code
@@ -38,23 +43,35 @@ public final class TsvFormat<R> extends LineFormat<R> {
         return type.parse(line);
     }
 
-    /**
-     * Refuses a header, which would be a valid record if all components are text. A single word may well be a record.
-     */
     @Override
-    void checkFirstLine(Utf8 line) {
-        String header = EngineAccess.describe(type).components().stream()
+    void checkFirstLine(Utf8 line, Utf8 after) {
+        List<String> components = EngineAccess.describe(type).components().stream()
                 .map(Description.Component::name)
-                .collect(Collectors.joining("\t"));
-        if (header.contains("\t")
-                && line.length() <= 2 * header.length() + 1
-                && letters(line.toString()).equalsIgnoreCase(letters(header))) {
-            throw new BadRecordException("the line is a header, because it has the names of the components:"
-                    + " read the file with Csv.of(...).separator('\\t')");
+                .toList();
+        Optional<String> reason = line.length() > TextEncoding.HEAD_BYTES
+                ? Optional.empty()
+                : TsvHeader.reason(
+                        line.toString(UTF_8), components, after.toString(UTF_8).lines());
+        if (reason.isPresent()) {
+            throw new BadRecordException("the line " + PrintableText.quoted(line.toString(UTF_8))
+                    + " is a header, because " + reason.get() + ": read the file with Csv.of(...), or add"
+                    + " noQuotes().columns() to that if the line is a record");
         }
     }
 
-    private static String letters(String names) {
-        return names.replaceAll("[-_ \"\r]", "");
+    /** A blank line is skipped, unless the first component alone may fill a line. */
+    @Override
+    boolean skips(Utf8 line) {
+        for (int i = 0; i < line.length(); i++) {
+            if (line.byteAt(i) != ' ' && line.byteAt(i) != '\r') {
+                return false;
+            }
+        }
+        try {
+            type.parse(line);
+            return false;
+        } catch (JobDefinitionException | IllegalArgumentException e) {
+            return true;
+        }
     }
 }

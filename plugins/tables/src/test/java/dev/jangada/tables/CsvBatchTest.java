@@ -118,7 +118,7 @@ class CsvBatchTest {
         String escaped = pairs.stream()
                 .map(pair -> backslashed(pair.first()) + "," + backslashed(pair.second()) + "\n")
                 .collect(Collectors.joining());
-        Csv<Pair> format = Csv.of(Pair.class).columns("first", "second");
+        Csv<Pair> format = Csv.of(Pair.class).columns("first", "second").keepEmptyRows();
 
         assertThat(TableFiles.read(format, file.toString())).isEqualTo(pairs);
         assertThat(TableFiles.read(format.backslashEscapes(), escaped)).isEqualTo(pairs);
@@ -141,7 +141,7 @@ class CsvBatchTest {
 
         assertThat(TableFiles.read(format, "day,id\nnever,1\n\"a\"\"b\",1\n2026-01-31,2\n"))
                 .containsExactly(new Sale(LocalDate.of(2026, 1, 31), 2));
-        for (String row : List.of("never,2", "2026-01-31,x", "2026-01-31,1,1", "\"a\"b,1", "day,id")) {
+        for (String row : List.of("never,2", "2026-01-31,x", "2026-01-31,1,1", "\"a\"b,1")) {
             assertThatThrownBy(() -> TableFiles.read(format, "day,id\n2026-01-31,1\n" + row + "\n"), row)
                     .isInstanceOf(BadRecordException.class);
         }

@@ -209,6 +209,16 @@ class LayoutTest {
     }
 
     @Test
+    void jsonLinesMayEndWithAnyLineBreak() throws IOException {
+        for (String end : List.of("\r", "\r\n", "\r\r\n", "\r\r")) {
+            byte[] file = ("{\"city\":\"Recife\",\"n\":9}" + end + "{\"city\":\"Porto\",\"n\":100}" + end).getBytes(UTF_8);
+            for (int size = 1; size <= file.length; size += 5) {
+                assertThat(TableFiles.read(Json.of(Sale.class), "f.jsonl", file, size)).isEqualTo(SALES);
+            }
+        }
+    }
+
+    @Test
     void eachFileOfATableHasItsOwnDialect() throws IOException {
         List<String> files = List.of(
                 "city,n\n\"a \"\"b\"\"\",1\n",

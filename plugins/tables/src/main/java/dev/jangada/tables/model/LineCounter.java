@@ -25,8 +25,11 @@ final class LineCounter {
             return 0;
         }
         try {
-            InputWindow text = window == null ? InputWindow.ofText(range, 0, true) : window;
-            window = text;
+            if (window == null) {
+                window = InputWindow.ofText(range, 0, true);
+                window.replaceLoneReturns();
+            }
+            InputWindow text = window;
             while (text.position() < offset && text.require(1)) {
                 int length = (int) Math.min(text.length(), offset - text.position());
                 for (int i = text.start(); i < text.start() + length; i++) {
