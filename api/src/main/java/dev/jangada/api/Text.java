@@ -89,7 +89,7 @@ public final class Text {
 
     /**
      * Writes each line to the named output that a function chooses for its record: the directory {@code OUTPUT/name}.
-     * The job fails if a name is not a valid directory name, or if one task produces more than 10,000 names.
+     * The job fails if a name is not a valid directory name, or if it produces more than 200,000 names.
      *
      * @param <T> the record type
      * @param name computes the name of the output for a record

@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class NamedOutputs implements Closeable {
 
-    /** The maximum number of outputs in one task. Each is a file that must be created, synced and moved. */
-    static final int MAX_OUTPUTS = 10_000;
-
     /** An output is flushed when its buffer holds this many bytes. */
     private static final int MAX_BUFFER_BYTES = 256 << 10;
     /** When all buffers together exceed this many bytes, the largest ones are flushed. */
@@ -147,10 +144,10 @@ final class NamedOutputs implements Closeable {
         if (error.isPresent() && declared.stream().noneMatch(each -> each.name().equals(Optional.of(name)))) {
             throw new OutputException(error.get());
         }
-        if (outputs.size() == MAX_OUTPUTS) {
-            throw new OutputException("the job names more than " + MAX_OUTPUTS + " outputs in one task, such as "
-                    + PrintableText.quoted(name) + ": use fewer names, or group the records by name and use more"
-                    + " reducers, so that each task writes only some of the outputs");
+        // The planner chooses the number of tasks, so one task may need as many files as the whole job.
+        if (outputs.size() == PartFiles.MOST) {
+            throw new OutputException("the job names more than " + PartFiles.MOST + " outputs or directories, such as "
+                    + PrintableText.quoted(name) + ": use fewer names, or partition by a column with fewer values");
         }
     }
 

@@ -10,6 +10,7 @@ import dev.jangada.engine.LocalJob;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.OutputException;
+import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.memory.InMemoryStorage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -113,18 +114,18 @@ class NamedOutputsTest {
     }
 
     @Test
-    void aTaskHasTenThousandNamesAndNoMore() throws Exception {
+    void aTaskMayHaveAsManyNamesAsAJob() throws Exception {
         StringBuilder lines = new StringBuilder();
-        for (int i = 0; i < NamedOutputs.MAX_OUTPUTS; i++) {
+        for (int i = 0; i <= PartFiles.MOST; i++) {
             lines.append(i).append('\n');
         }
-        storage.with("a", lines.toString());
         JobDefinition job = plan -> plan.read(Text.utf8()).write(Text.outputBy(line -> line.toString()));
-        run(job, 1L << 40);
-        assertThat(storage.parts()).hasSize(NamedOutputs.MAX_OUTPUTS);
-
-        storage.with("a", lines + "one more\n");
+        storage.with("a", lines.toString());
         assertThatThrownBy(() -> run(job, 1L << 40))
-                .hasMessageContaining("more than 10000 outputs in one task, such as 'one more'");
+                .hasMessageContaining("more than 200000 outputs or directories, such as '200000'");
+
+        storage.with("a", lines.substring(0, lines.indexOf("10001")));
+        run(job, 1L << 40);
+        assertThat(storage.parts()).hasSize(10_001);
     }
 }
