@@ -1,6 +1,7 @@
 package dev.jangada.cli.file;
 
 import dev.jangada.api.format.BadRecordException;
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.cli.terminal.CommandException;
@@ -13,6 +14,7 @@ import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.inspect.FileView;
 import dev.jangada.tables.inspect.JsonView;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,10 +108,21 @@ public final class CatCommand implements Callable<Integer> {
     }
 
     /** Returns false after the last wanted row, or if nobody reads the output any more. */
-    private boolean print(Utf8 line) {
+    private boolean print(Utf8 json) {
+        Utf8 line = printable(json);
         lines.write(line.bytes(), line.offset(), line.length());
         lines.write((byte) '\n');
         return ++printed < limit && (lines.length() < FLUSH_BYTES || flush());
+    }
+
+    /** JSON leaves some characters that control a terminal as they are. Their escapes are also those of JSON. */
+    private static Utf8 printable(Utf8 json) {
+        for (int i = 0; i < json.length(); i++) {
+            if ((json.byteAt(i) & 0xff) >= 0x7f) {
+                return Utf8.of(PrintableText.ofLine(json.toString(StandardCharsets.UTF_8)));
+            }
+        }
+        return json;
     }
 
     private boolean flush() {

@@ -57,7 +57,7 @@ record OutputColumns(Kind kind, Map<String, Shape.Scalar> decimals, boolean hasA
                         "has a time zone or ordered categories, which only an unchanged copy keeps: declare it with"
                                 + " types(...) as an Instant or a String, or drop it");
             }
-            return stored(column, scalar.withForm(scalar.form().substring(Shape.Scalar.ARROW.length())));
+            return stored(column, scalar.withoutArrow());
         } else if (scalar.kind() == Primitive.DECIMAL && decimals.containsKey(column)) {
             return decimals.get(column);
         } else if (scalar.kind() == Primitive.DECIMAL

@@ -10,8 +10,8 @@ import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.describe.DescribedRows;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
-import dev.jangada.tables.describe.TableSurvey;
 import dev.jangada.tables.model.FileFormat;
+import dev.jangada.tables.model.RowProblem;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
@@ -52,9 +52,8 @@ final class RowScanner extends RowReader {
     private final DescribedRows rows;
     private boolean hasGivenHeader;
 
-    private RowScanner(TableOptions options, Scan scan) throws IOException {
+    private RowScanner(TableOptions options, TableDescription table, Scan scan) throws IOException {
         InputRange range = scan.range();
-        TableDescription table = TableSurvey.descriptionOf(options, range);
         this.scan = scan;
         this.wantsHeader = scan.shape().constructor() == HEADER;
         this.rows = new DescribedRows(
@@ -121,9 +120,9 @@ final class RowScanner extends RowReader {
     }
 
     static <T> TableReader<T> open(
-            TableOptions table, Scan scan, TableReader.Mode mode, Function<TableReader<T>, T> result)
+            TableOptions table, TableDescription description, Scan scan, TableReader.Mode mode, Function<TableReader<T>, T> result)
             throws IOException {
-        RowScanner rows = new RowScanner(table, scan);
+        RowScanner rows = new RowScanner(table, description, scan);
         Scan.Options options = rows.wantsHeader ? Scan.Options.DEFAULT : scan.options();
         Scan outer = new Scan(scan.range(), scan.shape(), Map.of(), options);
         return new TableReader<>(outer, rows, rows.wantsHeader ? TableReader.Mode.GOOD : mode, result);
@@ -139,7 +138,8 @@ final class RowScanner extends RowReader {
         } else if (!rows.next()) {
             return false;
         } else if (rows.problem().isPresent()) {
-            reject(rows.problem().get());
+            RowProblem cause = rows.reader().problem();
+            reject(new RowProblem(cause.kind(), rows.problem().get(), "", cause.column()));
             return true;
         }
         try {

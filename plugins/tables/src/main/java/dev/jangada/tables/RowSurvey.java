@@ -13,6 +13,7 @@ import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.api.type.Type;
 import dev.jangada.tables.csv.CsvRowWriter;
+import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.ShapeCodec;
 import dev.jangada.tables.model.TextValues;
@@ -37,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  * @param isText whether the output stores every single value as text
  */
 record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Survey<Row> {
-
-    private static final int MAX_COLUMNS = 10_000;
 
     /** The most digits that Spark and DuckDB support in a decimal. */
     private static final int MAX_DIGITS = 38;
@@ -105,6 +104,7 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
             private @Nullable TaskContext task;
             private @Nullable Summary all;
             private @Nullable RowColumns previous;
+            private boolean isGenerated;
 
             @Override
             public void open(TaskContext context, Collector<byte[]> collector) {
@@ -115,11 +115,20 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
             @Override
             public void accept(Row row) {
                 if (row.columns != previous) {
-                    Summary one = of(row, Objects.requireNonNull(task).hasLocation() ? task.file() : "");
+                    Summary one = of(row, origin(Objects.requireNonNull(task)));
                     all = all == null ? one : merge(all, one);
                     boolean dependsOnValues = row.columns.shape.fields().stream()
                             .anyMatch(field -> isMember(field.shape().content()));
                     previous = dependsOnValues ? null : row.columns;
+                }
+            }
+
+            private String origin(TaskContext context) {
+                try {
+                    return context.hasLocation() && !isGenerated ? context.file() : "";
+                } catch (IllegalStateException generated) { // The location of such a record has no file.
+                    isGenerated = true;
+                    return "";
                 }
             }
 
@@ -185,8 +194,8 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
     private static Summary merge(Summary first, Summary second) {
         Map<String, Found> columns = new TreeMap<>(first.columns());
         columns.putAll(second.columns());
-        if (columns.size() > MAX_COLUMNS) {
-            throw new JobDefinitionException("the rows of an output have more than " + MAX_COLUMNS
+        if (columns.size() > ColumnNames.MAX_COLUMNS) {
+            throw new JobDefinitionException("the rows of an output have more than " + ColumnNames.MAX_COLUMNS
                     + " different columns: select some of them, or write JSON");
         }
         columns.replaceAll((name, any) -> {

@@ -119,8 +119,8 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     /**
      * Writes bad rows to a named output instead of failing the job. They are {@link RejectedRow}s in JSON lines, and
      * the counter {@code rejected.OUTPUT} counts them. The job's other outputs must then have names too, unless this
-     * one is {@code _rejects}. The input is read twice. A corrupt file, or a file without a required column, still
-     * fails the job.
+     * one is {@code _rejects}. The input is read twice. A corrupt file, a file without a required column, or an input
+     * in which every row is bad still fails the job.
      *
      * @param output the name of the output
      * @return the changed format

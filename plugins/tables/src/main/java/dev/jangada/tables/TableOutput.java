@@ -38,14 +38,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each component of a record, or each column of a {@link Row}, is a column. A data set of single values has one
  * column, named {@code value}. Null is a missing value. If the compiler has erased the class of the records, the
- * columns are found while the job runs, and an output without records has none. A value that the format cannot store
+ * columns are found while the job runs, and an output without records has no file. A value that the format cannot store
  * exactly fails the job. An output is immutable and thread-safe.
  */
 @WritesRows(RowType.class)
 public final class TableOutput implements WriteFormat<Object> {
 
     private final Kind kind;
-    private final char separator;
+    private final CsvRowWriter.Style style;
     private final Optional<Codec> codec;
     private final List<String> partitions;
     private final Map<String, Shape.Scalar> decimals;
@@ -65,7 +65,7 @@ public final class TableOutput implements WriteFormat<Object> {
 
     private TableOutput(
             Kind kind,
-            char separator,
+            CsvRowWriter.Style style,
             Optional<Codec> codec,
             List<String> partitions,
             Map<String, Shape.Scalar> decimals,
@@ -74,7 +74,7 @@ public final class TableOutput implements WriteFormat<Object> {
         this.shapes = shapes;
         this.columns = columns;
         this.kind = kind;
-        this.separator = separator;
+        this.style = style;
         this.codec = codec;
         this.partitions = partitions;
         this.decimals = decimals;
@@ -83,7 +83,7 @@ public final class TableOutput implements WriteFormat<Object> {
     static TableOutput of(Kind kind, char separator) {
         return new TableOutput(
                 kind,
-                separator,
+                new CsvRowWriter.Style(separator, false),
                 Optional.empty(),
                 List.of(),
                 Map.of(),
@@ -93,14 +93,14 @@ public final class TableOutput implements WriteFormat<Object> {
 
     /**
      * Writes the records into directories such as {@code country=BR/day=2026-01-31}, and leaves these columns out of
-     * the files. This adds a shuffle, after which one task writes each directory as one file. A task can write at most
-     * 10,000.
+     * the files. This adds a shuffle, after which one task writes each directory as one file. A job can write at most
+     * 200,000.
      *
      * @param components the names of components that hold single values, the outermost directory first
      * @return the changed output
      */
     public TableOutput partitionedBy(String... components) {
-        return new TableOutput(kind, separator, codec, List.of(components), decimals, columns, shapes);
+        return new TableOutput(kind, style, codec, List.of(components), decimals, columns, shapes);
     }
 
     /**
@@ -115,12 +115,29 @@ public final class TableOutput implements WriteFormat<Object> {
     public TableOutput decimal(String column, int precision, int scale) {
         Map<String, Shape.Scalar> all = new TreeMap<>(decimals);
         all.put(column, RecordShapes.decimal("column " + column, precision, scale));
-        return new TableOutput(kind, separator, codec, partitions, all, columns, shapes);
+        return new TableOutput(kind, style, codec, partitions, all, columns, shapes);
+    }
+
+    /**
+     * Writes CSV for a person who opens it in a spreadsheet. A field that would be a formula, such as {@code =1+1},
+     * gets an apostrophe before it, and each file starts with a byte order mark. A program that reads such a file sees
+     * the apostrophes.
+     *
+     * @return the changed output
+     * @throws JobDefinitionException if this output does not write CSV
+     */
+    public TableOutput forSpreadsheets() {
+        if (kind != Kind.CSV) {
+            throw new JobDefinitionException("forSpreadsheets() is an option of CSV: call it on Csv.output()");
+        }
+        return new TableOutput(
+                kind, new CsvRowWriter.Style(style.separator(), true), codec, partitions, decimals, columns, shapes);
     }
 
     @Override
     public String id() {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', '-')
+                + (style.isForSpreadsheet() ? " for spreadsheets" : "")
                 + (partitions.isEmpty() ? "" : " by " + partitions)
                 + (decimals.isEmpty() ? "" : " " + decimals);
     }
@@ -128,7 +145,7 @@ public final class TableOutput implements WriteFormat<Object> {
     @Override
     public String extension() {
         return switch (kind) {
-            case CSV -> separator == '\t' ? ".tsv.csv" : ".csv"; // DuckDB finds only .csv in a directory.
+            case CSV -> style.separator() == '\t' ? ".tsv.csv" : ".csv"; // DuckDB finds only .csv in a directory.
             case JSON_LINES -> ".json";
             case PARQUET -> ".parquet";
             case AVRO -> ".avro";
@@ -154,7 +171,7 @@ public final class TableOutput implements WriteFormat<Object> {
     }
 
     TableOutput withColumns(Supplier<RowSurvey.Summary> found) {
-        return new TableOutput(kind, separator, codec, partitions, decimals, found, shapes);
+        return new TableOutput(kind, style, codec, partitions, decimals, found, shapes);
     }
 
     /** Returns the shape to write, or throws {@link JobDefinitionException} if the files cannot hold it. */
@@ -178,8 +195,9 @@ public final class TableOutput implements WriteFormat<Object> {
 
     /** Returns the shape of the records without the columns that directories hold. */
     private Shape.Struct fileShape(Shape.Struct shape) {
+        int[] inDirectories = partitionFields(shape);
         int[] left = IntStream.range(0, shape.fields().size())
-                .filter(i -> IntStream.of(partitionFields(shape)).noneMatch(partition -> partition == i))
+                .filter(i -> IntStream.of(inDirectories).noneMatch(partition -> partition == i))
                 .toArray();
         if (left.length == 0) {
             throw new JobDefinitionException("partitionedBy names all components of " + shape.typeName()
@@ -225,7 +243,7 @@ public final class TableOutput implements WriteFormat<Object> {
     public Optional<WriteFormat<Object>> withCodec(Codec wanted) {
         return kind == Kind.PARQUET || kind == Kind.AVRO
                 ? Optional.of(
-                        new TableOutput(kind, separator, Optional.of(wanted), partitions, decimals, columns, shapes))
+                        new TableOutput(kind, style, Optional.of(wanted), partitions, decimals, columns, shapes))
                 : Optional.empty();
     }
 
@@ -240,7 +258,7 @@ public final class TableOutput implements WriteFormat<Object> {
                 ? new TypeRecorder(writer, partitions)
                 : new TypeRecorder(writer, stored(shape, Map.of()));
         if (kind == Kind.CSV) {
-            recorder.recordedTypes().addCsvLayout(separator, true);
+            recorder.recordedTypes().addCsvLayout(style.separator(), true);
         }
         return recorder;
     }
@@ -273,9 +291,15 @@ public final class TableOutput implements WriteFormat<Object> {
         RowSurvey.Summary found =
                 Objects.requireNonNull(columns, "only a job can write rows").get();
         List<Shape.Field> fields = found.fields();
+        if (fields.isEmpty()) {
+            // Other programs refuse a table in which a file has no columns. A file without bytes is not published.
+            return record -> {
+                throw new IllegalStateException("an output without columns has a row");
+            };
+        }
         Shape.Struct all = new Shape.Struct(
                 "Row", fields, Object[]::clone, (row, index) -> RowSurvey.value((Row) row, fields.get(index)));
-        return open(part, fields.isEmpty() ? all : fileShape(all), partitions.isEmpty() ? found.metadata() : Map.of());
+        return open(part, fileShape(all), partitions.isEmpty() ? found.metadata() : Map.of());
     }
 
     private Writer<Object> open(OutputStream part, Shape.Struct given, Map<String, String> metadata)
@@ -283,7 +307,7 @@ public final class TableOutput implements WriteFormat<Object> {
         Shape.Struct shape = stored(given, metadata);
         boolean isGzip = codec.equals(Optional.of(Codec.GZIP));
         return switch (kind) {
-            case CSV -> new CsvRowWriter(part, shape, separator);
+            case CSV -> new CsvRowWriter(part, shape, style);
             case JSON_LINES -> new JsonRowWriter(part, shape);
             case PARQUET -> new ParquetRowWriter(part, shape, isGzip ? BlockCodec.GZIP : BlockCodec.ZSTD, metadata);
             case AVRO ->

@@ -11,6 +11,7 @@ import dev.jangada.api.type.Type;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvSniffer;
 import dev.jangada.tables.describe.LayoutSurvey;
+import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
 import dev.jangada.tables.detect.DetectedFormat;
@@ -18,6 +19,7 @@ import dev.jangada.tables.model.ColumnFilter;
 import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.ColumnSurvey;
 import dev.jangada.tables.model.FileFormat;
+import dev.jangada.tables.model.GoodRowSearch;
 import dev.jangada.tables.model.PartitionPath;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
@@ -136,14 +138,21 @@ record TableSource(
 
     <T> ReadFormat.Reader<T> open(InputRange range, TableReader.Mode mode, Function<TableReader<T>, T> result)
             throws IOException {
-        if (RowScanner.isRows(shape)) {
-            return RowScanner.open(table, new Scan(range, shape, Map.of(), options), mode, result);
-        }
         String notes = range.survey();
         if (notes.isEmpty()) { // A format that wraps this one may not have passed the survey on.
             ReadFormat.Survey own = survey(List.of(new ListedFile(range.fileName(), Math.max(1, range.fileLength()))), true);
             own.read(range);
             notes = own.result();
+        }
+        return open(range, notes, mode, result);
+    }
+
+    private <T> TableReader<T> open(
+            InputRange range, String notes, TableReader.Mode mode, Function<TableReader<T>, T> result)
+            throws IOException {
+        if (RowScanner.isRows(shape)) {
+            return RowScanner.open(
+                    table, TableDescription.decode(notes), new Scan(range, shape, Map.of(), options), mode, result);
         }
         FileFormat format = table.formatOf(range);
         if (format instanceof CsvDialect csv) {
@@ -153,7 +162,7 @@ record TableSource(
         return open(format, range, new Spellings(RecordSurvey.columnsIn(notes)), mode, result);
     }
 
-    private <T> ReadFormat.Reader<T> open(
+    private <T> TableReader<T> open(
             FileFormat format,
             InputRange range,
             Spellings spellings,
@@ -196,7 +205,11 @@ record TableSource(
 
             @Override
             public Optional<Survey> survey(List<ListedFile> selected) {
-                return Optional.of(TableSource.this.survey(selected, true));
+                TableSource unfiltered = with(options.withFilters(List.of()));
+                return Optional.of(new GoodRowSearch(
+                        TableSource.this.survey(selected, true),
+                        selected,
+                        (file, notes) -> unfiltered.open(file, notes, TableReader.Mode.ALL, TableReader::offset)));
             }
 
             @Override

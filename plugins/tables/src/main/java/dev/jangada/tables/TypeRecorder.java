@@ -108,7 +108,7 @@ final class TypeRecorder implements WriteFormat.Writer<Object>, RecordedTypes.So
                 fields.add(record -> each.accept(struct.get(record, index)));
             }
         }
-        return fields.stream().reduce(Consumer::andThen).orElse(null);
+        return fields.isEmpty() ? null : record -> fields.forEach(field -> field.accept(record));
     }
 
     /** A decimal without a declared size needs as many digits as its values have, before and after the point. */

@@ -135,6 +135,6 @@ class RoundTripTest {
             }
             hashes.add(Long.toHexString(crc.getValue()));
         }
-        assertThat(hashes).containsExactly("f1e7fcbf", "b58cc14c", "5214b99c", "a8e685b4");
+        assertThat(hashes).containsExactly("f1e7fcbf", "2b4103c9", "5214b99c", "a8e685b4");
     }
 }

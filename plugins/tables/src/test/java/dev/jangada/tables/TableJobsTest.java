@@ -130,6 +130,19 @@ class TableJobsTest {
     }
 
     @Test
+    void rejectingEveryRowFailsWithTheCommonestCause() {
+        record Count(long n, long m) {}
+
+        for (TableFormat<?, ?> format : List.of(Csv.of(Count.class), Csv.rows().types(Count.class))) {
+            JobDefinition job = plan -> plan.read(format.rejects("_rejects")).write(Json.output());
+            assertThatThrownBy(LocalRun.of(job).file("a.csv", "n,m\nx,1\n").file("b.csv", "n,m\n1,y\n2,z\n")::run)
+                    .hasMessageContainingAll("every row of the table is bad", "in 2 of 3", "b.csv", "column 'm'");
+            assertThat(LocalRun.of(job).file("a.csv", "n,m\nx,1\n").file("b.csv", "n,m\n1,y\n2,3\n").run().counters())
+                    .containsEntry("rejected._rejects", 2L);
+        }
+    }
+
+    @Test
     void mistakesAreRefusedBeforeTheJobStarts() {
         Map<String, JobDefinition> jobs = Map.of(
                 "no such component",

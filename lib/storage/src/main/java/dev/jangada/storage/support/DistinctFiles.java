@@ -72,7 +72,7 @@ public final class DistinctFiles {
     /**
      * Returns the manifest to publish, which lists the files in place of the committed parts. It omits the files of a
      * table that have no rows, because other programs infer the column types from the first file. An empty table keeps
-     * one file.
+     * one file, unless that has no bytes. It would have no columns, and they would refuse any table that includes it.
      */
     public Manifest manifest(Manifest committed) {
         Set<String> filled = new HashSet<>();
@@ -89,7 +89,8 @@ public final class DistinctFiles {
                 committed.definition(),
                 files.values().stream()
                         .filter(entry -> !entry.isEmptyTable()
-                                || filled.add(PartNames.output(entry.file().name())))
+                                || (entry.file().bytes() > 0
+                                        && filled.add(PartNames.output(entry.file().name()))))
                         .map(Entry::file)
                         .sorted(PartSummary.BY_OUTPUT)
                         .toList(),

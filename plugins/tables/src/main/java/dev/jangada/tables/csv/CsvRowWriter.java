@@ -6,6 +6,7 @@ import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
 import de.siegmar.fastcsv.writer.QuoteStrategy;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.FormatException;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.RowWriter;
@@ -13,7 +14,6 @@ import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,17 +30,53 @@ public final class CsvRowWriter implements RowWriter {
     private final CsvWriter out;
     private final @Nullable String[] fields;
 
-    public CsvRowWriter(OutputStream part, Shape.Struct shape, char separator) {
+    /** A row of one missing value would be a blank line, which most readers skip. Only a text has no other form. */
+    private final @Nullable String missing;
+
+    private final boolean isForSpreadsheet;
+
+    /**
+     * How a file is written.
+     *
+     * @param isForSpreadsheet whether a person opens it; see {@link SpreadsheetText}
+     */
+    public record Style(char separator, boolean isForSpreadsheet) {}
+
+    public CsvRowWriter(OutputStream part, Shape.Struct shape, Style style) throws IOException {
         this.shape = shape;
         this.fields = new String[shape.fields().size()];
+        this.isForSpreadsheet = style.isForSpreadsheet();
+        this.missing = fields.length == 1 && !scalar(shape, 0).isText() ? "" : null;
         this.out = CsvWriter.builder()
-                .fieldSeparator(separator)
-                .commentCharacter(separator == '#' ? '!' : '#')
+                .fieldSeparator(style.separator())
+                .commentCharacter(style.separator() == '#' ? '!' : '#')
                 .lineDelimiter(LineDelimiter.LF)
-                .quoteStrategy(new TextQuotes(shape))
+                .quoteStrategy(new TextQuotes(shape, isForSpreadsheet))
                 .build(part, UTF_8);
-        if (fields.length > 0) {
-            out.writeRecord(shape.fields().stream().map(Shape.Field::column).toList());
+        if (isForSpreadsheet) {
+            part.write(SpreadsheetText.BYTE_ORDER_MARK.getBytes(UTF_8));
+        }
+        for (int i = 0; i < fields.length; i++) {
+            String name = shape.fields().get(i).column();
+            fields[i] = text(name, UNQUOTED, name);
+        }
+        out.writeRecord(fields);
+    }
+
+    private static Shape.Scalar scalar(Shape.Struct shape, int field) {
+        return (Shape.Scalar) shape.fields().get(field).shape().content();
+    }
+
+    private String text(String column, Shape.Scalar type, Object value) throws FormatException {
+        try {
+            String text = TextValues.format(type, value);
+            if (text.indexOf('\0') >= 0) { // Readers take such a file for a binary one.
+                throw new IllegalArgumentException(
+                        "has a NUL character, which CSV cannot hold (remove it, or write JSON or Parquet)");
+            }
+            return isForSpreadsheet ? SpreadsheetText.of(text) : text;
+        } catch (IllegalArgumentException e) {
+            throw RowWriter.unwritable(column, value, e);
         }
     }
 
@@ -61,13 +97,7 @@ public final class CsvRowWriter implements RowWriter {
         for (int i = 0; i < fields.length; i++) {
             Shape.Field field = shape.fields().get(i);
             Object value = RowWriter.present(field.shape(), shape.get(record, i));
-            try {
-                fields[i] = value == null
-                        ? null
-                        : TextValues.format((Shape.Scalar) field.shape().content(), value);
-            } catch (IllegalArgumentException e) {
-                throw RowWriter.unwritable(field.column(), Objects.requireNonNull(value), e);
-            }
+            fields[i] = value == null ? missing : text(field.column(), scalar(shape, i), value);
         }
         out.writeRecord(fields);
     }
@@ -77,7 +107,7 @@ public final class CsvRowWriter implements RowWriter {
         out.flush();
     }
 
-    private record TextQuotes(Shape.Struct shape) implements QuoteStrategy {
+    private record TextQuotes(Shape.Struct shape, boolean isForSpreadsheet) implements QuoteStrategy {
         @Override
         public boolean quoteEmpty(int line, int field) {
             return true;
@@ -85,10 +115,10 @@ public final class CsvRowWriter implements RowWriter {
 
         @Override
         public boolean quoteValue(int line, int field, String value) {
-            if (line == 1 && value.chars().anyMatch(c -> CsvSniffer.SEPARATORS.indexOf(c) >= 0)) {
+            if ((line == 1 || isForSpreadsheet) && value.chars().anyMatch(c -> CsvSniffer.SEPARATORS.indexOf(c) >= 0)) {
                 return true; // A reader would take it for the separator.
             }
-            Shape.Scalar type = (Shape.Scalar) shape.fields().get(field).shape().content();
+            Shape.Scalar type = scalar(shape, field);
             return (type.kind() == Primitive.STRING || type.kind() == Primitive.TEXT)
                     && !type.equals(UNQUOTED)
                     && DetectedValues.mayHaveOtherType(value);

@@ -162,6 +162,11 @@ public final class DescribedRows implements ReadFormat.Reader<Object[]> {
         return shape;
     }
 
+    /** Returns the reader below this one, whose problems have no advice about options. */
+    public TableReader<Object> reader() {
+        return rows;
+    }
+
     /** Returns whether the file is JSON, whose rows may have members that are no columns. */
     public boolean isJson() {
         return isJson;

@@ -4,17 +4,19 @@ import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.Conversions;
 import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.Times;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Derives the shapes of a table from those of its files. */
-final class Shapes {
+public final class Shapes {
     private static final int MAX_DIGITS = 38;
     private static final int LONG_DIGITS = 19;
     private static final Set<Primitive> WHOLE = Set.of(Primitive.BYTE, Primitive.SHORT, Primitive.INT, Primitive.LONG);
@@ -22,7 +24,7 @@ final class Shapes {
     private Shapes() {}
 
     /** Returns a shape in which each single value is replaced, and then each struct. */
-    static Shape map(Shape shape, UnaryOperator<Shape.Scalar> scalars, UnaryOperator<Shape.Struct> structs) {
+    public static Shape map(Shape shape, UnaryOperator<Shape.Scalar> scalars, UnaryOperator<Shape.Struct> structs) {
         if (shape instanceof Shape.Maybe maybe) {
             return new Shape.Maybe(map(maybe.content(), scalars, structs), maybe.keepsEmptyText());
         } else if (shape instanceof Shape.ListOf list) {
@@ -77,6 +79,22 @@ final class Shapes {
         return one.isOptional() || other.isOptional() ? content.map(Shape.Maybe::new) : content;
     }
 
+    /** Returns whether each of two shapes has a field that the other lacks in the same place, as after a renaming. */
+    static boolean haveOwnFields(Shape one, Shape other) {
+        if (one.content() instanceof Shape.ListOf first && other.content() instanceof Shape.ListOf second) {
+            return haveOwnFields(first.element(), second.element());
+        } else if (one.content() instanceof Shape.MapOf first && other.content() instanceof Shape.MapOf second) {
+            return haveOwnFields(first.value(), second.value());
+        } else if (one.content() instanceof Shape.Struct first && other.content() instanceof Shape.Struct second) {
+            Map<String, Shape> known = new LinkedHashMap<>();
+            first.fields().forEach(field -> known.put(field.column(), field.shape()));
+            List<Shape.Field> shared = second.fields().stream().filter(field -> known.containsKey(field.column())).toList();
+            return shared.size() < Math.min(known.size(), second.fields().size())
+                    || shared.stream().anyMatch(field -> haveOwnFields(Objects.requireNonNull(known.get(field.column())), field.shape()));
+        }
+        return false;
+    }
+
     private static boolean hasNoValues(Shape shape) {
         return shape instanceof Shape.Scalar scalar
                 && List.of("null", DetectedValues.UNSEEN).contains(scalar.form());
@@ -108,12 +126,18 @@ final class Shapes {
         Primitive right = second.kind();
         if (first.equals(second)) {
             return Optional.of(first);
+        } else if (Times.isDuration(first) || Times.isDuration(second)) {
+            // A plain number has no unit to convert.
+            return Optional.of(Times.nanosOfUnit(first) < Times.nanosOfUnit(second) ? first : second)
+                    .filter(any -> Times.isDuration(first) && Times.isDuration(second));
         } else if (left == right && left != Primitive.DECIMAL && !WHOLE.contains(left)) {
             // Such as times in different units.
+            Shape.Scalar finer = first.form().contains("nanos")
+                    ? first
+                    : second.form().contains("nanos") ? second : Shape.Scalar.of(left);
+            Shape.Scalar plain = finer.withoutArrow();
             return Optional.of(
-                    first.form().contains("nanos")
-                            ? first
-                            : second.form().contains("nanos") ? second : Shape.Scalar.of(left));
+                    first.zone().isEmpty() || !first.zone().equals(second.zone()) ? plain : plain.withArrow(first.zone()));
         } else if (!Conversions.isNumber(left) || !Conversions.isNumber(right)) {
             return Optional.empty();
         } else if (WHOLE.contains(left) && WHOLE.contains(right)) {

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,7 @@ public final class TableSurvey implements ReadFormat.Survey {
     private final Map<Utf8, ListedFile> schemas = new LinkedHashMap<>();
 
     private final Map<Set<String>, String> headers = new LinkedHashMap<>();
+    private final JsonHeaders json = new JsonHeaders();
     private final Set<FileFormat> formats = new LinkedHashSet<>();
     private @Nullable FormatException damage;
     private int opened;
@@ -136,7 +138,9 @@ public final class TableSurvey implements ReadFormat.Survey {
             if (format instanceof CsvDialect dialect) {
                 addHeader(text.addCsv(file, dialect, share), file);
             } else if (format instanceof JsonFormat) {
-                text.addJson(file, share);
+                JsonHeaders.Members members = json.start(listed);
+                text.addJson(file, share, members);
+                json.finish(listed, members);
             } else {
                 Shape.Struct schema = proposes && format instanceof ParquetFormat parquet
                         ? (Shape.Struct) parquet.describeValues(file)
@@ -162,14 +166,16 @@ public final class TableSurvey implements ReadFormat.Survey {
         Shape known = stored.get(name);
         firstFiles.putIfAbsent(name, place);
         Optional<Shape> both = known == null ? Optional.of(shape) : Shapes.merge(known, shape);
-        if (both.isPresent()) {
+        boolean isRenamed = known != null && !options.allowsMissingColumns() && Shapes.haveOwnFields(known, shape);
+        if (both.isPresent() && !isRenamed) {
             stored.put(name, both.get());
         } else {
             conflicts.putIfAbsent(
                     name,
                     "the column " + PrintableText.quoted(name) + " is " + TypeNames.of(Objects.requireNonNull(known))
                             + " in " + firstFiles.get(name) + ", but " + TypeNames.of(shape) + " in " + place
-                            + ": read these files as separate tables, and convert one of the columns");
+                            + ": read these files as separate tables, and convert one of the columns"
+                            + (both.isPresent() ? ", or set the option allow_missing_columns to get all fields" : ""));
         }
     }
 
@@ -184,16 +190,23 @@ public final class TableSurvey implements ReadFormat.Survey {
      * @throws FormatException if the files are not one table, or do not have a column that the options name
      */
     public TableDescription describe() throws FormatException {
+        int width = headers.keySet().stream().flatMap(Set::stream).collect(Collectors.toSet()).size();
+        if (width > ColumnNames.MAX_COLUMNS) {
+            throw new FormatException("the table has " + width + " columns, and the limit is " + ColumnNames.MAX_COLUMNS
+                    + ": read the columns that you need with a record class, or read the files as text");
+        }
         if (!proposes) {
-            checkColumns();
+            checkColumns(headers);
+            checkColumns(json.headers());
         }
         Map<String, Shape> declared = new LinkedHashMap<>();
         Map<String, TextSurvey> directories = directories();
         Set<String> names = new LinkedHashSet<>(stored.keySet());
         names.addAll(text.names());
         names.addAll(directories.keySet());
+        ColumnNames known = new ColumnNames(List.copyOf(names));
         for (Map.Entry<String, Shape> each : options.typing().declared().entrySet()) {
-            declaredName(each.getKey(), each.getValue(), names).ifPresent(name -> declared.put(name, each.getValue()));
+            declaredName(each.getKey(), each.getValue(), known).ifPresent(name -> declared.put(name, each.getValue()));
         }
         names.addAll(declared.keySet());
         findOtherCases();
@@ -221,11 +234,12 @@ public final class TableSurvey implements ReadFormat.Survey {
     /** Other systems take {@code id} in one file and {@code ID} in another for one column, and we would find two. */
     private void findOtherCases() {
         Map<String, String> known = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        for (String name :
-                headers.keySet().stream().flatMap(Set::stream).distinct().toList()) {
+        List<Set<String>> files = new ArrayList<>(headers.keySet());
+        files.addAll(json.members());
+        for (String name : files.stream().flatMap(Set::stream).distinct().toList()) {
             String other = known.putIfAbsent(name, name);
             if (other != null
-                    && headers.keySet().stream().noneMatch(each -> each.contains(name) && each.contains(other))) {
+                    && files.stream().noneMatch(each -> each.contains(name) && each.contains(other))) {
                 String conflict = "some files have the column " + PrintableText.quoted(other) + ", and others "
                         + PrintableText.quoted(name) + ": read them as separate tables, and rename one of the columns";
                 conflicts.putIfAbsent(name, conflict);
@@ -241,7 +255,7 @@ public final class TableSurvey implements ReadFormat.Survey {
     }
 
     /** A renamed column, or a file in another dialect, would otherwise give columns that are silently empty. */
-    private void checkColumns() throws FormatException {
+    private void checkColumns(Map<Set<String>, String> headers) throws FormatException {
         Map.Entry<Set<String>, String> widest = headers.entrySet().stream()
                 .max(Comparator.comparingInt(each -> each.getKey().size()))
                 .orElse(null);
@@ -249,11 +263,10 @@ public final class TableSurvey implements ReadFormat.Survey {
         for (Map.Entry<Set<String>, String> file : headers.entrySet()) {
             Set<String> most = Objects.requireNonNull(widest).getKey();
             boolean isUnrelated = Collections.disjoint(most, file.getKey());
-            boolean differs = isCsv ? !most.containsAll(file.getKey()) : isUnrelated;
-            if (differs && (!options.allowsMissingColumns() || (isCsv && isUnrelated))) {
+            if (!most.containsAll(file.getKey()) && (!options.allowsMissingColumns() || (isCsv && isUnrelated))) {
                 throw new FormatException(
-                        "file " + file.getValue() + " has the columns " + ColumnNames.list(List.copyOf(file.getKey()))
-                                + ", but " + widest.getValue() + " has " + ColumnNames.list(List.copyOf(most))
+                        "file " + file.getValue() + " has the columns " + differing(file.getKey(), most)
+                                + ", but " + widest.getValue() + " has " + differing(most, file.getKey())
                                 + ": read them as separate tables"
                                 + (isCsv && isUnrelated
                                         ? ", each with its own separator and header"
@@ -262,9 +275,15 @@ public final class TableSurvey implements ReadFormat.Survey {
         }
     }
 
-    private Optional<String> declaredName(String name, Shape shape, Set<String> known) throws FormatException {
-        List<String> names = List.copyOf(known);
-        List<Integer> matches = ColumnNames.matches(name, names);
+    /** Lists the columns of a header. If they are too many, it lists those that another header lacks first. */
+    private static String differing(Set<String> header, Set<String> other) {
+        return ColumnNames.list(header.stream()
+                .sorted(Comparator.comparing(name -> header.size() > ColumnNames.MAX_SHOWN && other.contains(name)))
+                .toList());
+    }
+
+    private Optional<String> declaredName(String name, Shape shape, ColumnNames names) throws FormatException {
+        List<Integer> matches = names.matches(name);
         if (matches.size() == 1) {
             return Optional.of(names.get(matches.get(0)));
         } else if (matches.isEmpty() && (headers.isEmpty() || formats.contains(JsonFormat.INSTANCE))) {
@@ -273,7 +292,7 @@ public final class TableSurvey implements ReadFormat.Survey {
             return Optional.of(name);
         }
         throw new FormatException("the table has " + (matches.isEmpty() ? "no column " : "several columns that match ")
-                + PrintableText.quoted(name) + "; its columns are " + ColumnNames.list(names)
+                + PrintableText.quoted(name) + "; its columns are " + names
                 + ": correct the name in types");
     }
 

@@ -1,6 +1,5 @@
 package dev.jangada.tables.describe;
 
-import com.fasterxml.jackson.core.JsonParser;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
@@ -121,7 +120,7 @@ public final class TextSample {
     }
 
     /** Examines the first bytes of a file. */
-    void addJson(InputRange file, long share) throws IOException {
+    void addJson(InputRange file, long share, JsonHeaders.Members members) throws IOException {
         if (!options.typing().detects()) {
             return;
         }
@@ -133,10 +132,11 @@ public final class TextSample {
                 if (!JsonFormat.isBlank(row)) {
                     isFirst = false;
                     // The first pass keeps the start of a malformed row out of the survey.
-                    Optional<String> problem = JsonFormat.parse(row, JsonParser::skipChildren);
+                    Optional<String> problem = JsonFormat.parse(row, members::read);
                     if (problem.isPresent()) {
                         reject(new BadRow(file.fileName(), reader.offset(), RowProblem.of(problem.get())));
                     } else if (JsonFormat.parse(row, objects::add).isEmpty()) {
+                        members.accept();
                         rows++;
                     }
                 }

@@ -277,6 +277,7 @@ final class JsonRowReader extends RowReader {
 
         private final String path;
         private final List<Shape.Field> fields;
+        private final ColumnNames columns;
         private final Set<Integer> inDirectories;
         private final ValueReader[] readers;
         private final BitSet all = new BitSet();
@@ -301,6 +302,7 @@ final class JsonRowReader extends RowReader {
         Members(Shape.Struct struct, String path, Set<Integer> inDirectories, int cacheSize) throws FormatException {
             this.path = path;
             this.fields = struct.fields();
+            this.columns = ColumnNames.of(fields);
             this.inDirectories = inDirectories;
             this.readers = new ValueReader[fields.size()];
             this.occurrences = new int[fields.size()];
@@ -362,8 +364,8 @@ final class JsonRowReader extends RowReader {
         private Member follow(Member previous, String name, Utf8 gap) throws FormatException {
             Member member = known.get(name);
             if (member == null) {
-                member = new Member(name, scan.options().spellings().member(scan, path, fields, name));
-                if (known.size() == MAX_CACHED_NAMES) {
+                member = new Member(name, scan.options().spellings().member(scan, path, fields, columns, name));
+                if (known.size() == fields.size() + MAX_CACHED_NAMES) {
                     return member;
                 }
                 known.put(name, member);

@@ -1,6 +1,7 @@
 package dev.jangada.tables.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.type.JsonValue;
@@ -9,6 +10,7 @@ import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
+import dev.jangada.tables.model.Times;
 import dev.jangada.tables.model.ValueOrder;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,7 +20,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Writes each record as one JSON object on a line. A missing value is {@code null}. NaN and infinities are strings. */
+/**
+ * Writes each record as one JSON object on a line. A missing value is {@code null}. In a file, NaN and infinities have
+ * no quotes, because DuckDB and pyarrow would not read the column as numbers. Any other generator writes strings.
+ */
 public final class JsonRowWriter implements RowWriter {
 
     private final Shape.Struct shape;
@@ -26,7 +31,7 @@ public final class JsonRowWriter implements RowWriter {
 
     public JsonRowWriter(OutputStream part, Shape.Struct shape) throws IOException {
         this.shape = shape;
-        this.out = JsonFormat.FACTORY.createGenerator(part);
+        this.out = JsonFormat.FACTORY.createGenerator(part).disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS.mappedFeature());
     }
 
     @Override
@@ -52,6 +57,19 @@ public final class JsonRowWriter implements RowWriter {
         private void open(String type) throws IOException {
             writeStartObject();
             writeFieldName("\0" + type.toLowerCase(Locale.ROOT));
+        }
+
+        /** Writes the nanoseconds of a duration, or an instant with a second member for its time zone. */
+        private void writeWithUnit(Shape.Scalar shape, String text) throws IOException {
+            if (Times.isDuration(shape)) {
+                open("duration");
+                writeNumber(text);
+            } else {
+                open(shape.kind().name());
+                writeString(text);
+                writeStringField("\0zone", shape.zone());
+            }
+            writeEndObject();
         }
     }
 
@@ -148,12 +166,16 @@ public final class JsonRowWriter implements RowWriter {
             case FLOAT -> false;
             default -> isNumber;
         };
-        if (!isPlain && out instanceof Typed typed) {
+        if (out instanceof Typed typed && (Times.isDuration(shape) || !shape.zone().isEmpty())) {
+            typed.writeWithUnit(shape, text);
+        } else if (!isPlain && out instanceof Typed typed) {
             typed.open(shape.kind().name());
             out.writeString(text);
             out.writeEndObject();
         } else if (isNumber) {
             out.writeNumber(text);
+        } else if (Conversions.isNumber(shape.kind())) {
+            out.writeNumber(Double.parseDouble(text));
         } else {
             out.writeString(text);
         }

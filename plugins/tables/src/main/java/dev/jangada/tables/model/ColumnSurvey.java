@@ -41,8 +41,8 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
         ReadFormat.Reader<?> open(InputRange file, Spellings spellings) throws IOException;
     }
 
-    /** A field that members must provide, and the names of those that match it. */
-    private record Wanted(String path, Shape.Field field, Set<String> names) {}
+    /** A field that members must provide, and the names of those that match it, in all files and in the current one. */
+    private record Wanted(String path, Shape.Field field, Set<String> names, Set<String> namesInFile) {}
 
     private final List<ListedFile> files;
     private final Opener opener;
@@ -54,6 +54,9 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
 
     /** The names of members, by the enclosing column. */
     private final Map<String, Set<String>> members = new HashMap<>();
+
+    /** The fields for which some file has only a similar member. With the exact one, its rows would have no value. */
+    private final Set<String> respelled = new TreeSet<>();
 
     private final Set<String> notes = new TreeSet<>();
     private int opened;
@@ -110,25 +113,34 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
         } catch (FormatException e) {
             isDamaged = true; // The task that reads this file reports it.
         }
+        wanted.forEach((column, each) -> {
+            // A name such as _id is another column wherever it is.
+            each.namesInFile().removeIf(name -> name.startsWith("_") && !name.equals(each.field().column()));
+            if (!each.namesInFile().isEmpty() && !each.namesInFile().contains(each.field().column())) {
+                respelled.add(column);
+            }
+            each.namesInFile().clear();
+        });
     }
 
     private boolean isExact() {
         return wanted.values().stream()
-                .allMatch(each -> each.names().contains(each.field().column()));
+                .allMatch(each -> each.namesInFile().contains(each.field().column()));
     }
 
     @Override
-    List<Integer> columns(String path, Shape.Field field, List<Shape.Field> fields, List<String> columns) {
+    List<Integer> columns(String path, Shape.Field field, ColumnNames fields, ColumnNames columns) {
         List<Integer> matches = super.columns(path, field, fields, columns);
-        for (String name : columns) {
-            if (!matches.isEmpty() && ColumnNames.normalize(name).equals(ColumnNames.normalize(field.column()))) {
+        for (int index : columns.alike(field.column())) {
+            String name = columns.get(index);
+            if (!matches.isEmpty()) {
                 Set<String> seen =
                         headers.computeIfAbsent(ColumnNames.child(path, field.column()), key -> new TreeSet<>());
                 seen.add(name);
                 // A header with two names shows that they are two columns. So does a name such as _id anywhere.
                 seen.stream()
                         .filter(other -> !other.equals(field.column()) && seen.contains(field.column()))
-                        .filter(other -> other.startsWith("_") || columns.containsAll(List.of(other, field.column())))
+                        .filter(other -> other.startsWith("_") || (columns.contains(other) && columns.contains(field.column())))
                         .forEach(other -> notes.add(OTHER + ColumnNames.child(path, other)));
                 if (seen.contains(field.column())) {
                     notes.remove(PREFIXED + ColumnNames.child(path, field.column()));
@@ -141,7 +153,7 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
     }
 
     @Override
-    void check(Scan scan, String path, Shape.Field field, List<Shape.Field> fields, List<String> columns) {}
+    void check(Scan scan, String path, Shape.Field field, ColumnNames fields, ColumnNames columns) {}
 
     @Override
     public void expect(String path, Shape.Field field, boolean isInDirectory) {
@@ -149,21 +161,22 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
         if (isInDirectory) {
             headers.putIfAbsent(field.column(), new TreeSet<>());
         }
-        wanted.putIfAbsent(ColumnNames.child(path, field.column()), new Wanted(path, field, new TreeSet<>()));
+        wanted.putIfAbsent(ColumnNames.child(path, field.column()), new Wanted(path, field, new TreeSet<>(), new TreeSet<>()));
     }
 
     @Override
-    public int member(Scan scan, String path, List<Shape.Field> fields, String name) {
+    public int member(Scan scan, String path, List<Shape.Field> fields, ColumnNames columns, String name) {
         Set<String> names = members.computeIfAbsent(path, key -> new TreeSet<>());
         if (names.size() < MAX_NAMES) {
             names.add(name);
         }
-        int index = field(fields, name);
+        int index = field(fields, columns, name);
         Wanted match = index < 0
                 ? null
                 : wanted.get(ColumnNames.child(path, fields.get(index).column()));
         if (match != null) {
             match.names().add(name);
+            match.namesInFile().add(name);
         }
         return index;
     }
@@ -182,7 +195,7 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
                         + " it, call allowMissingColumns()");
             } else if (each.names().isEmpty()) {
                 notes.add(UNSEEN + entry.getKey());
-            } else if (!each.names().contains(each.field().column())) {
+            } else if (!each.names().contains(each.field().column()) || respelled.contains(entry.getKey())) {
                 if (each.names().size() > 1) {
                     throw new FormatException("the input has several members that match " + column + " ("
                             + ColumnNames.list(List.copyOf(each.names())) + "): name one exactly with @Column");

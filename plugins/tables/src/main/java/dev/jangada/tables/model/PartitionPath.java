@@ -76,11 +76,12 @@ public final class PartitionPath {
     public static Map<Integer, Object> constants(String fileName, Shape.Struct shape, Optional<ZoneId> zone)
             throws FormatException {
         Map<String, Optional<Utf8>> values = parse(fileName);
-        List<String> keys = List.copyOf(values.keySet());
+        ColumnNames keys = new ColumnNames(List.copyOf(values.keySet()));
+        ColumnNames fields = ColumnNames.of(shape.fields());
         Map<Integer, Object> constants = new TreeMap<>();
         for (int i = 0; i < shape.fields().size(); i++) {
             Shape.Field field = shape.fields().get(i);
-            List<Integer> matches = ColumnNames.matches(field, shape.fields(), keys);
+            List<Integer> matches = keys.matches(field, fields);
             if (matches.size() > 1) {
                 throw new FormatException("file " + fileName + " is in several directories that match " + field.column()
                         + " ("
@@ -118,6 +119,8 @@ public final class PartitionPath {
         if (text.isEmpty() || text.equals(NULL_VALUE)) {
             throw new IllegalArgumentException(
                     "cannot name a directory, because other systems would read it as null (use an empty Optional)");
+        } else if (text.indexOf('\0') >= 0) {
+            throw new IllegalArgumentException("cannot name a directory, because it has a NUL character (remove it)");
         }
         return escape(field.column()) + "=" + escape(text);
     }

@@ -7,8 +7,13 @@ import dev.jangada.api.internal.text.PrintableText;
  *
  * @param description says what is wrong, and shows the value
  * @param remedy what the author of a Java job can do about it, or an empty string
+ * @param column the column that has the problem, or an empty string if it is the whole row
  */
-public record RowProblem(Kind kind, String description, String remedy) {
+public record RowProblem(Kind kind, String description, String remedy, String column) {
+
+    public RowProblem(Kind kind, String description, String remedy) {
+        this(kind, description, remedy, "");
+    }
 
     /** The problems that a caller treats in a special way. */
     public enum Kind {
@@ -32,7 +37,8 @@ public record RowProblem(Kind kind, String description, String remedy) {
         return new RowProblem(
                 Kind.OTHER,
                 "column " + PrintableText.quoted(column) + " is null or missing",
-                "make the component an Optional");
+                "make the component an Optional",
+                column);
     }
 
     /** Returns the description, followed by the remedy in parentheses. */

@@ -108,7 +108,7 @@ public abstract class RowReader implements Closeable {
     public final Object reject(String column, Object value, RuntimeException cause) {
         String reason = cause instanceof IllegalArgumentException ? cause.getMessage() : "is out of range";
         String description = "column " + PrintableText.quoted(column) + " " + reason + ": " + TextValues.quote(value);
-        return reject(new RowProblem(RowProblem.Kind.VALUE, description, ""));
+        return reject(new RowProblem(RowProblem.Kind.VALUE, description, "", column));
     }
 
     /** Returns a value in the form that a shape has: wrapped in an {@code Optional}, or checked not to be null. */

@@ -8,6 +8,7 @@ import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.tables.model.Shape.Field;
 import java.time.ZoneId;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,10 +86,12 @@ public record Scan(InputRange range, Shape.Struct shape, Map<Integer, Object> co
     public int[] match(Shape.Struct struct, List<String> columns, String path) throws FormatException {
         int[] found = new int[struct.fields().size()];
         Arrays.fill(found, ColumnNames.MISSING);
+        ColumnNames fields = ColumnNames.of(struct.fields());
+        ColumnNames stored = new ColumnNames(columns);
         for (int i = 0; i < found.length; i++) {
             Field field = struct.fields().get(i);
-            List<Integer> matches = options.spellings().columns(path, field, struct.fields(), columns);
-            options.spellings().check(this, path, field, struct.fields(), columns);
+            List<Integer> matches = options.spellings().columns(path, field, fields, stored);
+            options.spellings().check(this, path, field, fields, stored);
             String name = PrintableText.quoted(ColumnNames.child(path, field.column()));
             if (matches.size() > 1) {
                 throw failure("has several columns that match " + name + " ("
@@ -111,12 +114,11 @@ public record Scan(InputRange range, Shape.Struct shape, Map<Integer, Object> co
             throw failure("has none of the columns of " + struct.typeName() + "; its columns are "
                     + ColumnNames.list(columns) + ": check the input path and the options of the format");
         }
-        for (int i = 0; i < found.length; i++) {
-            for (int earlier = 0; earlier < i; earlier++) {
-                if (found[i] != ColumnNames.MISSING && found[i] == found[earlier]) {
-                    throw failure("has one column, " + PrintableText.quoted(columns.get(found[i]))
-                            + ", for two components of " + struct.typeName() + ": remove one of them");
-                }
+        Set<Integer> taken = new HashSet<>();
+        for (int column : found) {
+            if (column != ColumnNames.MISSING && !taken.add(column)) {
+                throw failure("has one column, " + PrintableText.quoted(columns.get(column))
+                        + ", for two components of " + struct.typeName() + ": remove one of them");
             }
         }
         return found;

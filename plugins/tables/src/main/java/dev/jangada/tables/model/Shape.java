@@ -66,7 +66,9 @@ public sealed interface Shape {
             implements Shape {
 
         /** The prefix of a form if the file's Arrow schema adds a time zone or an order of categories. */
-        public static final String ARROW = "Arrow ";
+        public static final String ARROW = "Arrow(";
+
+        private static final String ARROW_END = ") ";
 
         public Scalar(Primitive kind, Map<String, Object> constants, int precision, int scale) {
             this(kind, constants, precision, scale, "");
@@ -74,6 +76,20 @@ public sealed interface Shape {
 
         public Scalar withForm(String other) {
             return new Scalar(kind, constants, precision, scale, other);
+        }
+
+        /** Returns this shape with what an Arrow schema adds: a time zone, or with an empty one, an order. */
+        public Scalar withArrow(String zone) {
+            return withForm(ARROW + zone + ARROW_END + form);
+        }
+
+        public Scalar withoutArrow() {
+            return form.startsWith(ARROW) ? withForm(form.substring(form.lastIndexOf(ARROW_END) + ARROW_END.length())) : this;
+        }
+
+        /** Returns the time zone in which pyarrow shows these instants, or an empty string for UTC. */
+        public String zone() {
+            return form.startsWith(ARROW) ? form.substring(ARROW.length(), form.lastIndexOf(ARROW_END)) : "";
         }
 
         public static Scalar of(Primitive kind) {

@@ -39,26 +39,28 @@ public sealed class Spellings permits ColumnSurvey {
     }
 
     /** Returns the indexes of the columns of a header that match one of the fields. */
-    List<Integer> columns(String path, Shape.Field field, List<Shape.Field> fields, List<String> columns) {
-        return ColumnNames.matches(field, fields, columns).stream()
-                .filter(i -> columns.get(i).equals(field.column())
-                        || !notes.contains(OTHER + ColumnNames.child(path, columns.get(i))))
+    List<Integer> columns(String path, Shape.Field field, ColumnNames fields, ColumnNames columns) {
+        return columns.matches(field, fields).stream()
+                .filter(i -> columns.get(i).equals(field.column()) || !isOther(path, columns.get(i)))
                 .toList();
     }
 
+    private boolean isOther(String path, String name) {
+        return notes.contains(OTHER + ColumnNames.child(path, name));
+    }
+
     /** Throws if the survey would have found two different columns for a field, had it seen this header. */
-    void check(Scan scan, String path, Shape.Field field, List<Shape.Field> fields, List<String> columns)
+    void check(Scan scan, String path, Shape.Field field, ColumnNames fields, ColumnNames columns)
             throws FormatException {
         String column = ColumnNames.child(path, field.column());
         boolean hasExact = columns.contains(field.column());
         boolean isPrefixed = notes.contains(PREFIXED + column);
-        List<String> others =
-                columns.stream().filter(name -> !name.equals(field.column())).toList();
         if ((hasExact && isPrefixed)
-                || columns(path, field, fields, others).stream()
-                        .anyMatch(i -> hasExact || (others.get(i).startsWith("_") && !isPrefixed))) {
+                || columns.similar(field, fields).stream()
+                        .map(columns::get)
+                        .anyMatch(name -> !isOther(path, name) && (hasExact || (name.startsWith("_") && !isPrefixed)))) {
             throw scan.failure("shows that the input has different columns that match " + PrintableText.quoted(column)
-                    + "; its columns are " + ColumnNames.list(columns) + ": name the column to read with @Column");
+                    + "; its columns are " + columns + ": name the column to read with @Column");
         }
     }
 
@@ -68,10 +70,11 @@ public sealed class Spellings permits ColumnSurvey {
     /**
      * Returns the index of the field that a member of a row sets, or {@link ColumnNames#MISSING}.
      *
+     * @param names the columns of the fields
      * @throws FormatException if the survey would have decided otherwise, had it seen this member
      */
-    public int member(Scan scan, String path, List<Shape.Field> fields, String name) throws FormatException {
-        int index = field(fields, name);
+    public int member(Scan scan, String path, List<Shape.Field> fields, ColumnNames names, String name) throws FormatException {
+        int index = field(fields, names, name);
         if (index == ColumnNames.MISSING || notes.contains(CHOSEN + ColumnNames.child(path, name))) {
             return index;
         }
@@ -89,10 +92,10 @@ public sealed class Spellings permits ColumnSurvey {
     }
 
     /** Returns the index of the first field that a name matches. */
-    static int field(List<Shape.Field> fields, String name) {
-        for (int i = 0; i < fields.size(); i++) {
-            if (!ColumnNames.matches(fields.get(i), fields, List.of(name)).isEmpty()) {
-                return i;
+    static int field(List<Shape.Field> fields, ColumnNames names, String name) {
+        for (int index : names.matches(name)) {
+            if (!fields.get(index).isExact() || names.contains(name)) {
+                return index;
             }
         }
         return ColumnNames.MISSING;

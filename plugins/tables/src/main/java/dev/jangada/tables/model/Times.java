@@ -61,6 +61,16 @@ public final class Times {
         }
     }
 
+    /** Returns whether the values of a shape are the nanoseconds of durations. */
+    public static boolean isDuration(Shape shape) {
+        return shape instanceof Shape.Scalar scalar && scalar.form().startsWith(DURATION);
+    }
+
+    /** Returns the nanoseconds in the unit in which durations are stored, or 1 for any other shape. */
+    public static long nanosOfUnit(Shape.Scalar shape) {
+        return isDuration(shape) ? Long.parseLong(shape.form().substring(DURATION.length())) : 1;
+    }
+
     /** Returns the days since 1970. */
     public static int days(LocalDate date) {
         if (date.toEpochDay() != (int) date.toEpochDay()) {

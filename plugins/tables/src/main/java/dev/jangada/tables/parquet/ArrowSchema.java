@@ -26,11 +26,15 @@ final class ArrowSchema {
     private static final int MAX_FIELDS = 1 << 20;
 
     /**
-     * The meaning of an integer. A duration has the kind {@code LONG}. A leaf with a time zone or ordered categories
-     * {@code hasMore}.
+     * The meaning of an integer. A duration has the kind {@code LONG}. The zone is empty for UTC.
      */
-    record Unit(Primitive kind, long perSecond, boolean hasMore) {
-        static final Unit NONE = new Unit(Primitive.LONG, 0, false);
+    record Unit(Primitive kind, long perSecond, String zone, boolean isOrdered) {
+        static final Unit NONE = new Unit(Primitive.LONG, 0, "", false);
+
+        /** Returns whether the leaf has a time zone or ordered categories. */
+        boolean hasMore() {
+            return !zone.isEmpty() || isOrdered;
+        }
     }
 
     private final ByteBuffer bytes;
@@ -66,10 +70,11 @@ final class ArrowSchema {
             long perSecond = List.of(1, 1_000, 1_000_000, 1_000_000_000).get(unit);
             boolean hasZone =
                     kind == Primitive.INSTANT && !text(slot(details, 1)).matches("(Etc/)?UTC|\\+00:00|");
-            leaves.add(type == DATE && unit == 0 ? Unit.NONE : new Unit(kind, perSecond, hasZone));
+            String zone = hasZone ? text(slot(details, 1)) : "";
+            leaves.add(type == DATE && unit == 0 ? Unit.NONE : new Unit(kind, perSecond, zone, false));
         } else if (children.isEmpty()) {
             int isOrdered = slot(field, 4) == 0 ? 0 : slot(follow(slot(field, 4)), 2);
-            leaves.add(new Unit(Primitive.LONG, 0, isOrdered != 0 && bytes.get(isOrdered) != 0));
+            leaves.add(new Unit(Primitive.LONG, 0, "", isOrdered != 0 && bytes.get(isOrdered) != 0));
         }
     }
 

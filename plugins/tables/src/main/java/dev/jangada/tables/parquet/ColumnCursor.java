@@ -5,6 +5,7 @@ import static dev.jangada.tables.parquet.PageSource.take;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Shape;
@@ -13,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.time.DateTimeException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.function.UnaryOperator;
 import org.apache.parquet.bytes.ByteBufferInputStream;
 import org.apache.parquet.bytes.BytesUtils;
@@ -277,8 +279,16 @@ final class ColumnCursor {
             value = column.decoder().apply(value);
             return conversion.apply(value);
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
-            return reports ? rows.reject(name, value, e) : RowReader.INVALID;
+            return reports ? rows.reject(name, shown(value), e) : RowReader.INVALID;
         }
+    }
+
+    /** The bytes of a time or a number would mean nothing as text. */
+    private Object shown(Object value) {
+        Object stored = value instanceof Utf8 bytes ? bytes.toByteArray() : value;
+        return stored instanceof byte[] bytes && !column.shape().isText() && column.shape().kind() != Primitive.JSON
+                ? "0x" + HexFormat.of().formatHex(bytes)
+                : value;
     }
 
     private void readPage() throws IOException {

@@ -100,7 +100,7 @@ record StoredColumn(
             shape = meaning.shape().withForm(unit.kind() == Primitive.LONG ? Times.DURATION + nanos : "");
         }
         if (unit.hasMore() && !shape.form().startsWith(Times.DURATION)) {
-            shape = shape.withForm(Shape.Scalar.ARROW + shape.form());
+            shape = shape.withArrow(unit.zone());
         }
         return new StoredColumn(index, element, descriptor, shape, meaning.decoder(), meaning.mayBeJulian());
     }

@@ -1,0 +1,114 @@
+package dev.jangada.tables.describe;
+
+import com.fasterxml.jackson.core.JsonParser;
+import dev.jangada.api.format.ListedFile;
+import dev.jangada.tables.model.ColumnNames;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds what stands for the header of each JSON file, so that files disagree by the same rule in all formats. It is the
+ * members that no file has in only some of its rows. Owned by one thread.
+ */
+final class JsonHeaders {
+    /** A file with one row cannot show that a member is optional. So many sets of members in such files do. */
+    private static final int VARIED_DOCUMENTS = 3;
+
+    /** The parts of one of our outputs count as one file, because any rows may end up in a part. */
+    private final Map<String, Members> outputs = new LinkedHashMap<>();
+
+    /** The first file with each set of members, apart for files with one row. */
+    private final Map<Set<String>, String> tables = new LinkedHashMap<>();
+
+    private final Map<Set<String>, String> documents = new LinkedHashMap<>();
+    private final Set<String> optional = new HashSet<>();
+
+    /** Counts the rows of a file that have each member. */
+    static final class Members {
+        private final String file;
+        private final Map<String, Long> counts = new LinkedHashMap<>();
+        private final List<String> row = new ArrayList<>();
+        private long rows;
+
+        private Members(String file) {
+            this.file = file;
+        }
+
+        /** Skips an object, and notes its names. */
+        void read(JsonParser parser) throws IOException {
+            row.clear();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                row.add(name);
+                parser.nextToken();
+                parser.skipChildren();
+            }
+        }
+
+        /** Counts the object that was read last, which has turned out to be well-formed. */
+        void accept() {
+            rows++;
+            for (String name : row) {
+                if (counts.size() < ColumnNames.MAX_COLUMNS || counts.containsKey(name)) {
+                    counts.merge(name, 1L, Long::sum);
+                }
+            }
+        }
+    }
+
+    /** Returns the counter for the rows of a file. Call {@link #finish} after them. */
+    Members start(ListedFile file) {
+        return file.types().isEmpty()
+                ? new Members(file.name())
+                : outputs.computeIfAbsent(file.types(), absent -> new Members(file.name()));
+    }
+
+    void finish(ListedFile file, Members members) {
+        if (file.types().isEmpty()) {
+            add(members);
+        }
+    }
+
+    private void add(Members members) {
+        members.counts.forEach((name, count) -> {
+            if (count < members.rows) {
+                optional.add(name);
+            }
+        });
+        (members.rows > 1 ? tables : documents).putIfAbsent(new LinkedHashSet<>(members.counts.keySet()), members.file);
+    }
+
+    private void addOutputs() {
+        outputs.values().forEach(this::add);
+        outputs.clear();
+    }
+
+    /** Returns each set of members that a file has. Call it after the last file. */
+    List<Set<String>> members() {
+        addOutputs();
+        List<Set<String>> all = new ArrayList<>(tables.keySet());
+        all.addAll(documents.keySet());
+        return all;
+    }
+
+    /** Returns the first file with each header. Call it after the last file. */
+    Map<Set<String>, String> headers() {
+        addOutputs();
+        Map<Set<String>, String> files = new LinkedHashMap<>(tables);
+        if (documents.size() < VARIED_DOCUMENTS) {
+            documents.forEach(files::putIfAbsent);
+        }
+        Map<Set<String>, String> headers = new LinkedHashMap<>();
+        files.forEach((members, file) -> {
+            Set<String> header = new LinkedHashSet<>(members);
+            header.removeIf(optional::contains);
+            headers.putIfAbsent(header, file);
+        });
+        return headers;
+    }
+}
