@@ -69,6 +69,7 @@ public final class PackageQueryCommand implements Callable<Integer> {
                                         "format", output.format(),
                                         "partitions", output.partitions(),
                                         "overwrites", output.overwrites(),
+                                        "spreadsheet", output.isForSpreadsheet(),
                                         "compression", output.compression(),
                                         "separator", output.separator()))
                                 .orElse(Map.of())));

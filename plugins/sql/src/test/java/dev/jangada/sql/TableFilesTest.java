@@ -199,6 +199,15 @@ class TableFilesTest {
     }
 
     @Test
+    void valueOfADirectoryIsNeverSql() throws Exception {
+        for (String value : List.of("a%00b", "it's%27); --", "%25s$1")) {
+            oracle.execute("COPY (SELECT 1 AS n) TO " + literal(file("k=" + value + "/1.parquet")));
+        }
+        check("parquet", 0);
+        oracle.check(QueryRun.DEFAULTS, "SELECT hex(k) FROM t WHERE k LIKE 'a%'", true);
+    }
+
+    @Test
     void filtersSkipDirectoriesAndRowGroups() throws Exception {
         for (String name : List.of("k=1/1.parquet", "k=2/1.parquet")) {
             oracle.execute(

@@ -61,5 +61,6 @@ public interface QueryEngine {
             List<String> partitions,
             boolean overwrites,
             String compression,
-            char separator) {}
+            char separator,
+            boolean isForSpreadsheet) {}
 }

@@ -60,6 +60,7 @@ public final class Duck implements AutoCloseable {
     private volatile boolean reportsProgress;
     private volatile boolean isSpent;
     private int files;
+    private int variables;
     private final Thread owner = Thread.currentThread();
     private long cpuNanos;
     private volatile Thread executing = owner;
@@ -209,6 +210,13 @@ public final class Duck implements AutoCloseable {
     /** Returns the first value of a query. */
     public String value(String sql) throws IOException {
         return rows(sql).get(0).get(0);
+    }
+
+    /** Keeps the first value of a query for the later statements, and returns a constant expression for it. */
+    public String variable(String query) throws IOException {
+        String name = "__value" + variables++;
+        rows("SET VARIABLE " + name + " = (" + query + ")");
+        return "getvariable(" + literal(name) + ")";
     }
 
     /** Writes the rows of a task's main query to a path, and returns their number. */

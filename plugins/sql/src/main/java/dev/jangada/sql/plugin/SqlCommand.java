@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.plugin.JobCommand;
 import dev.jangada.sql.duck.SqlText;
+import dev.jangada.sql.result.FileResult;
 import dev.jangada.sql.script.Copy;
 import dev.jangada.sql.script.FileReferences;
 import dev.jangada.sql.script.Script;
@@ -142,10 +143,8 @@ public final class SqlCommand implements JobCommand {
         arguments.putAll(copy.isPresent() ? resultOf(copy.get(), output) : resultOf(prints, output));
         List<String> queries = script().queries();
         try (FileReferences files = new FileReferences(tables, Path.of("").toAbsolutePath())) {
-            arguments.put(
-                    "query",
-                    files.rewrite(
-                            script().macros(), prints ? queries : queries.subList(queries.size() - 1, queries.size())));
+            arguments.putAll(SqlJob.argumentsOf(files.rewrite(
+                    script().macros(), prints ? queries : queries.subList(queries.size() - 1, queries.size()))));
             arguments.putAll(files.options());
             files.paths().forEach((table, paths) -> paths.forEach(path -> inputs.add(table + "=" + path)));
             tables.addAll(files.paths().keySet());
@@ -192,6 +191,9 @@ public final class SqlCommand implements JobCommand {
                     "COPY describes the output: remove --output, --format, --partition-by and --max-rows");
         }
         Map<String, String> arguments = new TreeMap<>(Map.of("format", copy.format()));
+        if (copy.isForSpreadsheet()) {
+            arguments.put(SqlJob.WRITE + FileResult.SPREADSHEET, "true");
+        }
         if (!copy.partitions().isEmpty()) {
             arguments.put("partition-by", String.join(",", copy.partitions()));
             arguments.put(SqlJob.WRITE + "delimiter", String.valueOf(copy.separator()));

@@ -73,7 +73,8 @@ public final class SqlEngine implements QueryEngine {
                                     copy.partitions(),
                                     copy.overwrites(),
                                     copy.codec(),
-                                    copy.separator())));
+                                    copy.separator(),
+                                    copy.isForSpreadsheet())));
         }
     }
 

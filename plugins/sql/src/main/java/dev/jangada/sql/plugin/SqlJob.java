@@ -22,6 +22,7 @@ import dev.jangada.tables.Row;
 import dev.jangada.tables.TableOutput;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,24 +39,51 @@ public final class SqlJob implements JobDefinition, StatedCode {
     /** The prefix of the arguments for DuckDB's writer. */
     static final String WRITE = "write:";
 
+    /** The prefix of the arguments that continue a long query, in the order of their names. */
+    private static final String MORE = "query:";
+
+    /** The masters accept values of this length. */
+    private static final int ARGUMENT_LENGTH = 65_536;
+
+    /** They accept a little more for all arguments and paths together. */
+    private static final int MAX_LENGTH = 1_000_000;
+
+    /** Returns the arguments for the text of a query. */
+    static Map<String, String> argumentsOf(String query) {
+        if (query.length() > MAX_LENGTH) {
+            throw new IllegalArgumentException("the query has " + query.length() + " characters, and the limit is "
+                    + MAX_LENGTH + ": put a long list of values into a file, and write IN (FROM 'values.csv')");
+        }
+        Map<String, String> arguments = new TreeMap<>();
+        for (int start = 0, end; start < query.length(); start = end) {
+            end = Math.min(query.length(), start + ARGUMENT_LENGTH);
+            end -= Character.isHighSurrogate(query.charAt(end - 1)) && end < query.length() ? 1 : 0;
+            arguments.put(
+                    start == 0 ? "query" : MORE + String.format(Locale.ROOT, "%03d", arguments.size()),
+                    query.substring(start, end));
+        }
+        return arguments;
+    }
+
     @Override
     public void define(JobBuilder job) {
         Arguments arguments = job.arguments();
         SortedMap<String, String> options = new TreeMap<>(arguments.asMap());
         options.keySet().forEach(arguments::string);
         SortedMap<String, String> writing = Query.below(WRITE, options);
+        String text = arguments.string("query") + String.join("", Query.below(MORE, options).values());
         options.keySet().removeAll(List.of("query", "tables", "format", "max-rows", "partition-by"));
-        options.keySet().removeIf(name -> name.startsWith(WRITE));
+        options.keySet().removeIf(name -> name.startsWith(WRITE) || name.startsWith(MORE));
         SortedMap<String, String> inputs = new TreeMap<>();
         Stream.of(arguments.string("tables", "").split(","))
                 .filter(name -> !name.isEmpty())
                 .forEach(name -> inputs.put(name, name));
-        Query query = new Query(arguments.string("query"), inputs, new TreeMap<>(), options);
+        Query query = new Query(text, inputs, new TreeMap<>(), options);
         // The id of a query's operator covers the other arguments, so a resume may keep some of its stages.
         SortedMap<String, String> code = new TreeMap<>(arguments.asMap());
         code.keySet()
                 .removeIf(name ->
-                        name.matches("query|tables|memory|broadcast-limit") || name.startsWith(Query.PARAMETER));
+                        name.matches("query(:.*)?|tables|memory|broadcast-limit") || name.startsWith(Query.PARAMETER));
         CallSite.withCode(
                 code.toString(),
                 () -> CallSite.as("query", "", () -> {
@@ -102,7 +130,10 @@ public final class SqlJob implements JobDefinition, StatedCode {
     /** Our own writers divide the rows, so that each directory gets one file, and records the types of its keys. */
     private static void writePartitions(JobBuilder job, Query query, Arguments arguments, Map<String, String> writing) {
         TableOutput output = switch (arguments.string("format", "parquet")) {
-            case "csv" -> Csv.output(writing.getOrDefault("delimiter", ",").charAt(0));
+            case "csv" -> {
+                TableOutput csv = Csv.output(writing.getOrDefault("delimiter", ",").charAt(0));
+                yield writing.containsKey(FileResult.SPREADSHEET) ? csv.forSpreadsheets() : csv;
+            }
             case "json" -> Json.output();
             default -> Parquet.output();
         };

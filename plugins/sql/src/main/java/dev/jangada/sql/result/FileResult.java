@@ -2,8 +2,11 @@ package dev.jangada.sql.result;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
+import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.internal.RecordedTypes;
+import dev.jangada.api.internal.text.ByteScan;
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.staged.StageTask;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -13,6 +16,7 @@ import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.duck.TypeKind;
 import dev.jangada.sql.job.ResultSink;
+import dev.jangada.tables.csv.SpreadsheetText;
 import dev.jangada.tables.model.DetectedValues;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,24 +24,29 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Lets DuckDB write each part of the output. A record has the number of rows that it adds, in eight bytes, and the next
  * bytes of the part. With the number -1, it has the text of the {@link RecordedTypes} instead.
  *
  * @param id parquet, csv or json
- * @param options the further options of DuckDB's writer, as SQL by their names
+ * @param options the further options of DuckDB's writer, as SQL by their names, and {@link #SPREADSHEET}
  */
 public record FileResult(String id, SortedMap<String, String> options) implements ResultSink, WriteFormat<Utf8> {
     /** A text that may be read back as a number, a date or a truth value; see {@link DetectedValues}. */
     private static final String LOOKS_TYPED = "'(?i)^\\s*([-.0-9]|(true|false|nan|inf|infinity)\\s*$)'";
 
     private static final long TYPES = -1;
+
+    /** Our own option, for CSV that a person opens. */
+    public static final String SPREADSHEET = "spreadsheet";
 
     private boolean isParquet() {
         return id.equals("parquet");
@@ -52,9 +61,12 @@ public record FileResult(String id, SortedMap<String, String> options) implement
                     file,
                     "COMPRESSION " + options.getOrDefault("compression", "zstd"));
         }
-        String rows = "SELECT " + Column.select(columns, column -> column.type().withBase64(column.sql())) + " FROM ("
-                + query + ")";
+        String rows = "SELECT " + SqlText.list(columns, column -> field(column, columns.size() == 1) + " AS " + name(column))
+                + " FROM (" + query + ")";
         SortedMap<String, String> all = new TreeMap<>(options);
+        if (all.remove(SPREADSHEET) != null) {
+            all.put("force_quote", "*"); // A spreadsheet may split a field at another separator.
+        }
         List<Column> texts = columns.stream()
                 .filter(column -> column.type().is(TypeKind.VARCHAR))
                 .toList();
@@ -68,8 +80,9 @@ public record FileResult(String id, SortedMap<String, String> options) implement
                                     column -> "bool_or(regexp_matches(" + column.sql() + ", " + LOOKS_TYPED + "))")
                             + " FROM __result")
                     .get(0);
-            List<Column> quoted = texts.stream()
-                    .filter(column -> found.get(texts.indexOf(column)).equals("true"))
+            List<Column> quoted = IntStream.range(0, texts.size())
+                    .filter(i -> found.get(i).equals("true"))
+                    .mapToObj(texts::get)
                     .toList();
             if (!quoted.isEmpty()) {
                 all.put("force_quote", "(" + SqlText.list(quoted, Column::sql) + ")");
@@ -77,6 +90,31 @@ public record FileResult(String id, SortedMap<String, String> options) implement
         }
         all.put("format", id);
         return duck.copy(rows, file, SqlText.list(all.entrySet(), option -> option.getKey() + " " + option.getValue()));
+    }
+
+    private boolean isForSpreadsheet() {
+        return options.containsKey(SPREADSHEET);
+    }
+
+    private String name(Column column) {
+        return SqlText.identifier(isForSpreadsheet() ? SpreadsheetText.of(column.name()) : column.name());
+    }
+
+    /** Returns the value to write for a column of CSV or JSON. */
+    private String field(Column column, boolean isOnlyColumn) {
+        String value = column.type().withBase64(column.sql());
+        TypeKind kind = column.type().kind();
+        String text = "CAST(" + value + " AS VARCHAR)";
+        if (isForSpreadsheet() && !kind.isNumber() && !kind.isDateOrTime()) {
+            return "CASE WHEN regexp_matches(%1$s, %2$s) AND NOT regexp_full_match(%1$s, %3$s) THEN '''' || %1$s ELSE %1$s END"
+                    .formatted(text, SqlText.literal(SpreadsheetText.FORMULA), SqlText.literal(SpreadsheetText.NEGATIVE));
+        }
+        // A missing value would be a blank line, which most readers skip. DuckDB writes an empty text in quotes.
+        boolean avoidsBlankLine = id.equals("csv")
+                && isOnlyColumn
+                && (kind.isNumber() || kind.isDateOrTime() || kind == TypeKind.BOOLEAN)
+                && Collections.disjoint(options.keySet(), List.of("nullstr", "dateformat", "timestampformat"));
+        return avoidsBlankLine ? "coalesce(" + text + ", '')" : value;
     }
 
     @Override
@@ -96,12 +134,28 @@ public record FileResult(String id, SortedMap<String, String> options) implement
                     .array()));
         }
         ByteBuffer record = ByteBuffer.allocate(256 << 10).putLong(rows);
+        if (isForSpreadsheet()) {
+            record.put(SpreadsheetText.BYTE_ORDER_MARK.getBytes(StandardCharsets.UTF_8));
+        }
         try (FileChannel in = FileChannel.open(file)) {
             for (; in.read(record) > 0; record.clear().putLong(0)) {
+                if (id.equals("csv")) {
+                    checkText(record.array(), record.position());
+                }
                 task.emit(Utf8.wrap(record.array(), 0, record.position()));
             }
         }
         return rows;
+    }
+
+    /** Readers take a file with a NUL for a binary one. */
+    private static void checkText(byte[] record, int end) throws FormatException {
+        int found = ByteScan.find(record, Long.BYTES, end, (byte) 0);
+        if (found < end) {
+            throw new FormatException("cannot write the output: a value has a NUL character, which CSV cannot hold, in "
+                    + PrintableText.quoted(record, Math.max(Long.BYTES, found - 40), Math.min(end, found + 40))
+                    + ": remove it with replace(text, chr(0), ''), or write JSON or Parquet");
+        }
     }
 
     private RecordedTypes recordedTypes(Duck duck, List<Column> columns) throws IOException {

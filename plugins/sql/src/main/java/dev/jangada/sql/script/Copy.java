@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param partitions the columns that become directories
  * @param codec the compression, or an empty string
  * @param overwrites whether an earlier output is replaced
+ * @param isForSpreadsheet whether a person opens the CSV files, so that no field may be a formula
  * @param options the other options of DuckDB's writer, as SQL by their names in lower case
  */
 public record Copy(
@@ -23,6 +24,7 @@ public record Copy(
         List<String> partitions,
         String codec,
         boolean overwrites,
+        boolean isForSpreadsheet,
         SortedMap<String, String> options) {
 
     /** These only divide the rows among files and row groups, which tasks do in their own way. */
@@ -95,6 +97,19 @@ public record Copy(
                 || (partitions.isEmpty() && !given.containsKey("per_thread_output"));
         // With this option, DuckDB keeps the other partitions. A job cannot, so it must not replace the output.
         given.remove("overwrite_or_ignore");
+        boolean isForSpreadsheet = take(given, "spreadsheet").filter(value -> !value.is(0, "false", "0")).isPresent();
+        if (isForSpreadsheet && !format.equals("csv")) {
+            throw Script.refusal("SPREADSHEET is an option of CSV: remove it", statement.slice(to, statement.size()));
+        }
+        SortedMap<String, String> options = writerOptions(given, path, !partitions.isEmpty(), statement.slice(to, statement.size()));
+        if (!List.of("csv", "json", "parquet").contains(format)) {
+            throw Script.refusal("COPY writes csv, json or parquet", statement.slice(to, statement.size()));
+        }
+        return new Copy(query, path, format, partitions, codec, overwrites, isForSpreadsheet, options);
+    }
+
+    private static SortedMap<String, String> writerOptions(
+            Map<String, Tokens> given, String path, boolean isPartitioned, Tokens place) {
         SortedMap<String, String> options = new TreeMap<>();
         given.keySet().removeAll(IGNORED);
         given.forEach((name, value) -> options.put(name, value.size() == 0 ? "true" : value.toString()));
@@ -104,16 +119,11 @@ public record Copy(
         for (String name : options.keySet()) {
             boolean isDefault =
                     name.equals("header") && Tokens.of(options.get(name)).is(0, "true", "1");
-            if (!PASSED_ON.contains(name) || (!partitions.isEmpty() && !name.equals("delimiter") && !isDefault)) {
-                throw Script.refusal(
-                        "this COPY cannot have the option " + name + ": remove it",
-                        statement.slice(to, statement.size()));
+            if (!PASSED_ON.contains(name) || (isPartitioned && !name.equals("delimiter") && !isDefault)) {
+                throw Script.refusal("this COPY cannot have the option " + name + ": remove it", place);
             }
         }
-        if (!List.of("csv", "json", "parquet").contains(format)) {
-            throw Script.refusal("COPY writes csv, json or parquet", statement.slice(to, statement.size()));
-        }
-        return new Copy(query, path, format, partitions, codec, overwrites, options);
+        return options;
     }
 
     private static SortedMap<String, Tokens> options(Tokens statement, int start) {

@@ -7,10 +7,13 @@ import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.tables.describe.DescribedRows;
+import dev.jangada.tables.describe.Shapes;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.model.BlockCodec;
+import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.Times;
 import dev.jangada.tables.parquet.ParquetRowWriter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -18,11 +21,13 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Parses a split with the readers that Java and Python use, and writes the needed columns to one Parquet file. DuckDB
@@ -46,8 +51,9 @@ final class ConvertedSplit implements SplitCopy {
         List<String> stored = scan.table().stored().stream().map(Column::name).toList();
         List<Shape.Field> written = new ArrayList<>();
         Set<String> read = new LinkedHashSet<>();
+        ColumnNames positions = new ColumnNames(stored);
         for (String name : scan.columns().keySet()) {
-            TableDescription.Column column = description.columns().get(stored.indexOf(name));
+            TableDescription.Column column = description.columns().get(positions.matches(name).getFirst());
             read.add(column.name());
             written.add(Shape.Field.of("c" + written.size(), storable(column.shape())));
         }
@@ -73,8 +79,21 @@ final class ConvertedSplit implements SplitCopy {
         this.writer = new ParquetRowWriter(out, shape, BlockCodec.NONE, Map.of());
     }
 
-    /** Returns a shape in which each decimal has a size. */
-    static Shape storable(Shape shape) {
+    /** DuckDB would read the stored number of a duration, whose unit may differ from file to file. */
+    static boolean hasDuration(Shape shape) {
+        return switch (shape) {
+            case Shape.Maybe maybe -> hasDuration(maybe.content());
+            case Shape.ListOf list -> hasDuration(list.element());
+            case Shape.MapOf map -> hasDuration(map.key()) || hasDuration(map.value());
+            case Shape.Struct struct -> struct.fields().stream().anyMatch(field -> hasDuration(field.shape()));
+            case Shape.Scalar scalar -> Times.isDuration(scalar);
+        };
+    }
+
+    /** Returns a shape in which each decimal has a size, and each duration is a number of nanoseconds. */
+    static Shape storable(Shape described) {
+        Shape shape = Shapes.map(
+                described, each -> Times.isDuration(each) ? each.withForm("") : each.withoutArrow(), each -> each);
         boolean lacksSize = shape.content().equals(Shape.Scalar.of(Primitive.DECIMAL));
         return lacksSize ? new Shape.Maybe(new Shape.Scalar(Primitive.DECIMAL, Map.of(), 38, 9)) : shape;
     }
@@ -120,8 +139,8 @@ final class ConvertedSplit implements SplitCopy {
     public String query() throws IOException {
         writer.close();
         out.close();
-        List<Column> columns = List.copyOf(scan.columns().values());
-        return "SELECT " + Column.select(columns, column -> "c" + columns.indexOf(column)) + " FROM "
+        Iterator<Integer> positions = IntStream.range(0, scan.columns().size()).iterator();
+        return "SELECT " + Column.select(scan.columns().values(), column -> "c" + positions.next()) + " FROM "
                 + Table.reader(List.of(file), "");
     }
 

@@ -14,6 +14,7 @@ import dev.jangada.tables.parquet.ParquetExcerpt;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -33,6 +36,7 @@ final class ParquetSplit implements SplitCopy {
     private final List<Copy> copies = new ArrayList<>();
     private final Map<Object, List<Column>> columnsBySchema = new HashMap<>();
     private final Map<List<Column>, List<Column>> matchedByColumns = new HashMap<>();
+    private final Set<String> readNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private Size size = Size.ZERO;
 
     /** A local file, the name of its original, and the columns to read it with. */
@@ -43,6 +47,7 @@ final class ParquetSplit implements SplitCopy {
         this.scan = scan;
         this.table = scan.table();
         this.description = TableDescription.decode(table.description());
+        scan.columns().keySet().forEach(name -> Collections.addAll(readNames, name, name.replaceFirst("_\\d+$", "")));
         for (TableDescription.Column column : description.columns()) {
             if (!column.conflict().isEmpty() && scan.columns().containsKey(column.name())) {
                 throw new FormatException(column.conflict());
@@ -76,10 +81,7 @@ final class ParquetSplit implements SplitCopy {
                 matchedByColumns.put(own, matched);
             }
             // DuckDB renames a column that has no name, or the name of another one.
-            Predicate<String> isRead = name -> name.isEmpty()
-                    || scan.columns().keySet().stream()
-                            .anyMatch(read -> read.equalsIgnoreCase(name)
-                                    || read.replaceFirst("_\\d+$", "").equalsIgnoreCase(name));
+            Predicate<String> isRead = name -> name.isEmpty() || readNames.contains(name);
             size = size.plus(new Size(excerpt.rows(), excerpt.write(file, isRead)));
             copies.add(new Copy(file, range.fileName(), matched));
         }
@@ -91,12 +93,12 @@ final class ParquetSplit implements SplitCopy {
      */
     private List<Column> matched(List<Column> own) {
         List<Column> columns = new ArrayList<>();
+        Map<String, Column> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        own.forEach(column -> byName.putIfAbsent(column.name(), column));
         for (Column column : table.stored()) {
-            Optional<Column> found = own.stream()
-                    .filter(each -> each.name().equalsIgnoreCase(column.name()))
-                    .findFirst();
-            if (found.isPresent()) {
-                SqlType type = column.type().withScalarsOf(found.get().type());
+            Column found = byName.get(column.name());
+            if (found != null) {
+                SqlType type = column.type().withScalarsOf(found.type());
                 columns.add(new Column(column.name(), type));
             }
         }
@@ -160,14 +162,14 @@ final class ParquetSplit implements SplitCopy {
 
     private String query(List<Copy> alike) throws IOException {
         List<Column> present = alike.get(0).columns();
+        Map<String, Column> byName = new HashMap<>();
+        present.forEach(column -> byName.put(column.name(), column));
         Map<Column, String> values = new LinkedHashMap<>();
         PathColumns paths =
-                new PathColumns(description, alike.stream().map(Copy::original).toList());
+                new PathColumns(duck, description, alike.stream().map(Copy::original).toList());
         for (var column : scan.columns().entrySet()) {
             Column wanted = column.getValue();
-            Optional<String> stored = present.stream()
-                    .filter(each -> each.name().equals(column.getKey()))
-                    .findFirst()
+            Optional<String> stored = Optional.ofNullable(byName.get(column.getKey()))
                     .map(read -> converted(read, wanted));
             if (table.comesFromPath(column.getKey())) {
                 String named = paths.lookUp(column.getKey(), wanted);

@@ -39,6 +39,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the description that all languages share into a {@link Table}. Used once, by one thread. */
 public final class TablePlanner {
@@ -93,6 +94,7 @@ public final class TablePlanner {
                 .filter(column -> column.origin() != TableDescription.Origin.STORED)
                 .toList();
         boolean isParquet = survey.formats().equals(Set.of(ParquetFormat.INSTANCE))
+                && all.stream().noneMatch(column -> ConvertedSplit.hasDuration(column.shape()))
                 && ofPaths.stream()
                         .map(TableDescription.Column::name)
                         .toList()
@@ -100,10 +102,12 @@ public final class TablePlanner {
         List<Column> stored;
         if (isParquet) {
             survey.checkFiles();
+            Map<String, Shape> shapes = new HashMap<>();
+            all.forEach(column -> shapes.put(column.name(), column.shape()));
             stored = parquetColumns(
                             survey.filesWithSchemas().stream().map(indexes::get).toList())
                     .stream()
-                    .map(column -> withZone(column, all))
+                    .map(column -> withZone(column, shapes.get(column.name())))
                     .toList();
         } else {
             stored = columnsOf(all);
@@ -125,12 +129,8 @@ public final class TablePlanner {
     }
 
     /** DuckDB takes Parquet's INT96 for a local time. Our readers take it for an instant, as Spark writes it. */
-    private static Column withZone(Column column, List<TableDescription.Column> described) {
-        return described.stream()
-                .filter(each -> each.name().equals(column.name()))
-                .map(each -> new Column(column.name(), withZone(column.type(), each.shape())))
-                .findFirst()
-                .orElse(column);
+    private static Column withZone(Column column, @Nullable Shape described) {
+        return described == null ? column : new Column(column.name(), withZone(column.type(), described));
     }
 
     private static SqlType withZone(SqlType type, Shape described) {
