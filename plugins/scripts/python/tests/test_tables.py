@@ -93,11 +93,81 @@ class TablesTest(unittest.TestCase):
             getattr(self.session.of(rows), f"write_{kind}")(kind)
             self.assertEqual([int(row["n"]) for row in self.session.read_table(kind).collect()], [10**38 + 1, 1])
 
-    def test_nan_of_pandas_is_written_as_a_missing_value(self):
-        rows = [{"name": "10:00:00", "x": math.inf, "k": "a"}, {"name": math.nan, "x": math.nan, "k": math.nan}]
-        for kind, keys in itertools.product(("csv", "json"), ([], ["k"])):
-            getattr(self.session.of(rows), f"write_{kind}")("out", partition_by=keys, overwrite=True)
-            self.assertCountEqual(self.session.read_table("out").collect(), [rows[0], dict.fromkeys(rows[1])])
+    def test_nan_is_copied_unless_it_is_the_missing_text_of_pandas(self):
+        rows = self.session.read_json(self.write("t.json", '{"s":NaN,"x":-Infinity}\n{"s":1.5,"x":null}\n'))
+        for kind in ("csv", "json"):
+            getattr(rows, f"write_{kind}")(kind)
+            self.assertEqual(repr(self.session.read_table(kind).collect()), repr(rows.collect()))
+        rows = [{"name": "10:00:00", "k": "a"}, {"name": math.nan, "k": math.nan}]
+        self.session.of(rows).write_csv("out", partition_by=["k"])
+        self.assertCountEqual(self.session.read_table("out").collect(), [rows[0], dict.fromkeys(rows[1])])
+
+    def test_copy_has_one_schema_with_small_values_and_without_rows(self):
+        types = {"id": "int", "price": "decimal(18,2)"}
+        self.write("t.csv", "id,price,note\n1,1.50,\n2,123456.78,x\n")
+        expected = pa.schema({"id": pa.int32(), "price": pa.decimal128(18, 2), "note": pa.string()})
+        for wanted in (0, 1):
+            rows = self.session.read_csv("t.csv", types=types).filter(lambda row, id=wanted: row["id"] == id)
+            rows.write_parquet(f"days/{wanted}")
+            self.assertEqual(pq.read_table(f"days/{wanted}").schema, expected)
+        rows = self.session.read_parquet("days/1")
+        rows.map_batches(lambda frame: frame.assign(twice=frame.price * 2), format="pandas").write_parquet("out")
+        self.assertEqual(pq.read_table("out").schema.types[1::2], [pa.decimal128(18, 2), pa.decimal128(38, 2)])
+
+    def test_output_without_rows_has_the_known_columns_or_no_part(self):
+        rows = self.session.read_csv(self.write("t.csv", "id,name\n1,ana\n")).filter(lambda row: False)
+        rows.write_csv("known")
+        self.assertEqual([part.read_text() for part in pathlib.Path("known").glob("part-*")], ["id,name\n"])
+        for kind in ("parquet", "csv", "json"):
+            getattr(rows.map(lambda row: {"n": row["id"]}), f"write_{kind}")(kind)
+            self.assertEqual(list(pathlib.Path(kind).glob("part-*")), [])
+            self.assertEqual(getattr(self.session, f"read_{kind}")(kind).collect(), [])
+
+    def test_every_reader_gives_the_time_zones_and_durations_of_pyarrow(self):
+        columns = {
+            "at": pa.array([1769911200], pa.timestamp("s", "America/Sao_Paulo")),
+            "offset": pa.array([[0]], pa.list_(pa.timestamp("us", "+05:30"))),
+            "took": pa.array([90], pa.duration("s")),
+        }
+        pq.write_table(pa.table(columns), "t.parquet")
+        row = self.session.read_table("t.parquet").first()
+        self.assertEqual(row, self.session.read_parquet("t.parquet").first())
+        self.assertEqual((str(row["at"].date()), row["offset"][0].minute), ("2026-01-31", 30))
+
+    def test_query_sees_durations_of_all_units_in_one(self):
+        pq.write_table(pa.table({"d": pa.array([90], pa.duration("s"))}), self.write("t/a.parquet", ""))
+        pq.write_table(pa.table({"d": pa.array([90_000], pa.duration("ms"))}), "t/b.parquet")
+        self.assertEqual(self.session.sql("SELECT DISTINCT d FROM 't'").collect(), [{"d": 90 * 10**9}])
+
+    def test_frame_has_the_index_that_pandas_wrote(self):
+        frame = pa.table({"id": ["a", "b"], "n": [1, 2]}).to_pandas()
+        for stored in (frame.set_index("id"), frame.set_index("id").rename_axis(None), frame[1:]):
+            stored.to_parquet("t.parquet")
+            read = self.session.read_parquet("t.parquet").to_pandas()
+            self.assertEqual((read.to_dict(), read.index.name), (stored.to_dict(), stored.index.name))
+
+    def test_value_is_read_back_or_refused_at_the_write(self):
+        rows = [{"k": key, "n": None} for key in ("NULL", "null", "\x85'")] + [{"k": "NULL", "n": 1}]
+        self.session.of(rows).write_csv("out", partition_by=["k"])
+        self.assertCountEqual(self.session.sql("FROM 'out'").collect(), rows)
+        for keys in ([], ["k"]):
+            with self.assertRaisesRegex(jangada.JobFailed, "NUL|cannot name a directory"):
+                self.session.of([{"k": "a\0", "n": 1}]).write_csv("refused", partition_by=keys)
+
+    def test_csv_for_a_spreadsheet_has_no_formula(self):
+        rows = self.session.of([{"=a": "=1+1", "n": -5}])
+        rows.write_csv("found", spreadsheet=True)
+        rows.write_csv("declared", schema={"=a": str, "n": int}, spreadsheet=True)
+        query = """COPY (SELECT '=1+1' AS "=a", -5 AS n) TO '%s' (FORMAT csv, SPREADSHEET)"""
+        self.session.sql(query % "session")
+        subprocess.run(["jangada", "sql", query % "command"], check=True)
+        for name in ("found", "declared", "session", "command"):
+            (part,) = pathlib.Path(name).glob("part-*")
+            self.assertEqual(part.read_text("utf-8").replace('"', ""), "\ufeff'=a,n\n'=1+1,-5\n")
+
+    def test_skipping_every_row_fails(self):
+        with self.assertRaisesRegex(jangada.JobFailed, "every row of the table is bad.*in 2 of 2.*column 'n'"):
+            self.session.read_csv(self.write("t.csv", "n\nx\ny\n"), types={"n": int}, on_error="skip").collect()
 
     def test_columns_with_several_types_are_detected(self):
         rows = [{"a": b"x", "b": 1}, {"a": "not Base64", "b": 2.5}]

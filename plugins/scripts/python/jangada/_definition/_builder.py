@@ -183,7 +183,12 @@ class Sources:
         allowed = CsvOptions if kind in ("csv", "table") else TableOptions
         source, rejects = self._read(kind, inputs, options, allowed, options=texts, described=True)
         stage = _functions.rows(_functions.table_row(converters), rejects)
-        rows: DataSet[Any] = DataSet(self, self._call(source, Function(stage, _values.pack, skips=bool(rejects))))
+        notices, _ = self._read(kind, inputs, options, allowed, options=texts, described=True, footers=True)
+        describing = functools.partial(_functions.described_columns, list(converters))
+        schemas = self._call(notices, Function(describing, _values.pack))
+        schemas.is_optional = notices.is_optional = True
+        parsed = self._call(source, Function(stage, _values.pack, skips=bool(rejects)))
+        rows: DataSet[Any] = DataSet(self, parsed, _tables.Origin((schemas,), keeps_columns=True))
         if not converters:
             rows._types = rows._columns = functools.partial(self._types, source, kind, None)
         return rows
@@ -266,7 +271,7 @@ class Sources:
         schemas = self._call(tables(True), Function(_arrow.schemas, _values.pack))
         schemas.is_optional = schemas.inputs[0].is_optional = True
         batches = tables(False)
-        result = DataSet._of_batches(self, batches, _tables.Origin((schemas,), True))
+        result = DataSet._of_batches(self, batches, _tables.Origin((schemas,), True, True))
         result._types = result._columns = functools.partial(self._types, batches.inputs[0], "parquet", wanted)
         return result
 
@@ -346,7 +351,7 @@ class Sources:
         batches = self._call(result, Function(_arrow.query_result, _values.pack))
         schemas = self._call(batches, Function(_arrow.schemas, _values.pack))
         schemas.is_optional = True
-        rows = DataSet._of_batches(self, batches, _tables.Origin((schemas,), True))
+        rows = DataSet._of_batches(self, batches, _tables.Origin((schemas,), True, True))
 
         def limited(count: int) -> DataSet[Any]:
             result.is_optional = batches.is_optional = True

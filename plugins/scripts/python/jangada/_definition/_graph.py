@@ -323,8 +323,7 @@ class _Elements:
 
     def _union(self: E, other: Any) -> E:
         node = self._job._add("union", self._plain(), self._same(other, "union")._plain(), form=self._FORM)
-        is_unchanged = self._origin.is_unchanged and other._origin.is_unchanged
-        return type(self)(self._job, node, self._origin.changed(other._origin)._replace(is_unchanged=is_unchanged))
+        return type(self)(self._job, node, self._origin.united(other._origin))
 
     def _iterate(self, limit: int, body: Callable[[Any, Iteration], Any]) -> Any:
         job = self._job
@@ -820,7 +819,7 @@ class DataSet(_Elements, Generic[T]):
         return _arrow.table_of(self.collect())
 
     def to_pandas(self, columns: Sequence[str] | None = None) -> Any:
-        """Like `collect`, but returns a ``pandas.DataFrame``.
+        """Like `collect`, but returns a ``pandas.DataFrame``. The rows of `read_parquet` get the index that pandas wrote.
 
         Args:
             columns: The names of the columns, for records that are tuples or single values.
@@ -830,7 +829,7 @@ class DataSet(_Elements, Generic[T]):
         if (self._batches or self._origin.is_unchanged) and columns is None:
             from .._operators import _arrow
 
-            return _arrow.to_pandas(self.to_arrow())
+            return _arrow.to_indexed_pandas(self.to_arrow(), self._batches is not None)
         rows = [_columns.as_row(record) for record in self.collect()]
         frame, exact = pandas.DataFrame(rows, columns=columns), pandas.DataFrame(rows, columns=columns, dtype=object)
         for index, kind in enumerate(frame.dtypes):  # Floats would round large integers beside a missing value.
@@ -857,14 +856,20 @@ class DataSet(_Elements, Generic[T]):
         schema: Any = None,
         separator: str = ",",
         partition_by: Sequence[str] = (),
+        spreadsheet: bool = False,
         **options: Unpack[WriteOptions],
     ) -> Any:
-        """Writes CSV files with a header; see `write_parquet`. Without a schema, another pass finds the columns."""
+        """Writes CSV files with a header; see `write_parquet`. Without a schema, another pass finds the columns.
+
+        Args:
+            spreadsheet: Whether a person opens the files in a spreadsheet. A field that would be a formula, such as
+                ``=1+1``, then gets an apostrophe before it, and each file starts with a byte order mark.
+        """
+        keys = names_of(partition_by)
         if schema is None:
-            return self._job._finish(_tables.write_lines(self, separator, names_of(partition_by)), output, options)
-        return self._job._finish(
-            _tables.write_rows(self, "csv", schema, names_of(partition_by), separator=separator), output, options
-        )
+            return self._job._finish(_tables.write_lines(self, separator, keys, spreadsheet), output, options)
+        sink = _tables.write_rows(self, "csv", schema, keys, separator=separator, spreadsheet=spreadsheet)
+        return self._job._finish(sink, output, options)
 
     def write_avro(
         self, output: Output = None, *, schema: Any, partition_by: Sequence[str] = (), **options: Unpack[WriteOptions]

@@ -238,6 +238,7 @@ class Plan:
             side_inputs=[self._ids[side] for node in nodes for side in node.sides],
             store=any(function.uses_store for function in functions),
             may_stop=any(node.members.get("may_stop") for node in nodes),
+            runs_empty=functions[0].runs_empty,
             title=next((node.members["title"] for node in reversed(nodes) if "title" in node.members), None),
             resources=next(filter(None, map(_needs, nodes)), None),
         )

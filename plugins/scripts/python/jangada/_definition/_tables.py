@@ -117,18 +117,33 @@ def literal(value: Any) -> str:
 
 
 class Origin(NamedTuple):
-    """The Parquet files from which the rows of a data set come.
+    """The tables from which the rows of a data set come.
 
     Attributes:
-        schemas: For each source, a node whose records are the Arrow schemas of its files.
-        is_unchanged: Whether each record is a row of these files.
+        schemas: For each source, a node whose records are the Arrow schemas of its Parquet files, or dicts with the
+            name of each column's type.
+        is_unchanged: Whether each record is a row of files that have Arrow schemas.
+        keeps_columns: Whether each record is a row of these tables.
     """
 
     schemas: tuple = ()
     is_unchanged: bool = False
+    keeps_columns: bool = False
 
     def changed(self, *others: Origin) -> Origin:
-        return Origin(tuple(dict.fromkeys(sum((each.schemas for each in others), self.schemas))), False)
+        return Origin(tuple(dict.fromkeys(sum((each.schemas for each in others), self.schemas))))
+
+    def united(self, other: Origin) -> Origin:
+        return self.changed(other)._replace(
+            is_unchanged=self.is_unchanged and other.is_unchanged,
+            keeps_columns=self.keeps_columns and other.keeps_columns,
+        )
+
+    def collected(self, job: Any) -> list[Node]:
+        """Returns a node that broadcasts all schemas, if there are any."""
+        if not self.schemas:
+            return []
+        return [job._add("collect", functools.reduce(lambda *both: job._add("union", *both), self.schemas))]
 
 
 def uses_pyarrow(wanted: bool | None) -> bool:
@@ -229,7 +244,7 @@ def write_with_pyarrow(
         )
         tables = job._add("group", parts, form="groups")
     pieces = job._call(tables, Function(write, bytes), "bytes")
-    empty = base64.b64encode(_arrow.empty_file(schema)).decode()
+    empty = "" if schema is None else base64.b64encode(_arrow.empty_file(schema)).decode()
     return lambda output: job._add(
         "write",
         pieces,
@@ -241,24 +256,28 @@ def write_with_pyarrow(
     )
 
 
-def write_lines(rows: Any, separator: str | None, partition_by: list[str]) -> Callable[[str | None], Node]:
+def write_lines(
+    rows: Any, separator: str | None, partition_by: list[str], spreadsheet: bool = False
+) -> Callable[[str | None], Node]:
     """Prepares CSV files without a declared schema, or with no separator partitioned JSON files."""
     job, source = rows._job, rows._node
-    if separator is not None and (len(separator) != 1 or separator in '"\r\n'):
-        raise DefinitionError(f"{describe(separator)} cannot separate fields: use one character other than a quote")
+    if separator is not None and (len(separator) != 1 or separator in '"\r\n\0' or not separator.isascii()):
+        raise DefinitionError(
+            f"{describe(separator)} cannot separate fields: use one ASCII character other than a quote"
+        )
+    style = _lines.Style(separator or "", spreadsheet)
     sides = (
         [] if separator is None else [job._add("collect", job._call(source, Function(_lines.positions, _values.pack)))]
     )
-    write: Any = functools.partial(_lines.write_csv, separator or "")
+    write: Any = functools.partial(_lines.write_csv, style)
     if partition_by:
         keyed = Function(functools.partial(_lines.partition, partition_by), _values.pack_pair)
         source = job._add("group", job._call(source, keyed, "pairs"), form="groups")
-        write = (
-            functools.partial(_lines.write_csv_groups, separator or "", partition_by)
-            if sides
-            else _lines.write_json_groups
-        )
-    pieces = job._call(source, Function(write, bytes, (_lines.columns_of,) * len(sides)), "bytes", sides)
+        write = functools.partial(_lines.write_csv_groups, style, partition_by) if sides else _lines.write_json_groups
+    elif rows._origin.keeps_columns:
+        sides += rows._origin.collected(job)
+    converters = (_lines.columns_of, _lines.stored_columns)[: len(sides)]
+    pieces = job._call(source, Function(write, bytes, converters, runs_empty=len(sides) > 1), "bytes", sides)
     extension = ".json" if separator is None else ".tsv.csv" if separator == "\t" else ".csv"
     return lambda output: job._add(
         "write", pieces, format="pieces", extension=extension, output=output, empty="", directories=bool(partition_by)
@@ -272,7 +291,7 @@ def copy(rows: Any, output: dict) -> None:
     if codec and (codec != "none" or output["format"] == "parquet"):
         options["compression"] = codec
     if output["format"] == "csv":
-        options["separator"] = output["separator"]
+        options.update(separator=output["separator"], spreadsheet=output["spreadsheet"])
     if output["format"] == "json":
         from .._operators import _arrow
 
@@ -313,16 +332,13 @@ def conformed(rows: Any, schema: Any) -> tuple[Node, Function, str, Sequence[Nod
         seen = job._add("collect", job._call(source, Function(_arrow.column_types, _values.pack)))
         stage = functools.partial(_arrow.conform_to_side, False)
         return source, Function(stage, _values.pack, (_arrow.unified_columns,)), "records", [seen]
-    stored = (
-        [job._add("collect", functools.reduce(lambda *both: job._add("union", *both), origin.schemas))]
-        if origin.schemas
-        else []
-    )
+    stored = origin.collected(job)
     found = stored
     if not origin.is_unchanged:
         inferred = job._call(
-            source, Function(_arrow.infer, _values.pack, (_arrow.unpacked,) * len(stored)), sides=stored
+            source, Function(_arrow.infer, _values.pack, (_arrow.stored_schemas,) * len(stored)), sides=stored
         )
-        found = [job._add("collect", inferred)]
+        found = [job._add("collect", inferred), *(stored if origin.keeps_columns else ())]
     stage = functools.partial(_arrow.conform_to_side, rows._batches is None)
-    return source, Function(stage, _values.pack, (_arrow.unified,)), "records", found
+    converters = (_arrow.unified, _arrow.stored_schemas)[: len(found)]
+    return source, Function(stage, _values.pack, converters, runs_empty=len(found) > 1), "records", found

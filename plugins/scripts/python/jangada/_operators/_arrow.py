@@ -6,13 +6,14 @@ first.
 
 from __future__ import annotations
 
+import contextlib
 import datetime
 import decimal
 import itertools
 import re
 import sys
 import types
-from typing import Any, Iterable, Iterator, Mapping
+from typing import Any, Callable, Iterable, Iterator, Mapping, Sequence
 
 import pyarrow as pa  # type: ignore
 import pyarrow.parquet as pq  # type: ignore
@@ -32,6 +33,8 @@ _ROW_GROUP_BYTES = 64 << 20
 _ROW_GROUP_ROWS = 1 << 20
 _PIECE_BYTES = 1 << 20
 _MAX_SCHEMAS = 1000
+#: The most digits that Spark and DuckDB support in a decimal.
+_MAX_DIGITS = 38
 #: NumPy has no missing float. As in R, one of the many NaNs stands for it, and arithmetic passes that NaN on.
 _MISSING_BITS = {4: 0x7FC5_5000, 8: 0x7FF8_AA00_0000_0000}
 _ERRORS = (pa.ArrowException, TypeError, ValueError, OverflowError)
@@ -82,6 +85,60 @@ def named_type(name: str) -> Any:
     return pa.decimal128(int(size[1]), int(size[2])) if size and int(size[1]) <= 38 else _PLAIN_TYPES.get(name)
 
 
+def _described_type(name: str) -> Any:
+    """Like `named_type`, but also for nested values."""
+    word, _, rest = name.partition("(")
+    if word not in ("list", "map", "record"):
+        return pa.string() if name == "uuid" else named_type(name)
+    parts, depth, start = [], 0, 0
+    for mark in re.finditer("[(),]", rest):
+        depth += {"(": 1, ")": -1, ",": 0}[mark[0]]
+        if depth < 0 or (depth == 0 and mark[0] == ","):
+            parts.append(rest[start : mark.start()])
+            start = mark.end()
+    fields = [part.partition(":")[::2] if word == "record" else ("", part) for part in parts]
+    kinds = [_described_type(kind) for _, kind in fields]
+    if not kinds or any(kind is None for kind in kinds):
+        return None
+    if word == "record":
+        return pa.struct(zip((each for each, _ in fields), kinds))
+    return pa.list_(kinds[0]) if word == "list" else pa.map_(kinds[0], kinds[-1])
+
+
+def _with_leaves(kind: Any, convert: Callable[[Any], Any]) -> Any:
+    """Returns a type in which the types of all single values are converted."""
+    if pa.types.is_map(kind):
+        return pa.map_(_with_leaves(kind.key_type, convert), _with_leaves(kind.item_type, convert))
+    if pa.types.is_list(kind):
+        return pa.list_(kind.value_field.with_type(_with_leaves(kind.value_type, convert)))
+    if pa.types.is_struct(kind):
+        return pa.struct([field.with_type(_with_leaves(field.type, convert)) for field in kind])
+    return convert(kind)
+
+
+def _with_widest_decimals(column: Any) -> Any:
+    """pyarrow gives decimals just the digits that their values need, so the type would change from day to day."""
+    if "decimal128" not in str(column.type):
+        return column
+    return column.cast(
+        _with_leaves(
+            column.type, lambda kind: pa.decimal128(_MAX_DIGITS, kind.scale) if pa.types.is_decimal128(kind) else kind
+        )
+    )
+
+
+def _with_decimals_of(kinds: Mapping[str, Any], table: Any) -> Any:
+    """Gives each column of decimals the size that it had in the input, if its values still fit."""
+    columns, fields = table.columns, list(table.schema)
+    for index, field in enumerate(fields):
+        wanted = kinds.get(field.name)
+        if wanted is not None and pa.types.is_decimal(wanted) and pa.types.is_decimal(field.type):
+            with contextlib.suppress(pa.ArrowInvalid):
+                if field.type.scale <= wanted.scale:
+                    columns[index], fields[index] = columns[index].cast(wanted), field.with_type(wanted)
+    return pa.Table.from_arrays(columns, schema=pa.schema(fields, table.schema.metadata)) if columns else table
+
+
 def type_name(kind: Any) -> str:
     """Returns the name that the engine has for an Arrow type."""
     kind = kind.value_type if pa.types.is_dictionary(kind) else kind
@@ -107,27 +164,20 @@ def _with_instants(kind: Any, described: str) -> Any:
     wanted = itertools.repeat("instant") if set(found) == {"instant"} else iter(found)
 
     def convert(part: Any) -> Any:
-        if pa.types.is_timestamp(part):
-            return pa.timestamp(part.unit, "UTC") if next(wanted, "") == "instant" and not part.tz else part
-        if pa.types.is_map(part):
-            return pa.map_(convert(part.key_type), convert(part.item_type))
-        if pa.types.is_list(part):
-            return pa.list_(part.value_field.with_type(convert(part.value_type)))
-        if pa.types.is_struct(part):
-            return pa.struct([field.with_type(convert(field.type)) for field in part])
-        return part
+        is_instant = pa.types.is_timestamp(part) and next(wanted, "") == "instant"
+        return pa.timestamp(part.unit, "UTC") if is_instant and not part.tz else part
 
-    return convert(kind) if "instant" in found else kind
+    return _with_leaves(kind, convert) if "instant" in found else kind
 
 
 def _completed(table: Any, columns: list[dict], wanted: list | None, file: str | None) -> Any:
     """Gives a table from one file the columns and the types that all files have."""
-    arrays = {}
-    for column in (each for each in columns if wanted is None or each["name"] in wanted):
+    arrays, stored, chosen = {}, set(table.schema.names), set(wanted or ())
+    for column in (each for each in columns if wanted is None or each["name"] in chosen):
         name, kind = column["name"], named_type(column["type"])
         if column["conflict"]:
             raise DefinitionError(column["conflict"])
-        if name not in table.schema.names:
+        if name not in stored:
             value = column.get("value")
             arrays[name] = (
                 pa.nulls(len(table), kind or pa.null())
@@ -158,7 +208,7 @@ def _completed(table: Any, columns: list[dict], wanted: list | None, file: str |
         return table if wanted is None else table.select(wanted)
     fields = [
         table.schema.field(name).with_type(array.type).with_nullable(True)
-        if name in table.schema.names
+        if name in stored
         else (name, array.type)
         for name, array in arrays.items()
     ]
@@ -197,7 +247,8 @@ def read(columns: list | None, rejects: Any, footers: bool, pieces: Iterator[byt
                     coerce_int96_timestamp_unit="us",  # Nanoseconds would wrap around after the year 2262.
                 )
                 schema = file.schema_arrow
-                names = None if columns is None else [name for name in columns if name in schema.names]
+                stored = set(schema.names)
+                names = None if columns is None else [name for name in columns if name in stored]
                 yield completed(pa.Table.from_batches([], schema))
             elif file is not None:
                 for table, first in _row_group(file, names, *map(int, piece[1:].split())):
@@ -345,7 +396,7 @@ def _column(name: str, values: list, wanted: Any, is_declared: bool) -> Any:
         values = [None if type(each).__name__ in ("NaTType", "NAType") else each for each in values]
     try:
         if wanted is None:
-            return _infer(values)
+            return _with_widest_decimals(_infer(values))
         if is_declared and pa.types.is_decimal(wanted):
             values = [decimal.Decimal(str(each)) if isinstance(each, (str, float)) else each for each in values]
         try:
@@ -406,13 +457,14 @@ def _by_column(records: list) -> dict[str, list]:
 
 
 def table_of(records: list) -> Any:
-    """A column without values gets the type that it has in the table that the task reads."""
+    """A column without values, or of decimals, gets the type that it has in the table that the task reads."""
     hints = _task.current().column_types if _task.is_running() else {}
     columns = {name: _column(name, values, None, False) for name, values in _by_column(records).items()}
     for name, column in columns.items():
         if pa.types.is_null(column.type) and name in hints:
             columns[name] = pa.nulls(len(column), named_type(hints[name]) or pa.null())
-    return pa.table(columns)
+    sizes = {name: named_type(kind) for name, kind in hints.items() if kind.startswith("decimal(")}
+    return _with_decimals_of(sizes, pa.table(columns)) if sizes else pa.table(columns)
 
 
 def _keeps(name: str, values: list, wanted: Any) -> bool:
@@ -420,6 +472,8 @@ def _keeps(name: str, values: list, wanted: Any) -> bool:
         converted = _column(name, values, wanted, False)
     except ValueError:
         return False
+    if getattr(wanted, "tz", None) == "UTC":  # The engine has one name for the instants of all time zones.
+        return str(getattr(next(filter(None, values), None), "tzinfo", "UTC")) in ("UTC", "None")
     return "float" not in str(wanted) or repr(converted.to_pylist()) == repr(values)  # Only narrow floats round.
 
 
@@ -429,7 +483,7 @@ def infer(records: Iterator[Any], stored: Iterable[Any] = ()) -> Iterator[Any]:
     A column keeps its type from the job's input if its values still have that type.
     """
     hints: dict[str, dict] = {}
-    for field in itertools.chain.from_iterable(stored):
+    for field in (field for schema in stored for field in schema if not pa.types.is_null(field.type)):
         hints.setdefault(field.name, {})[field.type] = None
     schema = pa.schema([])
     for chunk in _functions.lists(records, _ROWS_AT_ONCE):
@@ -463,11 +517,29 @@ def _unify(all_schemas: list) -> Any:
     except _ERRORS as error:
         advice = "convert them with map, and replace the NaN that pandas has for a missing text with None"
         raise DefinitionError(f"a column has values of different types ({error}): {advice}") from None
-    return pa.schema([field.with_nullable(True) for field in result])
+    wide = {name for name, kind in kinds if "decimal256" in str(kind)}
+
+    def narrow(kind: Any) -> Any:  # Two scales would need more digits together. A value that does not fit is refused.
+        return pa.decimal128(_MAX_DIGITS, kind.scale) if pa.types.is_decimal256(kind) else kind
+
+    return pa.schema(
+        (field if field.name in wide else field.with_type(_with_leaves(field.type, narrow))).with_nullable(True)
+        for field in result
+    )
 
 
 def unpacked(records: list) -> list:
     return [_values.unpack(record) for record in records]
+
+
+def stored_schemas(records: list) -> list:
+    """Returns the schemas of a job's inputs. A column whose type only its values show has the type null."""
+    return [
+        pa.schema((name, _described_type(kind) or pa.null()) for name, kind in each.items())
+        if isinstance(each, dict)
+        else each
+        for each in unpacked(list(dict.fromkeys(map(bytes, records))))
+    ]
 
 
 def unified(records: list) -> Any:
@@ -515,7 +587,10 @@ def conform(are_records: bool, is_declared: bool, schema: Any, items: Iterator[A
         yield pa.Table.from_arrays(columns, schema=schema)
 
 
-def conform_to_side(are_records: bool, items: Iterator[Any], schema: Any) -> Iterator[Any]:
+def conform_to_side(are_records: bool, items: Iterator[Any], schema: Any, stored: Sequence[Any] = ()) -> Iterator[Any]:
+    """If no task has rows, the tables have the `stored` columns, provided that all their types are known."""
+    if not schema.names and "null" not in {str(field.type) for each in stored for field in each}:
+        schema = _unify(list(stored))
     return conform(are_records, False, schema, items)
 
 
@@ -593,6 +668,8 @@ def write(compression: str, tables: Iterator[Any], directory: str = "") -> Itera
                     position, parts, size = position + size, [], 0
         written.clear()
 
+    # Other programs refuse a table in which a file has no columns.
+    tables = (table for table in tables if table.num_columns)
     for group in iter(lambda: _gather(tables), []):
         table = pa.concat_tables(group)
         if writer is None:
@@ -650,7 +727,7 @@ def query_input(name: str, tables: Iterator[Any]) -> Iterator[bytes]:
         _check_query_columns(name, table.schema)
         return table
 
-    for index, piece in enumerate(write("snappy", (checked(table) for table in tables if table.num_columns))):
+    for index, piece in enumerate(write("snappy", map(checked, tables))):
         yield bytes([index == 0]) + _values.split(piece)[1]
 
 
@@ -666,7 +743,7 @@ def query_result(pieces: Iterator[bytes]) -> Iterator[Any]:
 
 def write_groups(compression: str, groups: Iterator[tuple]) -> Iterator[bytes]:
     for directory, tables in groups:
-        yield from write(compression, (table for table in tables), directory)
+        yield from write(compression, tables, directory)
 
 
 def partition(names: list[str], tables: Iterator[Any]) -> Iterator[tuple]:
@@ -698,7 +775,7 @@ def with_objects(kind: Any, value: Any) -> Any:
 
 def empty_file(schema: Any) -> bytes:
     sink = pa.BufferOutputStream()
-    pq.ParquetWriter(sink, pa.schema([]) if schema is None else schema).close()
+    pq.ParquetWriter(sink, schema).close()
     return sink.getvalue().to_pybytes()
 
 
@@ -772,7 +849,8 @@ def _from_column(name: str, values: Any) -> Any:
     if isinstance(values, (pa.Array, pa.ChunkedArray)):
         return values
     if type(values).__name__ == "Series":
-        return pa.Array.from_pandas(values)
+        column = pa.Array.from_pandas(values)
+        return _with_widest_decimals(column) if values.dtype == object else column
     if type(values).__name__ != "ndarray" and not isinstance(values, (list, tuple)):
         raise TypeError(
             f"the column '{name}' of a batch must be a list or a NumPy array, not a {type(values).__name__}"
@@ -802,7 +880,12 @@ def as_table(batch: Any) -> Any:
             )
         named = batch.reset_index() if any(batch.index.names) else batch.copy()
         try:
-            return pa.Table.from_pandas(named, preserve_index=False, nthreads=1).replace_schema_metadata()
+            table = pa.Table.from_pandas(named, preserve_index=False, nthreads=1)
+            columns = [
+                _with_widest_decimals(column) if kind == object else column
+                for column, kind in zip(table.columns, named.dtypes)
+            ]
+            return pa.Table.from_arrays(columns, table.schema.names)
         except pa.ArrowException as error:
             advise(
                 error,
@@ -840,6 +923,21 @@ def to_pandas(table: Any) -> Any:
     return frame
 
 
+def to_indexed_pandas(table: Any, is_in_order: bool) -> Any:
+    """Restores the index that pandas has stored in a file. A range of numbers fits only all its rows, in order."""
+    frame, described = to_pandas(table), table.schema.pandas_metadata or {}
+    levels = described.get("index_columns", [])
+    if levels and all(isinstance(level, str) and level in frame for level in levels):
+        names = {column.get("field_name"): column["name"] for column in described["columns"]}
+        return frame.set_index(levels).rename_axis([names.get(level, level) for level in levels])
+    if is_in_order and len(levels) == 1 and isinstance(levels[0], dict):
+        numbers = range(levels[0]["start"], levels[0]["stop"], levels[0]["step"])
+        if len(numbers) == len(frame):
+            frame.index = numbers
+            return frame.rename_axis(levels[0]["name"])
+    return frame
+
+
 class Tables(_calls.Lists):
     """Describes batches that are Arrow tables."""
 
@@ -862,8 +960,10 @@ def map_batches(
 ) -> Iterator[Any]:
     kind = {"arrow": Tables, "pandas": Frames, "numpy": Arrays}[form]
     has_sent_columns = False
-    for _, tables in caller.results(batches(size, are_records, items), sides, as_tables, kind):
-        for table in tables:
+    for batch, tables in caller.results(batches(size, are_records, items), sides, as_tables, kind):
+        # Only Arrow keeps the sizes of decimals.
+        sizes = {} if form == "arrow" else {each.name: each.type for each in batch.schema if pa.types.is_decimal(each.type)}
+        for table in (_with_decimals_of(sizes, table) if sizes else table for table in tables):
             rows_of_piece = max(1, _BATCH_BYTES * len(table) // max(1, table.nbytes))  # A record has a limited size.
             yield from (table.slice(start, rows_of_piece) for start in range(0, len(table), rows_of_piece))
             if not len(table) and table.num_columns and not has_sent_columns:  # An empty result has its columns.

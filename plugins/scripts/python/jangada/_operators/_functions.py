@@ -39,6 +39,7 @@ class Function(NamedTuple):
         caller: Has the options of the call, if there are any.
         skips: Whether the function may add rejects.
         uses_store: Whether the function needs the job's store.
+        runs_empty: Whether it runs without records if its first broadcast variable has none, to write an empty table.
     """
 
     stage: Stage
@@ -48,6 +49,7 @@ class Function(NamedTuple):
     caller: _calls.Caller | None = None
     skips: bool = False
     uses_store: bool = False
+    runs_empty: bool = False
 
 
 class Chain(NamedTuple):
@@ -192,6 +194,15 @@ class Notices:
             self.task.column_types = {column["name"]: column["type"] for column in self.columns}
         elif self.reject:
             self.reject(text, None, self.task.place() if notice[1:2] == b"R" else _task.Place(self.task.file))
+
+
+def described_columns(converted: Iterable[str], notices: Iterator[bytes]) -> Iterator[dict[str, str]]:
+    """Yields the type of each column of a table, once. That of a column which a function converts is not known."""
+    types = None
+    for notice in notices:
+        if types is None and notice[1:2] == b"T":
+            types = {each["name"]: "" if each["name"] in converted else each["type"] for each in _text.loads(notice[2:])}
+            yield types
 
 
 def table_row(converters: Mapping[str, Callable[[str], Any]]) -> Callable[[bytes], dict | None]:

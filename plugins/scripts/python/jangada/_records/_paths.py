@@ -9,7 +9,7 @@ from typing import Any, Sequence
 from .._errors import DefinitionError, describe
 
 _MISSING = "__HIVE_DEFAULT_PARTITION__"
-_ESCAPED = re.compile(r"""[\0-\x1f\x7f"#%'*/:=?\\{[\]^]""")
+_ESCAPED = re.compile(r"""[\0-\x1f\x7f-\x9f"#%'*/:=?\\{[\]^]""")
 _LOOKS_TYPED = re.compile(r"\s*([-.0-9]|(true|false|nan|inf|infinity)\s*$)", re.IGNORECASE)
 
 
@@ -24,10 +24,12 @@ def _escaped(text: str) -> str:
 
 def _name(column: str, value: Any) -> str:
     text = _MISSING if value is None else str(value).lower() if type(value) is bool else str(value)
-    if isinstance(value, (bytes, list, dict)) or (value is not None and text in ("", "NULL", _MISSING)):
+    if isinstance(value, (bytes, list, dict)) or (value is not None and text in ("", _MISSING)) or "\0" in text:
         raise DefinitionError(
             f"the value {describe(value)} of the column '{column}' cannot name a directory: replace it, or use None"
         )
+    if text.lower() == "null":  # DuckDB would read it as a missing value.
+        return f"{_escaped(column)}=%{ord(text[0]):X}{text[1:]}"
     return f"{_escaped(column)}={_escaped(text)}"
 
 

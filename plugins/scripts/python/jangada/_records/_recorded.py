@@ -20,17 +20,11 @@ _LONG = 1 << 63
 _MAX_LAYOUTS = 10_000
 _ESCAPED = re.compile(r"[^!-~]|[/*%]")
 
-
-class Infinity(str):
-    """An infinite float, which JSON can hold only as a string."""
-
-
 #: The classes that alone decide the type of their values. A missing value has none.
 _PLAIN = {
     type(None): "",
     str: "string",
     float: "double",
-    Infinity: "double",
     bool: "boolean",
     bytes: "bytes",
     bytearray: "bytes",

@@ -7,6 +7,7 @@ import dataclasses
 import datetime
 import decimal
 import enum
+import functools
 import json
 import pathlib
 import re
@@ -77,6 +78,25 @@ def _iso(parse: Callable[[str], Any]) -> Callable[[str], Any]:
 
 parse_date_time = _iso(datetime.datetime.fromisoformat)
 
+
+def _duration(nanoseconds: int) -> datetime.timedelta:
+    if nanoseconds % 1000:
+        raise ValueError(
+            f"a duration has {nanoseconds} nanoseconds, which Python lacks: read the file with pyarrow and pandas"
+        )
+    return datetime.timedelta(microseconds=nanoseconds // 1000)
+
+
+@functools.lru_cache(maxsize=100)
+def _zone(name: str) -> datetime.tzinfo | None:
+    """Arrow names a time zone as the IANA database does, or by its offset."""
+    if name.startswith(("+", "-")):
+        return datetime.datetime.strptime(name, "%z").tzinfo
+    import zoneinfo
+
+    return zoneinfo.ZoneInfo(name)
+
+
 #: The tags of the engine; see docs/internals/formats/scripts.md. The results are those of pyarrow.
 _TAGS: dict[str, Callable[[Any], Any]] = {
     "\0decimal": decimal.Decimal,
@@ -88,6 +108,7 @@ _TAGS: dict[str, Callable[[Any], Any]] = {
     "\0time": _iso(datetime.time.fromisoformat),
     "\0date_time": parse_date_time,
     "\0instant": parse_date_time,
+    "\0duration": _duration,
     "\0map": lambda entries: [tuple(entry) for entry in entries],
 }
 
@@ -97,6 +118,8 @@ def _untag(members: dict) -> Any:
         ((name, value),) = members.items()
         if name in _TAGS:
             return _TAGS[name](value)
+    elif "\0zone" in members:
+        return parse_date_time(members["\0instant"]).astimezone(_zone(members["\0zone"]))
     return members
 
 

@@ -74,6 +74,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
      * @param store the job's store, if the functions use it
      * @param mayStop whether a limit follows. Each batch is then finished before the next is read, so that timing does
      *     not decide how much is read
+     * @param runsEmpty whether a task without records starts a process if the first side input has none either
      */
     record Call(
             Command command,
@@ -81,7 +82,8 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
             List<Supplier<List<Utf8>>> sideInputs,
             boolean readsFiles,
             Optional<Broadcast<WriteOnceStore>> store,
-            boolean mayStop) {}
+            boolean mayStop,
+            boolean runsEmpty) {}
 
     FunctionOperator(Call call) {
         this.call = call;
@@ -235,7 +237,8 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
 
     @Override
     public void finish() throws InterruptedException {
-        RunningCommand process = running;
+        boolean startsNow = running == null && call.runsEmpty() && call.sideInputs().getFirst().get().isEmpty();
+        RunningCommand process = startsNow ? start() : running;
         if (process == null) {
             return;
         }

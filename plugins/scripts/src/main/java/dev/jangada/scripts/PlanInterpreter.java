@@ -210,7 +210,8 @@ final class PlanInterpreter {
                         .toList(),
                 nodes.get(node.inputs().get(0)).op().equals("read"),
                 node.flag("store") ? Optional.of(job.writeOnceStore()) : Optional.empty(),
-                node.flag("may_stop"));
+                node.flag("may_stop"),
+                node.flag("runs_empty"));
         DataSet<Utf8> output = input.transform(Type.TEXT, () -> new FunctionOperator(call));
         return new Elements.Records(node.resources().map(output::withResources).orElse(output));
     }
@@ -252,6 +253,7 @@ final class PlanInterpreter {
                                 List.of(() -> value.toRecords().apply(tested)),
                                 false,
                                 Optional.empty(),
+                                false,
                                 false)));
     }
 }

@@ -9,11 +9,14 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.tables.describe.DescribedRows;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
+import dev.jangada.tables.inspect.JsonView;
 import dev.jangada.tables.json.JsonFormat;
 import dev.jangada.tables.json.JsonRowWriter;
+import dev.jangada.tables.model.GoodRowSearch;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TypeNames;
 import java.io.IOException;
@@ -36,14 +39,19 @@ import org.jspecify.annotations.Nullable;
  * @param encoding turns a record into the bytes that the package receives
  * @param table the options of the table, if the package wants its description
  * @param skips whether bad rows and damaged files become notices instead of failures
+ * @param readsRecords false if the package wants only the description
  */
 public record ScriptInput<T>(
-        ReadFormat<T> format, Function<T, Utf8> encoding, Optional<TableOptions> table, boolean skips)
+        ReadFormat<T> format, Function<T, Utf8> encoding, Optional<TableOptions> table, boolean skips, boolean readsRecords)
         implements ReadFormat<Utf8> {
+
+    public ScriptInput(ReadFormat<T> format, Function<T, Utf8> encoding, Optional<TableOptions> table, boolean skips) {
+        this(format, encoding, table, skips, true);
+    }
 
     @Override
     public String id() {
-        return format.id() + (skips ? " with rejects" : "");
+        return format.id() + (skips ? " with rejects" : "") + (readsRecords ? "" : " without records");
     }
 
     @Override
@@ -90,6 +98,12 @@ public record ScriptInput<T>(
 
     @Override
     public Optional<Survey> survey(List<ListedFile> files) {
+        if (skips && readsRecords && format instanceof JsonView view) {
+            return Optional.of(new GoodRowSearch(new TableSurvey(view.options(), files), files, (file, survey) -> {
+                TableDescription columns = TableDescription.decode(survey);
+                return new DescribedRows(view.options(), columns, file, DescribedRows.Selection.all(columns)).reader();
+            }));
+        }
         return table.<Survey>map(options -> new TableSurvey(options, files)).or(() -> format.survey(files));
     }
 
@@ -141,8 +155,8 @@ public record ScriptInput<T>(
         public boolean next() throws IOException {
             notice = hasDescriptionLeft ? notice('T', description) : null;
             hasDescriptionLeft = false;
-            if (notice != null || isDamaged) {
-                return !isDamaged;
+            if (notice != null || isDamaged || !readsRecords) {
+                return notice != null;
             }
             try {
                 records = records == null ? format.open(range) : records;
