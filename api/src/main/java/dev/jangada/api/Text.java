@@ -40,7 +40,7 @@ public final class Text {
     }
 
     /**
-     * Reads each line as a string, without its LF or CRLF. A job fails if it shuffles or writes a part of a line that
+     * Reads each line as a string, without its line break. A job fails if it shuffles or writes a part of a line that
      * is not UTF-8; see {@link Utf8#toString()}.
      *
      * @return the format

@@ -6,7 +6,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,10 +57,15 @@ public final class InputMarkers {
 
     private static final Pattern COLUMNAR = Pattern.compile("\\.(parquet|orc|avro)$");
 
+    private static final int MAX_SKIPPED = 5;
+
     private final String input;
 
     /** The refusal for the files below each directory. */
     private final Map<String, String> tables = new TreeMap<>();
+
+    /** The first names that the input would include if they did not start with an underscore, by extension. */
+    private final Map<String, SortedSet<String>> underscored = new TreeMap<>();
 
     private Optional<String> refusal = Optional.empty();
 
@@ -117,6 +124,14 @@ public final class InputMarkers {
             }
         }
         int name = path.lastIndexOf('/') + 1;
+        if (path.startsWith("_", name)
+                && !isReached.test(path)
+                && isReached.test(path.substring(0, name) + path.substring(name).replaceFirst("^_+", ""))) {
+            SortedSet<String> names = underscored.computeIfAbsent(extension(path), unused -> new TreeSet<>());
+            if (names.add(path.substring(name)) && names.size() > MAX_SKIPPED) {
+                names.remove(names.last());
+            }
+        }
         Matcher file = UNFINISHED.matcher(path.substring(name));
         for (int group = 1; refusal.isEmpty() && group <= file.groupCount() && file.matches(); group++) {
             if (file.group(group) != null
@@ -124,6 +139,21 @@ public final class InputMarkers {
                 refusal = Optional.of(unfinished(path));
             }
         }
+    }
+
+    /** Returns the first names that were left out for their underscore, although some files have their extension. */
+    public List<String> skipped(Collection<String> files) {
+        return underscored.entrySet().stream()
+                .filter(names -> !names.getKey().isEmpty()
+                        && files.stream().anyMatch(file -> file.endsWith(names.getKey())))
+                .flatMap(names -> names.getValue().stream())
+                .limit(MAX_SKIPPED)
+                .toList();
+    }
+
+    private static String extension(String path) {
+        int dot = path.lastIndexOf('.');
+        return dot > path.lastIndexOf('/') ? path.substring(dot) : "";
     }
 
     /**

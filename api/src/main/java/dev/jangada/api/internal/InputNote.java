@@ -28,6 +28,7 @@ public record InputNote(Kind kind, String subject, String detail) {
 
     /** What a note says. In a sentence, {@code %1$s} is the subject and {@code %2$s} is the detail. */
     public enum Kind {
+        SKIPPED_FILE("the file %1$s is not read, because its name starts with an underscore"),
         SEPARATOR("the separator is %1$s"),
         BACKSLASH_ESCAPES("a backslash escapes a quote"),
         NO_QUOTES("quotes are ordinary characters"),

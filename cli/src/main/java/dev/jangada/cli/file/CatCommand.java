@@ -69,7 +69,9 @@ public final class CatCommand implements Callable<Integer> {
         TableOptions table = options.table();
         List<LocalFiles> tables = new ArrayList<>();
         for (String input : inputs) {
-            FileOptions.list(input).stream()
+            List<InputFile> listed = FileOptions.list(input);
+            InputFile.notes(listed).forEach(note -> terminal.printMessage(note.sentence()));
+            listed.stream()
                     .collect(Collectors.groupingBy(CatCommand::tableOf, LinkedHashMap::new, Collectors.toList()))
                     .values()
                     .forEach(files -> tables.add(new LocalFiles(files)));

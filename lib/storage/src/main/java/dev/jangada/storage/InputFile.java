@@ -1,6 +1,8 @@
 package dev.jangada.storage;
 
 import dev.jangada.api.format.ListedFile;
+import dev.jangada.api.internal.InputNote;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -12,8 +14,16 @@ import java.util.List;
  * @param version the version when the file was listed, for {@link ReadableFile#isVersion}
  * @param identity a string that is equal for all paths to this file, including symbolic links
  * @param types the text of the types that the file's manifest records for its table, or an empty string
+ * @param skipped in the first file of a fresh listing, some names of similar files that the listing has left out
  */
-public record InputFile(String path, String displayName, long length, long version, String identity, String types) {
+public record InputFile(
+        String path,
+        String displayName,
+        long length,
+        long version,
+        String identity,
+        String types,
+        List<String> skipped) {
 
     /** Rejects a negative length. */
     public InputFile {
@@ -24,12 +34,36 @@ public record InputFile(String path, String displayName, long length, long versi
 
     /** Describes a file without recorded types. */
     public InputFile(String path, String displayName, long length, long version, String identity) {
-        this(path, displayName, length, version, identity, "");
+        this(path, displayName, length, version, identity, "", List.of());
     }
 
     /** Returns this file with other {@link #types}. */
     public InputFile withTypes(String recorded) {
-        return new InputFile(path, displayName, length, version, identity, recorded);
+        return new InputFile(path, displayName, length, version, identity, recorded, skipped);
+    }
+
+    /** Returns a listing with the names that it has {@link #skipped}. */
+    public static List<InputFile> skipping(List<InputFile> files, List<String> names) {
+        if (files.isEmpty() || names.isEmpty()) {
+            return files;
+        }
+        List<InputFile> all = new ArrayList<>(files);
+        InputFile first = all.get(0);
+        all.set(
+                0,
+                new InputFile(
+                        first.path, first.displayName, first.length, first.version, first.identity, first.types, names));
+        return List.copyOf(all);
+    }
+
+    /** Returns what a user should know about the files that some listings have left out. */
+    public static List<InputNote> notes(List<InputFile> files) {
+        return files.stream()
+                .flatMap(file -> file.skipped.stream())
+                .distinct()
+                .limit(InputNote.MAX_NOTES)
+                .map(name -> new InputNote(InputNote.Kind.SKIPPED_FILE, name, ""))
+                .toList();
     }
 
     /** Returns what a format sees of this file. */

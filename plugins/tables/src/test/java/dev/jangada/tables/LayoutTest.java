@@ -99,6 +99,7 @@ class LayoutTest {
     @Test
     void firstRowThatIsLikeTheOthersIsARow() throws IOException {
         assertThat(rows("0,1\n0,2\n1,2\n2,3\n").split("}")).hasSize(4);
+        assertThat(rows("  0.5  10 \n 12.0   2 \n")).isEqualTo("{column0:0.5,column1:10}{column0:12.0,column1:2}");
         assertThat(rows("0 1\n0 2\n1 2\n")).startsWith("{column0:0,column1:1}");
         assertThat(rows("# Nodes: 3\n# From\tTo\n0\t1\n0\t2\n")).endsWith("2}").contains(":0,", ":1}");
         assertThat(rows("ana,\nbo,31\neva,45\nivo,27\n")).startsWith("{column0:ana,column1:null}");

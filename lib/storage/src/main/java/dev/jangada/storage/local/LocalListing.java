@@ -86,9 +86,10 @@ final class LocalListing {
                     + "; names that start with a dot or an underscore are skipped unless you name them explicitly.");
         }
         Set<String> identities = new HashSet<>();
-        return found.values().stream()
+        List<InputFile> files = found.values().stream()
                 .filter(file -> identities.add(file.identity()))
                 .toList();
+        return InputFile.skipping(files, markers.skipped(found.keySet()));
     }
 
     /** Returns whether an input has wildcards, and is not the name of a file. On Windows, no name has * or ?. */

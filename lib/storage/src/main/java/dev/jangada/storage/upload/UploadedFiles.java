@@ -99,8 +99,8 @@ public final class UploadedFiles extends ForwardingStorage {
                         entry.displayName(),
                         entry.length(),
                         VERSION,
-                        InputUpload.PREFIX + entry.number(),
-                        entry.types()))
+                        InputUpload.PREFIX + entry.number())
+                        .withTypes(entry.types()))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.storage.FileVersion;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
@@ -106,6 +107,20 @@ class LocalListingTest {
 
         assertThat(names("_in", "_in")).containsExactly("_in/part-r-00000");
         assertThat(names("_in/_SUCCESS", "_in/_SUCCESS")).containsExactly("_in/_SUCCESS");
+    }
+
+    @Test
+    void listingNamesTheSkippedFilesThatLookLikeItsOwn() throws IOException {
+        for (String name : List.of("a.csv", "_b.csv", "_SUCCESS", "_notes.txt", ".a.csv.crc", "._a.csv")) {
+            file("in/" + name, "x");
+        }
+
+        for (String input : List.of("in", "in/*.csv")) {
+            assertThat(InputFile.notes(LocalStorage.INSTANCE.list(directory + "/" + input)))
+                    .extracting(InputNote::sentence)
+                    .containsExactly("the file '_b.csv' is not read, because its name starts with an underscore");
+        }
+        assertThat(InputFile.notes(LocalStorage.INSTANCE.list(directory + "/in/a*"))).isEmpty();
     }
 
     @Test

@@ -97,7 +97,7 @@ final class S3Listing {
             throw StorageException.permanent("No object matches the input " + displayAs
                     + "; names that start with a dot or an underscore are skipped unless you name them explicitly.");
         }
-        return new ArrayList<>(found.values());
+        return InputFile.skipping(new ArrayList<>(found.values()), markers.skipped(found.keySet()));
     }
 
     private StorageException unreadable(SdkException e) {

@@ -140,7 +140,7 @@ public final class CsvSniffer {
     private Optional<Reading> read(CsvDialect options) throws IOException {
         CsvDialect dialect = withQuoting(options, false);
         List<Line> lines = head.firstLines(dialect);
-        if (!isGiven(Choice.PADDING) && !isVerbatim() && dialect.separator() != ' ' && isPadded(lines)) {
+        if (!isGiven(Choice.PADDING) && !isVerbatim() && (dialect.separator() == ' ' ? isAligned(lines) : isPadded(lines))) {
             dialect = withQuoting(options.with(Trait.PADDED, true), false);
         }
         Reading.Titles titles = titles();
@@ -189,6 +189,12 @@ public final class CsvSniffer {
             }
         }
         return padded > 0 && 10 * padded >= 9 * all;
+    }
+
+    /** Returns whether runs of spaces align columns of numbers. */
+    private static boolean isAligned(List<Line> lines) {
+        return lines.stream().anyMatch(line -> line.filled() < line.usedWidth())
+                && lines.stream().map(Line::filled).distinct().count() == 1;
     }
 
     private Optional<Reading> best(CsvDialect options, Optional<Reading> implied) throws IOException {
@@ -241,10 +247,11 @@ public final class CsvSniffer {
         }
         // A space also groups the digits of a number, and stands between the words of a name.
         return !reading.rows().isEmpty()
+                && first.filled() > 1
                 && (!reading.hasTitles() || reading.top().text().startsWith("#"))
                 && reading.rows().stream().anyMatch(row -> row.field(1).length() != 3)
                 && reading.rows().stream()
-                        .allMatch(row -> IntStream.range(0, row.width())
+                        .allMatch(row -> IntStream.range(0, row.usedWidth())
                                 .allMatch(i -> row.kind(i) == FieldKind.NUMBER
                                         && !row.field(i).matches("[+(].*|0[0-9].*")));
     }

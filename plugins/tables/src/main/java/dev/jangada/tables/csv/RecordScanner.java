@@ -287,7 +287,7 @@ final class RecordScanner {
     /** Returns the state after some bytes outside quotes, none of which is a quote or a line break. */
     private State afterText(State state, byte[] bytes, int from, int to) {
         int end = to;
-        while (isPadded && end > from && bytes[end - 1] == ' ') {
+        while (isPadded && dialect.separator() != ' ' && end > from && bytes[end - 1] == ' ') {
             end--;
         }
         return end == from ? state : bytes[end - 1] == dialect.separator() ? State.FIELD_START : State.UNQUOTED;
@@ -309,7 +309,7 @@ final class RecordScanner {
             case QUOTE, CLOSED -> {
                 if ((next == '"' && state == State.QUOTE) || next == '\r') {
                     yield next == '"' ? State.QUOTED : State.RETURN;
-                } else if (next == ' ' && isPadded) {
+                } else if (next == ' ' && isPadded && next != dialect.separator()) {
                     yield State.CLOSED;
                 }
                 yield next == dialect.separator()

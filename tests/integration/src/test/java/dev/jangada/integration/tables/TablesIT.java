@@ -176,7 +176,7 @@ class TablesIT {
 
         assertThat(succeed("schema", file, "--nulls", "void", "--name", "Sale").out())
                 .contains(
-                        "job.read(Csv.of(Sale.class).separator(';').skipLines(1).nulls(\"void\"))",
+                        "job.read(Csv.of(Sale.class).nulls(\"void\"))",
                         "Optional<BigDecimal> x");
         assertThat(succeed("cat", file, "--format", "csv", "--separator", ";", "--comments", "#", "--nulls", "void")
                         .out())

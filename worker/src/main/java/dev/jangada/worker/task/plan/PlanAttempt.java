@@ -32,6 +32,7 @@ import dev.jangada.protocol.v1.SplitAffinity;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepLabel;
 import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.worker.attempt.AttemptListener;
@@ -72,8 +73,8 @@ public final class PlanAttempt {
     /** The fingerprints that the planner of the job's first step recorded; empty for a job without paths. */
     private Optional<PathFingerprints> view;
 
-    /** The counters that tell users what the cache cannot hold, and what has changed. */
-    private final SortedMap<String, Long> cacheNotes = new TreeMap<>();
+    /** The counters that tell users which files were skipped, what the cache cannot hold, and what has changed. */
+    private final SortedMap<String, Long> notes = new TreeMap<>();
 
     public PlanAttempt(JobRuntime job, JobListing files, Assignment assignment, AttemptListener listener) {
         this.job = job;
@@ -92,15 +93,19 @@ public final class PlanAttempt {
         JobInputs.Listing wholeInput = null;
         PlanCursor position = PlanCursor.decode(PlannerStates.plan(step.getFrom()));
         if (position.partitions() == 0) {
-            JobCache.of(job.request()).ifPresent(cache -> cacheNotes.putAll(cache.check(identity(graph))));
+            JobCache.of(job.request()).ifPresent(cache -> notes.putAll(cache.check(identity(graph))));
             JobInputs.Listing listing = begin(graph, environment.storage());
             wholeInput = listing.distinct();
+            SortedMap<String, Long> skipped = new TreeMap<>();
+            InputFile.notes(listing.files()).forEach(note -> skipped.put(note.counter(), 1L));
+            notes.putAll(skipped);
             long bytes = listing.bytes();
             PlanCursor start = listing.start(reduces(graph, job.request(), bytes, slots), graph)
                     .adaptive(isAdaptive ? slots : 0);
             if (step.getRollbacks() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
                 view = view.map(seen -> seen.with(seen.history().started(identity(graph)), graph));
                 return AttemptOutcome.newBuilder()
+                        .putAllCounters(skipped)
                         .setPlanned(planned(graph, 0, 1, StepPlan.whole(start))
                                 .setTentative(isAdaptive && SingleTaskJob.canStartAgain(job.request()))
                                 .setOutline(StepOutlines.ofSingleTask(graph, start, job.job()))
@@ -140,7 +145,7 @@ public final class PlanAttempt {
             }
         }
         Counters counters = Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops())
-                .plus(new Counters(cacheNotes, new TreeMap<>()));
+                .plus(new Counters(notes, new TreeMap<>()));
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());
     }
 
@@ -197,7 +202,7 @@ public final class PlanAttempt {
         Optional<JobCache> cache = JobCache.of(job.request()).filter(any -> plan.hasUnits());
         if (cache.isPresent()) {
             JobCache.Step step = new JobCache.Step(identity(plan.graph()), position, splits, environment.storage());
-            cacheNotes.putAll(cache.get()
+            notes.putAll(cache.get()
                     .explain(step, job.identity().cluster() + job.identity().tag()));
         }
         sendSplits(
