@@ -108,6 +108,10 @@ public final class CsvSniffer {
                 && !lines.get(1).text().contains("--");
     }
 
+    private boolean hasSiblingsHeader(Reading reading) {
+        return sibling.isPresent() && sibling.get().headerHash() == hash(reading.first());
+    }
+
     private static int hash(Line header) {
         return header.fields().hashCode() | 1;
     }
@@ -198,6 +202,9 @@ public final class CsvSniffer {
     }
 
     private Optional<Reading> best(CsvDialect options, Optional<Reading> implied) throws IOException {
+        if (implied.filter(reading -> reading.first().width() > 1 && hasSiblingsHeader(reading)).isPresent()) {
+            return implied;
+        }
         List<Reading> readings = new ArrayList<>(implied.filter(Reading::isDivided).stream().toList());
         addReadings(options, SEPARATORS, readings);
         if (readings.isEmpty()) {
@@ -316,7 +323,7 @@ public final class CsvSniffer {
 
     private void checkTitles(Reading reading, boolean isSeparatorKnown) throws FormatException {
         if (reading.doubt() == Reading.Doubt.NONE
-                || (sibling.isPresent() && sibling.get().headerHash() == hash(reading.first()))
+                || hasSiblingsHeader(reading)
                 || (reading.doubt() == Reading.Doubt.ONE_COLUMN && isSeparatorKnown)) {
             return;
         }
@@ -340,7 +347,7 @@ public final class CsvSniffer {
         } else if (reading.matches() > 0
                 || first.fields().equals(names)
                 || reading.hasRowNames()
-                || (sibling.isPresent() && sibling.get().headerHash() == hash(first))) {
+                || hasSiblingsHeader(reading)) {
             return true;
         }
         Role role = reading.firstRow().role();
