@@ -135,6 +135,7 @@ nav:
       - reference/python.md
       - reference/types.md
       - reference/table-options.md
+      - reference/table-values.md
       - reference/schema.md
       - reference/inputs-and-outputs.md
       - Formats:

@@ -44,6 +44,50 @@ class TablesTest(unittest.TestCase):
         pathlib.Path(name).write_text(text)
         return name
 
+    def test_values_as_people_save_them(self):
+        path = self.write("a.csv", "city;n;day\nNA;1.200;31.01.2026\nBR;NA;-\nDE;9,50;01.02.2026\n")
+        with contextlib.redirect_stderr(io.StringIO()) as summary:
+            rows = self.session.read_csv(path).collect()
+        self.assertEqual([row["n"] for row in rows], [1200, None, 9.5])
+        self.assertEqual(rows[0], {"city": "NA", "n": 1200, "day": datetime.date(2026, 1, 31)})
+        self.assertIn("'NA' is a missing value in 'n'", summary.getvalue())
+
+    def test_column_with_several_readings_is_copied_and_fails_its_use(self):
+        rows = self.session.read_csv(self.write("a.csv", "day,code,n\n01/12/2025,276.5,1\n01/02/2026,276.50,2\n"))
+        for kind in ("csv", "json", "parquet"):
+            getattr(rows.filter(lambda row: row["n"] == 2), f"write_{kind}")(kind)
+            self.assertEqual(self.session.read_table(kind).collect(), [{"day": "01/02/2026", "code": "276.50", "n": 2}])
+        with self.assertRaisesRegex(jangada.JobFailed, '2025-12-01 with patterns="d/M/yyyy"'):
+            rows.filter(lambda row: row["day"] >= "2026-01-01").collect()
+        with self.assertRaisesRegex(jangada.JobFailed, 'one number.*types={"code": "string"}'):
+            rows.map(lambda row: row["code"]).distinct().collect()
+
+    def test_copy_keeps_strings_and_offsets(self):
+        line = '{"length":"03:45","at":"2026-01-31T22:30:00-03:00"}\n'
+        self.session.read_json(self.write("a.jsonl", line)).write_json("json")
+        self.assertEqual("".join(part.read_text() for part in pathlib.Path("json").glob("part-*")), line)
+        times = ["2026-01-31T22:30:00-03:00", "2026-06-30T22:30:00+01:00"]
+        rows = self.session.read_csv(self.write("a.csv", "at,n\n" + "".join(f"{at},1\n" for at in times)))
+        self.assertEqual([row["at"].isoformat() for row in rows.collect()], times)
+        rows.repartition(2).write_parquet("parquet")
+        self.assertCountEqual(pq.read_table("parquet")["at"].to_pylist(), map(datetime.datetime.fromisoformat, times))
+
+    def test_directory_compares_with_its_value_and_with_its_text(self):
+        def matches(row):
+            day, month = row["day"], row["month"]
+            return day == "2024-03-10" and day == datetime.date(2024, 3, 10) and month == 9 and month == "09"
+
+        for directory in ("month=09/day=2024-03-10", "month=10/day=2024-03-11"):
+            self.write(f"csv/{directory}/a.csv", "n,k\n1,2\n")
+            pathlib.Path("parquet", directory).mkdir(parents=True)
+            pq.write_table(pa.table({"n": [1], "k": [2]}), f"parquet/{directory}/a.parquet")
+        expected = [{"n": 1, "k": 2, "month": 9, "day": datetime.date(2024, 3, 10)}]
+        for kind in ("csv", "parquet"):
+            getattr(getattr(self.session, f"read_{kind}")(kind).filter(matches), f"write_{kind}")(f"{kind}-copy")
+            self.assertEqual(repr(self.session.read_table(f"{kind}-copy").collect()), repr(expected))
+        keys = self.session.read_csv("csv").map(lambda row: (row["month"], row["day"] + datetime.timedelta(1)))
+        self.assertEqual(repr(keys.distinct().sort().first()), repr((9, datetime.date(2024, 3, 11))))
+
     def test_script_sees_paths_as_written_and_writes_maps_as_objects(self):
         self.write("in/a.csv", "n\n1\n")
         rows = self.session.sql("SELECT filename FROM read_csv('./in/*.csv', filename = true)").collect()

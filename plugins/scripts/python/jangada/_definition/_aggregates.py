@@ -7,6 +7,7 @@ import math
 from typing import Any, Callable, Generic, TypeVar
 
 from .._errors import DefinitionError, describe
+from .._records._table_values import Ambiguous
 from . import _plan
 
 T = TypeVar("T")
@@ -72,6 +73,8 @@ def _addend(kind: str, value: Any) -> Any:
         value = value.item()
     if isinstance(value, float):
         return [*value.as_integer_ratio(), 0.0] if math.isfinite(value) else [0, 1, value]
+    if isinstance(value, Ambiguous):
+        value.refuse()
     if not isinstance(value, (int, decimal.Decimal)):
         raise TypeError(
             f"{kind} needs ints, floats or decimals, but a value is {describe(value)}: convert it, or use reduce"

@@ -90,7 +90,7 @@ class CsvOptions(TableOptions, total=False):
         empty_rows: What happens to a row of empty fields. By default it is skipped.
         total_row: What happens to a last row with the totals of the others. By default it fails the job.
         trim_spaces: Whether the spaces around fields are removed. By default they are if each separator has one.
-        decimal_comma: Whether numbers have a decimal comma.
+        decimal_comma: Whether numbers have a decimal comma, if the sample does not show it.
         patterns: Patterns of dates and times, such as ``["%d/%m/%Y"]``.
         max_record_bytes: The limit on a row, such as ``"16MiB"``. The default is 1 MiB.
     """
@@ -226,16 +226,17 @@ class Sources:
     def read_csv(self, *inputs: Input, **options: Unpack[CsvOptions]) -> DataSet[dict[str, Any]]:
         """Reads each row of CSV files as a dict; see `CsvOptions` and `TableOptions`.
 
-        Numbers, truth values, dates and times are detected from a sample of all files. An empty field is None. A later
-        value of another type fails the job.
+        Numbers, truth values, dates and times are detected from a sample of all files. An empty field is None, and so
+        is NA among numbers or dates. A later value of another type fails the job. A column with several readings, such as
+        01/02/2026, can be copied, but comparing or adding its values fails the job.
         """
         return self._table("csv", inputs, options)
 
     def read_json(self, *inputs: Input, **options: Unpack[TableOptions]) -> DataSet[dict[str, Any]]:
         """Reads files with one JSON object on each line, or with one array of objects; see `TableOptions`.
 
-        Each row has all members that a sample has shown, with None for those that it lacks. Strings in ISO 8601 become
-        dates and times.
+        Each row has all members that a sample has shown, with None for those that it lacks. A string stays a string,
+        unless ``types`` says otherwise.
         """
         return self._table("json", inputs, options)
 

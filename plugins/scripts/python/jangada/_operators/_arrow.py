@@ -20,7 +20,7 @@ import pyarrow.parquet as pq  # type: ignore
 
 from .. import _versions
 from .._errors import DefinitionError, advise, describe
-from .._records import _columns, _paths, _values
+from .._records import _columns, _paths, _table_values, _values
 from . import _calls, _functions, _task
 
 _versions.check(pa, DefinitionError)
@@ -296,7 +296,10 @@ def rows(is_located: bool, tables: Iterator[Any]) -> Iterator[dict]:
             )
         for start in range(0, len(table), _ROWS_AT_ONCE):
             offsets = range(task.first_row + start, task.first_row + len(table)) if is_located else ()
-            yield from task.follow(table.slice(start, _ROWS_AT_ONCE).to_pylist(), offsets)
+            records = table.slice(start, _ROWS_AT_ONCE).to_pylist()
+            for record in records if task.wrappers and is_located else ():
+                _table_values.wrapped(record, task.wrappers)
+            yield from task.follow(records, offsets)
 
 
 def _kind(kind: Any) -> str:

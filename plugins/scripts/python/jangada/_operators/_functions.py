@@ -10,7 +10,7 @@ import itertools
 from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 
 from .._errors import DefinitionError, advise, describe
-from .._records import _keys, _text, _values
+from .._records import _keys, _table_values, _text, _values
 from . import _calls, _checks, _task
 
 Stage = Callable[..., Iterable[Any]]
@@ -160,6 +160,7 @@ def rows(parse: Callable[[bytes], Any], rejects: _calls.Rejects | None) -> Stage
 
     def stage(records: Iterator[bytes]) -> Iterator[Any]:
         notices = Notices(rejects)
+        task = notices.task
         for record in records:
             if record[:1] == b"\n":
                 notices.take(record)
@@ -173,7 +174,7 @@ def rows(parse: Callable[[bytes], Any], rejects: _calls.Rejects | None) -> Stage
                 notices.reject(error, record.decode("utf-8", "surrogateescape"), notices.task.place())
                 continue
             if row is not None:
-                yield row
+                yield _table_values.wrapped(row, task.wrappers) if task.wrappers and notices.columns else row
 
     return stage
 
@@ -192,6 +193,7 @@ class Notices:
         if notice[1:2] == b"T":
             self.columns = _text.loads(notice[2:])
             self.task.column_types = {column["name"]: column["type"] for column in self.columns}
+            self.task.wrappers = _table_values.wrappers(self.columns)
         elif self.reject:
             self.reject(text, None, self.task.place() if notice[1:2] == b"R" else _task.Place(self.task.file))
 

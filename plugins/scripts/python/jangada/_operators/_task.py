@@ -42,6 +42,7 @@ class Task:
         first_row: The index in that file of the first row of the current Arrow table.
         code: The hash of the task's functions.
         column_types: The types of the columns of the table that the task reads, by their names.
+        wrappers: For some of these columns, what gives their values in the current file a class of their own.
         reads: What the process has read, if that is observed.
         has_failed_calls: Whether a record was skipped because a function has failed.
         has_bad_rows: Whether a record was skipped because it could not be read.
@@ -51,6 +52,7 @@ class Task:
         self.code = code
         self.first_row = 0
         self.column_types: dict[str, str] = {}
+        self.wrappers: dict[str, Any] = {}
         self.store = store
         self.instances = instances
         self.counters: dict[str, int] = {}

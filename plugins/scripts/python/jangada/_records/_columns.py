@@ -12,6 +12,7 @@ import typing
 from typing import Any, Mapping
 
 from .._errors import DefinitionError, describe
+from ._table_values import base_of
 
 _SCHEMAS = {
     str: "string",
@@ -42,7 +43,7 @@ def type_of(value: Any) -> str:
         value = value.item()
     if type(value) is int and value.bit_length() > 63:
         return "decimal(38,0)"
-    return {**_SCHEMAS, datetime.time: "time"}.get(type(value), type(value).__name__.lower())
+    return {**_SCHEMAS, datetime.time: "time"}.get(base_of(value), type(value).__name__.lower())
 
 
 def declared(kind: Any) -> Any:
@@ -124,7 +125,7 @@ def typed(value: Any, kind: Any, column: str = "value") -> Any:
             raise TypeError(
                 f'{column!r} has a time zone, which the type datetime cannot store: declare it as "instant"'
             )
-        if type(value) is not kind and type(value) not in _OTHER_FORMS.get(kind, ()):
+        if base_of(value) is not kind and base_of(value) not in _OTHER_FORMS.get(kind, ()):
             raise TypeError(
                 f"{column!r} is declared as {kind.__name__}, but is the {type(value).__name__} {describe(value)}"
             )

@@ -24,6 +24,7 @@ import uuid
 from typing import Any, Iterator, Mapping
 
 from .._errors import describe
+from . import _table_values
 
 STRING = b"s"
 
@@ -65,6 +66,8 @@ def encode(key: Any, sorts: bool = False) -> bytes:
     """
     if not isinstance(key, str):
         return _nested(key, sorts)
+    if type(key) is _table_values.Ambiguous:
+        key.refuse()
     if type(key) is not str and _compares_itself(type(key), sorts):
         raise _refusal(key)
     return STRING + key.encode("utf-8", "surrogatepass")
@@ -102,6 +105,8 @@ def _nested(key: Any, sorts: bool) -> bytes:
     kind = type(key)
     if kind is int and 0 <= key <= _EXACT_INTEGERS:
         return _NUMBER(b"2", key, b"=")
+    if kind in _table_values.BASES:
+        return key.refuse() if kind is _table_values.Ambiguous else _nested(key.plain, sorts)
     if kind is not str and kind is not tuple and _compares_itself(kind, sorts):  # type: ignore[arg-type]
         return _dataclass(key, sorts)
     if isinstance(key, str):

@@ -11,6 +11,8 @@ import decimal
 import re
 from typing import Any
 
+from . import _table_values
+
 _MAX_ENTRIES = 2_000
 _MAX_PATH_LENGTH = 250
 _MAX_DEPTH = 9
@@ -30,6 +32,9 @@ _PLAIN = {
     bytearray: "bytes",
     datetime.date: "date",
     datetime.time: "time",
+    _table_values.Ambiguous: "string",
+    _table_values.DirectoryDate: "date",
+    _table_values.DirectoryNumber: "long",
 }
 
 

@@ -40,6 +40,9 @@ public record InputNote(Kind kind, String subject, String detail) {
         EMPTY_ROWS("empty rows are left out"),
         COMMENTS("comments and notes between or below the rows are left out"),
         MISSING_VALUE("%2$s is a missing value in %1$s"),
+        LATE_MISSING_VALUE("%1$s is a missing value in rows after the sample"),
+        CODES("%1$s is text, because numbers would not keep all of its digits"),
+        LEADING_ZEROS("the directories of %1$s are numbers, whose leading zeros are left out"),
         NUMBERS("the numbers in %1$s are written like %2$s"),
         PATTERN("the dates or times in %1$s have the pattern %2$s"),
         KEPT_AS_TEXT("%1$s is kept as text, because its values have several readings");

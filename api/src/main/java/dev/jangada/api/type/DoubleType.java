@@ -4,6 +4,8 @@ import dev.jangada.api.internal.codec.DoubleParser;
 import dev.jangada.api.internal.codec.OrderedNumbers;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -14,6 +16,8 @@ final class DoubleType extends ScalarType<Double> {
      * {@code 0x1p3}.
      */
     private static final Pattern DECIMAL = Pattern.compile("[+-]?([0-9]++(\\.[0-9]*+)?|\\.[0-9]++)([eE][+-]?[0-9]++)?");
+
+    private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]++");
 
     private final DoubleType keyType;
 
@@ -60,7 +64,25 @@ final class DoubleType extends ScalarType<Double> {
 
     @Override
     Double parse(Utf8 column) {
-        return parseDouble(column);
+        double number = parseDouble(column);
+        if (Math.abs(number) >= DoubleParser.EXACT_LIMIT) {
+            checkWhole(column, number, "double");
+        }
+        return number;
+    }
+
+    /**
+     * Refuses a text of digits alone that its nearest floating-point number does not print as. Two long identifiers
+     * would otherwise become one. A fraction or an exponent marks a measurement, which may be rounded.
+     */
+    static void checkWhole(Utf8 column, double nearest, String type) {
+        String text = column.toString();
+        if (WHOLE.matcher(text).matches()) {
+            BigDecimal exact = new BigDecimal(text).stripTrailingZeros();
+            if (new BigDecimal(nearest).round(new MathContext(exact.precision())).compareTo(exact) != 0) {
+                throw new IllegalArgumentException("would be rounded in a " + type + " (use a long or a BigDecimal)");
+            }
+        }
     }
 
     static double parseDouble(Utf8 column) {

@@ -6,6 +6,8 @@ import dev.jangada.api.text.Utf8;
 
 /** The type of {@code Float}. It has the same encoding as {@link Type#DOUBLE}. */
 final class FloatType extends ScalarType<Float> {
+    /** A {@code float} holds each whole number below this one, which is 2^24. */
+    private static final float EXACT_LIMIT = 0x1p24f;
 
     private final FloatType keyType;
 
@@ -52,6 +54,8 @@ final class FloatType extends ScalarType<Float> {
         float number = Double.isFinite(wide) ? Float.parseFloat(column.toString()) : (float) wide;
         if (Float.isInfinite(number) && !Double.isInfinite(wide)) {
             throw new IllegalArgumentException("is too large for a float");
+        } else if (Math.abs(number) >= EXACT_LIMIT) {
+            DoubleType.checkWhole(column, number, "float");
         }
         return number;
     }

@@ -24,6 +24,7 @@ import dev.jangada.tables.Avro;
 import dev.jangada.tables.Csv;
 import dev.jangada.tables.Parquet;
 import dev.jangada.tables.TableOutput;
+import dev.jangada.tables.describe.Caller;
 import dev.jangada.tables.describe.TableOption;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.inspect.JsonView;
@@ -80,7 +81,7 @@ public final class Endpoints {
                 if (!format.equals("table")) {
                     given.put("format", format);
                 }
-                JsonView rows = new JsonView(TableOptions.parse(given), true);
+                JsonView rows = new JsonView(TableOptions.parse(given).from(Caller.PYTHON), true);
                 yield new ScriptInput<>(
                         rows, row -> row, Optional.of(rows.options()).filter(each -> node.flag("described")), skips, !node.flag("footers"));
             }

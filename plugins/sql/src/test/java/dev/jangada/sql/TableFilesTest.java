@@ -190,7 +190,7 @@ class TableFilesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"1 -2", "01 12", "1.5 2", "2020-01-01 2020-01-02", "a%2Fb __HIVE_DEFAULT_PARTITION__", "[a] *"})
+            strings = {"1 -2", "001 012", "1.5 2", "2020-01-01 2020-01-02", "a%2Fb __HIVE_DEFAULT_PARTITION__", "[a] *"})
     void directoriesAreColumns(String values) throws Exception {
         for (String value : values.split(" ", -1)) {
             oracle.execute("COPY (SELECT 1 AS n) TO " + literal(file("a=1/k=" + value + "/1.parquet")));
@@ -286,6 +286,40 @@ class TableFilesTest {
         assertThat(rows(SAMPLING_ONE_ROW.with("t.on_error", "skip"), "SELECT count(k) FROM t"))
                 .containsExactly(List.of("1"));
         assertThat(rows(QueryRun.DEFAULTS.with("t.sample", "all"), "FROM t")).hasSize(2);
+    }
+
+    @Test
+    void valuesAsPeopleSaveThemAreNumbers() throws Exception {
+        Files.writeString(file("1.csv"), "n;price;usd;na\n950;9,50;$9.39;9\n1.200;100,25;$44.25;100\n12.500;3;$1;NA\n");
+        assertThat(rows(QueryRun.DEFAULTS, "SELECT sum(n), max(price), max(usd), max(na) FROM t"))
+                .isEqualTo(List.of(List.of("14650", "100.25", "44.25", "100")));
+    }
+
+    @Test
+    void columnWithSeveralReadingsFailsOnlyAQueryThatUsesIt() throws Exception {
+        Files.writeString(file("1.csv"), "day,k\n01/12/2025,1\n01/02/2026,2\n");
+        assertThat(rows(QueryRun.DEFAULTS, "FROM t WHERE k = 2")).containsExactly(List.of("01/02/2026", "2"));
+        assertThat(rows(QueryRun.DEFAULTS, "SELECT sum(k) AS day FROM t ORDER BY day"))
+                .containsExactly(List.of("3"));
+        for (String query : List.of(
+                "FROM t WHERE day >= '2026-01-01'",
+                "SELECT year(day) FROM t",
+                "FROM t ORDER BY 1",
+                "SELECT DISTINCT * FROM t",
+                "SELECT max(COLUMNS(*)) FROM t",
+                "SELECT max(a) FROM (FROM t) u(a, b)")) {
+            oracle.assertRefused(QueryRun.DEFAULTS, query, "2025-12-01 with patterns = 'd/M/yyyy'");
+        }
+        assertThat(rows(QueryRun.DEFAULTS.with("t.patterns", "d/M/yyyy"), "SELECT k FROM t WHERE day >= '2026-01-01'"))
+                .containsExactly(List.of("2"));
+    }
+
+    @Test
+    void jsonNumbersAmongStringsAreNotSortedAsText() throws Exception {
+        Files.writeString(file("1.json"), "{\"n\": 9}\n{\"n\": 100}\n{\"n\": \"NA\"}\n");
+        assertThat(rows(QueryRun.DEFAULTS.with("t.types", "n:json"), "SELECT max(TRY_CAST(n AS INT)) FROM t"))
+                .containsExactly(List.of("100"));
+        oracle.assertRefused(QueryRun.DEFAULTS, "SELECT max(n) FROM t", "types = {'n': 'JSON'}");
     }
 
     @Test

@@ -34,11 +34,11 @@ record ColumnForm(Shape shape, Converter toColumn, Converter fromColumn) {
 
     /** Returns the form in which null is a missing value. */
     @SuppressWarnings("NullAway") // See Converter.
-    ColumnForm nullable(boolean keepsEmptyText) {
+    ColumnForm nullable() {
         if (shape.isOptional()) {
             return new ColumnForm(shape, value -> value == null ? Optional.empty() : toColumn.apply(value), fromColumn);
         }
-        Shape maybe = new Shape.Maybe(shape, keepsEmptyText);
+        Shape maybe = new Shape.Maybe(shape);
         if (toColumn == SAME && fromColumn == SAME) {
             return new ColumnForm(maybe, Optional::ofNullable, value -> ((Optional<?>) value).orElse(null));
         }

@@ -20,9 +20,11 @@ import java.util.function.UnaryOperator;
  * }</pre>
  *
  * <p>Lines end with LF or CRLF, or with CR if the first one does. A quoted field may contain line breaks, and several
- * tasks can still share the file. An empty field is a missing value, except that a {@code String} reads it as the empty
- * text unless it is {@code @Nullable} or in an {@code Optional}. Empty rows are skipped, except in the output of a
- * job.
+ * tasks can still share the file. An empty field is a missing value, which only a {@code @NonNull String} reads as
+ * the empty text. Empty rows are skipped, except in the output of a job.
+ *
+ * <p>Among numbers and dates, a common marker such as {@code NA} is a missing value too. Their notation, such as {@code
+ * 1.200,50} or {@code 31/01/2026}, is found in the first rows, and the job fails if those allow several.
  *
  * <p>A column without a name is named by its position, from {@code column0}. Columns with the same name {@code a} are
  * named {@code a_1}, {@code a_2} and so on.
@@ -161,14 +163,25 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
     }
 
     /**
-     * Reads numbers with a comma in place of the decimal point, such as {@code -63,89}. A number with a point is then
-     * bad, because the point may group its digits.
+     * Says that numbers have a decimal comma, so that {@code 1,200} is 1.2 and {@code 1.200} is 1200. A file needs this
+     * only if its first rows do not show it.
      *
      * @param columns the names of columns or of components; with none, the option applies to all numbers
      * @return the changed format
      */
     public Csv<R> decimalComma(String... columns) {
-        return change(dialect -> dialect.with(dialect.notation().withDecimalCommas(List.of(columns))));
+        return change(dialect -> dialect.with(dialect.notation().withDecimalSeparator(',', List.of(columns))));
+    }
+
+    /**
+     * Says that numbers have a decimal point, so that {@code 1.200} is 1.2 and {@code 1,200} is 1200. A file needs this
+     * only if its first rows do not show it.
+     *
+     * @param columns the names of columns or of components; with none, the option applies to all numbers
+     * @return the changed format
+     */
+    public Csv<R> decimalPoint(String... columns) {
+        return change(dialect -> dialect.with(dialect.notation().withDecimalSeparator('.', List.of(columns))));
     }
 
     /**

@@ -94,7 +94,7 @@ record RecordShapes(Describer describer) {
                     : single(column, ColumnForm.of(shape));
         }
         if ((Object) type instanceof NullableKeyType) {
-            return single(column, form(describe(type).orElseThrow(), null).nullable(true));
+            return single(column, form(describe(type).orElseThrow(), null).nullable());
         }
         return ofPart(
                 describe(type)
@@ -218,7 +218,7 @@ record RecordShapes(Describer describer) {
         return component.isMarked("NonNull", "Nonnull", "NotNull")
                         && !form.shape().isOptional()
                 ? form.required("component " + component.name() + " of " + owner)
-                : form.nullable(values instanceof Description.Scalar && !component.isMarked("Nullable"));
+                : form.nullable();
     }
 
     /** Returns the form of values that are not null. The annotations of a component apply to all its values. */
@@ -263,7 +263,7 @@ record RecordShapes(Describer describer) {
         ColumnForm form = form(element, component);
         return element.type().isPrimitive() || element.type() == JsonValue.class
                 ? present(form, element)
-                : form.nullable(false);
+                : form.nullable();
     }
 
     /** A {@link JsonValue} has a null of its own, and is never missing. */

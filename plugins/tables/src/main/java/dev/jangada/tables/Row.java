@@ -1,6 +1,7 @@
 package dev.jangada.tables;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.codec.EncodedBy;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
@@ -10,6 +11,7 @@ import dev.jangada.tables.RowColumns.Absence;
 import dev.jangada.tables.json.JsonFormat;
 import dev.jangada.tables.json.JsonRowWriter;
 import dev.jangada.tables.model.Conversions;
+import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.PartitionPath;
 import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;
@@ -34,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Columns have the names and the types that Python, SQL and {@code jangada cat} see. Those of CSV, JSON and {@code
  * key=value} directories are detected from their values. A getter converts a value as reading it into a record
  * component would, and any single value has a text. Names must match exactly. Methods throw {@link
- * IllegalArgumentException} for an unknown name, or if a value cannot be converted.
+ * IllegalArgumentException} for an unknown name, or if a value cannot be converted. A column with several readings,
+ * such as {@code 01/02/2026}, is text, and asking it for a number or a date fails the job.
  *
  * <p>Rows are equal if they have the same values under the same names, apart from missing values. A row cannot be a key
  * or a record component. It is immutable and thread-safe.
@@ -82,6 +85,11 @@ public final class Row {
     Optional<Object> find(String column, Shape.Scalar wanted) {
         int index = columns.find(column);
         Object value = index < 0 ? null : present(index);
+        if (value instanceof String && wanted.readsMarkers()
+                && columns.field(index).shape().content() instanceof Shape.Scalar stored
+                && stored.form().startsWith(DetectedValues.IN_DOUBT)) {
+            throw new JobDefinitionException(stored.form().substring(DetectedValues.IN_DOUBT.length()));
+        }
         try {
             return value == null ? Optional.empty() : Optional.of(convert(index, value, wanted));
         } catch (IllegalArgumentException e) {

@@ -10,6 +10,8 @@ import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.describe.DescribedRows;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.describe.TableSurvey;
+import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.FileFormat;
 import dev.jangada.tables.model.RowProblem;
 import dev.jangada.tables.model.RowReader;
@@ -63,7 +65,7 @@ final class RowScanner extends RowReader {
                 new DescribedRows.Selection(
                         table.names(), names -> true, scan.options().zone()));
         List<Shape.Field> fields = table.columns().stream()
-                .map(column -> Shape.Field.of(column.name(), asMember(column.shape())))
+                .map(column -> Shape.Field.of(column.name(), shapeOf(column)))
                 .toList();
         Absence absence =
                 options.allowsMissingColumns() ? Absence.ALLOWED : rows.isJson() ? Absence.WRITTEN : Absence.REFUSED;
@@ -76,7 +78,12 @@ final class RowScanner extends RowReader {
     }
 
     /** In JSON, a column without one type may get a narrower one in an output. */
-    private Shape asMember(Shape shape) {
+    private Shape shapeOf(TableDescription.Column column) {
+        Shape shape = column.shape();
+        String doubt = column.reading().doubt();
+        if (!doubt.isEmpty()) {
+            return new Shape.Maybe(Shape.Scalar.of(Primitive.STRING).withForm(DetectedValues.IN_DOUBT + doubt));
+        }
         return rows.isJson() && shape.content().equals(Shape.Scalar.of(Primitive.JSON))
                 ? new Shape.Maybe(MEMBER)
                 : shape;

@@ -10,7 +10,9 @@ import dev.jangada.api.format.Splitting;
 import dev.jangada.api.type.Type;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvSniffer;
+import dev.jangada.tables.describe.Caller;
 import dev.jangada.tables.describe.LayoutSurvey;
+import dev.jangada.tables.describe.RecordReadings;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
@@ -58,8 +60,9 @@ record TableSource(
     }
 
     static TableSource of(FileFormat format, Shape.Struct shape) {
-        TableOptions table =
-                TableOptions.DEFAULT.withFormat(Optional.of(format).filter(each -> !(each instanceof DetectedFormat)));
+        TableOptions table = TableOptions.DEFAULT
+                .from(RowScanner.isRows(shape) ? Caller.JAVA : Caller.RECORD)
+                .withFormat(Optional.of(format).filter(each -> !(each instanceof DetectedFormat)));
         return new TableSource(table, shape, Scan.Options.DEFAULT, Optional.empty(), Optional.empty());
     }
 
@@ -114,11 +117,18 @@ record TableSource(
         }
         Scan.Options all = new Scan.Options(List.of(), options.zone(), true, options.spellings());
         LayoutSurvey layouts = new LayoutSurvey(table, selected, wanted());
-        return new RecordSurvey(layouts, new ColumnSurvey(selected, allowsMissing, (file, noting) -> {
-            FileFormat implied = table.formatOf(file);
-            FileFormat format = implied instanceof CsvDialect csv ? named(layouts.add(file, csv)) : implied;
-            return with(all).open(format, file, noting, TableReader.Mode.ALL, row -> row.offset());
-        }));
+        RecordReadings readings = new RecordReadings(table, shape, selected);
+        RecordSurvey.Examiner examiner = file -> {
+            if (!(table.formatOf(file) instanceof CsvDialect csv)) {
+                return table.formatOf(file);
+            }
+            CsvDialect dialect = named(layouts.add(file, csv));
+            readings.add(file, dialect);
+            return dialect;
+        };
+        ColumnSurvey columns = new ColumnSurvey(selected, allowsMissing, (file, noting) -> with(all)
+                .open(examiner.examine(file), file, noting, TableReader.Mode.ALL, row -> row.offset()));
+        return new RecordSurvey(layouts, readings, columns, examiner);
     }
 
     private Set<String> wanted() {
@@ -157,7 +167,8 @@ record TableSource(
         FileFormat format = table.formatOf(range);
         if (format instanceof CsvDialect csv) {
             CsvSniffer.Known known = new CsvSniffer.Known(csv, table.given(), wanted());
-            format = named(RecordSurvey.layoutsIn(notes).dialectOf(range, known));
+            CsvDialect dialect = named(RecordSurvey.layoutsIn(notes).dialectOf(range, known));
+            format = RecordReadings.complete(dialect, RecordSurvey.readingsIn(notes));
         }
         return open(format, range, new Spellings(RecordSurvey.columnsIn(notes)), mode, result);
     }

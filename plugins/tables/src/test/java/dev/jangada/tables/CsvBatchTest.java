@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.NonNull;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -106,7 +107,7 @@ class CsvBatchTest {
 
     @Test
     void unescapesWhatAnotherLibraryWrites() throws IOException {
-        record Pair(String first, String second) {}
+        record Pair(@NonNull String first, @NonNull String second) {}
         Random random = new Random(1);
         List<Pair> pairs = IntStream.range(0, 5_000)
                 .mapToObj(i -> new Pair(randomText(random), randomText(random)))

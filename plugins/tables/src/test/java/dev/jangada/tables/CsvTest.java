@@ -24,13 +24,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NonNull;
 import org.junit.jupiter.api.Test;
 
 class CsvTest {
 
     record Row(long id, String name, Optional<String> note) {}
 
-    record Two(String a, String b) {}
+    record Two(@NonNull String a, @NonNull String b) {}
 
     private static final Csv<Row> ROWS = Csv.of(Row.class);
 
@@ -39,7 +40,7 @@ class CsvTest {
         assertThat(TableFiles.read(ROWS, "\ufeffNote,ID,name\r\n\"\",1,\"a,\r\n\"\"b\"\"\"\r\n\n,2.0,\n5\" disk,3,x"))
                 .containsExactly(
                         new Row(1, "a,\r\n\"b\"", Optional.of("")),
-                        new Row(2, "", Optional.empty()),
+                        new Row(2, null, Optional.empty()),
                         new Row(3, "x", Optional.of("5\" disk")));
     }
 
@@ -99,7 +100,7 @@ class CsvTest {
     @Test
     void raggedRowsLoseNoValue() throws IOException {
         assertThat(TableFiles.read(ROWS.allowRaggedRows(), "id,name,note\n1,a,b,,\n2\n"))
-                .containsExactly(new Row(1, "a", Optional.of("b")), new Row(2, "", Optional.empty()));
+                .containsExactly(new Row(1, "a", Optional.of("b")), new Row(2, null, Optional.empty()));
         assertThatThrownBy(() -> TableFiles.read(ROWS.allowRaggedRows(), "id,name,note\n1,a,b,,c\n"))
                 .hasMessageContaining("5 fields instead of 3");
     }

@@ -59,7 +59,7 @@ class RowTest {
                 .bytes();
 
         assertThat(TableFiles.cat("a.csv", copy)).containsExactly(rows.get(0), rows.get(2));
-        assertThat(rows.get(0)).startsWith("{\"order_id\":\"007\",\"Unit Price\":\"19.90\",\"n\":2,");
+        assertThat(rows.get(0)).startsWith("{\"order_id\":\"007\",\"Unit Price\":19.9,\"n\":2,");
     }
 
     @Test
@@ -300,7 +300,8 @@ class RowTest {
                 "nearest names are 'note'", rows -> rows.map(row -> row.drop("nope")),
                 "has a missing value",
                         rows -> rows.filter(row -> row.getString("note").isEmpty()),
-                "column 'Unit Price' is not a", rows -> rows.filter(row -> row.getDouble("Unit Price") > 0),
+                "column 'note' is not a",
+                        rows -> rows.filter(row -> row.find("note", Double.class).isEmpty()),
                 "two columns named 'n'", rows -> rows.map(row -> row.rename("note", "n")),
                 "column 'x' of an output", rows -> rows.map(row -> row.getLong("n") > 1 ? row : row.with("x", 1)),
                 "cannot be a key",

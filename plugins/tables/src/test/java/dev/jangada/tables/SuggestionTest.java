@@ -95,23 +95,20 @@ class SuggestionTest {
     void findsDecimalCommas() throws Exception {
         assertThat(csv(
                         "a;b;c\n-63,89;1,234;1.234\n7;2;5\n",
-                        "{'a':-63.89,'b':1.234,'c':'1.234'}",
-                        "{'a':7.00,'b':2.000,'c':'5'}"))
-                .contains(".decimalComma()", "BigDecimal a", "points may separate thousands");
-        assertThat(csv("a;b;c\n1,5;2.5;1,2,3\n", "{'a':1.5,'b':2.5,'c':'1,2,3'}"))
-                .contains(".decimalComma(\"a\")");
-        for (String doubtful : List.of("a;b\n1,234;1\n", "a,b\n\"1,2\",1\n")) {
-            assertThat(survey(Map.of("f.csv", doubtful))).contains("String a", "add decimalComma(\"a\")");
-        }
+                        "{'a':-63.89,'b':1.234,'c':1234}",
+                        "{'a':7.00,'b':2.000,'c':5}"))
+                .contains("BigDecimal a", "long c", "the numbers in 'c' are written like '1.234,5'");
+        csv("a;b;c\n1,5;2.5;1,2,3\n", "{'a':1.5,'b':2.5,'c':'1,2,3'}");
+        assertThat(survey(Map.of("f.csv", "a;b\n1,234;1\n"))).contains("String a", ".decimalComma(\"a\")");
         assertThat(survey(Map.of("f.csv", "a;b\n1,5;1\n2.5;1\n"))).contains("String a");
     }
 
     @Test
-    void pointBesideDecimalCommasIsBad() {
-        record Count(long n) {}
+    void decimalPointBesideDecimalCommasIsBad() {
+        record Count(double n) {}
 
-        assertThatThrownBy(() -> TableFiles.read(Csv.of(Count.class).decimalComma(), "n\n1.000\n"))
-                .hasMessageContaining("has a point");
+        assertThatThrownBy(() -> TableFiles.read(Csv.of(Count.class).decimalComma(), "n\n1.5\n"))
+                .hasMessageContaining("is not a number with a decimal comma");
         assertThatThrownBy(() -> TableFiles.read(Csv.of(Count.class).decimalComma("m"), "n\n1\n"))
                 .hasMessageContaining("has no column");
     }
@@ -119,7 +116,7 @@ class SuggestionTest {
     @Test
     void codesThatLookLikeExponentsStayText() throws Exception {
         assertThat(csv("code,x\n12E3,1e-5\n7E21,2e3\n", "{'code':'12E3','x':1.0E-5}", "{'code':'7E21','x':2000.0}"))
-                .contains("String code", "may be codes", "double x");
+                .contains("String code", "would not keep", "double x");
         assertThat(survey(Map.of("k=12E3/f.json", "{\"x\":12E3}"))).contains("String k", "double x");
     }
 
@@ -145,18 +142,18 @@ class SuggestionTest {
         assertThat(cat("part-m-00000.csv", "a\nx;y\nx;z\n")).containsExactly("{'a':'x;y'}", "{'a':'x;z'}");
         assertThat(cat("part-m-00000.csv", "\"1\",\"2\"\n3,4\n")).containsExactly("{'1':3,'2':4}");
         for (String name : List.of("f.csv", "part-m-00000.csv")) {
-            assertThat(cat(name, "a;b\n1;2,5\n")).containsExactly("{'a':1,'b':'2,5'}");
+            assertThat(cat(name, "a;b\n1;2,5\n")).containsExactly("{'a':1,'b':2.5}");
         }
     }
 
     @Test
     void findsNullMarkersAndPatterns() throws Exception {
         assertThat(csv(
-                        "land,x,us,iso,unclear\nNA,2.5,1/31/2026,2026-1-5,1/2/2026\nBR,NA,2/1/2026,"
+                        "land,x,us,iso,unclear\nNA,2.5,1/31/2026,2026-1-5,1/2/55\nBR,NA,2/1/2026,"
                                 + "2026-01-06,3/4/2026\n",
-                        "{'land':'NA','x':2.5,'us':'2026-01-31','iso':'2026-01-05','unclear':'1/2/2026'}",
+                        "{'land':'NA','x':2.5,'us':'2026-01-31','iso':'2026-01-05','unclear':'1/2/55'}",
                         "{'land':'BR','x':null,'us':'2026-02-01','iso':'2026-01-06','unclear':'3/4/2026'}"))
-                .contains("Optional<BigDecimal> x", ".nullsIn(\"x\", \"NA\")", "M/d/yyyy or d/M/yyyy");
+                .contains("Optional<BigDecimal> x", "'NA' is a missing value in 'x'", "LocalDate us");
     }
 
     @Test

@@ -65,7 +65,7 @@ class TextValuesTest {
                 Arguments.of("128.0", Small.class, "is beyond the range of a byte"),
                 Arguments.of("1e999", Real.class, "is too large for a double"),
                 Arguments.of("1d", Real.class, "is not a number"),
-                Arguments.of("yes", Flag.class, "is neither true nor false"),
+                Arguments.of("maybe", Flag.class, "is neither true nor false"),
                 Arguments.of("2026-01-31T23:59:59", Time.class, "has no time zone"));
     }
 

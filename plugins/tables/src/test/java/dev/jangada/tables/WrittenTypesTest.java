@@ -86,7 +86,7 @@ class WrittenTypesTest {
 
         assertThat(types(ours, new Part("other.json", ours.content(), "")))
                 .containsEntry("count", "long")
-                .containsEntry("iso", "date");
+                .containsEntry("price", "double");
     }
 
     @Test

@@ -11,6 +11,9 @@ public final class DoubleParser {
     /** The result of {@link #parse} for a text that this class does not handle. */
     static final double UNSUPPORTED = Double.NaN;
 
+    /** A {@code double} holds each whole number below this one, which is 2^53. */
+    public static final double EXACT_LIMIT = 0x1p53;
+
     /** The number of digits that always fit in an unsigned {@code long}. */
     private static final int MAX_DIGITS = 19;
     /** The exponent of the largest power of ten that a {@code double} represents exactly. */

@@ -7,6 +7,7 @@ import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.tables.describe.DescribedRows;
@@ -17,12 +18,14 @@ import dev.jangada.tables.inspect.JsonView;
 import dev.jangada.tables.json.JsonFormat;
 import dev.jangada.tables.json.JsonRowWriter;
 import dev.jangada.tables.model.GoodRowSearch;
+import dev.jangada.tables.model.PartitionPath;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TypeNames;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -107,7 +110,7 @@ public record ScriptInput<T>(
         return table.<Survey>map(options -> new TableSurvey(options, files)).or(() -> format.survey(files));
     }
 
-    /** Returns the types of the columns, their conflicts, and the values that the path of a file gives to them. */
+    /** Returns the types of the columns, their conflicts and doubts, and the values that the path of a file gives to them. */
     private static String describe(TableOptions options, InputRange range) throws IOException {
         TableDescription description = TableSurvey.descriptionOf(options, range);
         Map<String, Optional<?>> values = description.pathValues(range.fileName(), Optional.empty());
@@ -119,6 +122,11 @@ public record ScriptInput<T>(
                 out.writeStringField("name", column.name());
                 out.writeStringField("type", TypeNames.of(column.shape()));
                 out.writeStringField("conflict", column.conflict());
+                out.writeStringField("doubt", column.reading().doubt());
+                if (mayBeComparedWithText(column, values)) {
+                    Optional<Utf8> directory = PartitionPath.parse(range.fileName()).get(column.name());
+                    out.writeStringField("directory", Objects.requireNonNull(directory).orElseThrow().toString());
+                }
                 if (values.containsKey(column.name())) {
                     out.writeFieldName("value");
                     Shape shape = new Shape.Maybe(column.shape().content());
@@ -129,6 +137,14 @@ public record ScriptInput<T>(
             out.writeEndArray();
         }
         return text.toString();
+    }
+
+    /** Returns whether a directory gives a column a value that people also think of as text: a date, or 09. */
+    private static boolean mayBeComparedWithText(TableDescription.Column column, Map<String, Optional<?>> values) {
+        Object value = values.getOrDefault(column.name(), Optional.empty()).orElse(null);
+        return value instanceof LocalDate
+                || (value instanceof Long
+                        && column.reading().notes().stream().anyMatch(note -> note.kind() == InputNote.Kind.LEADING_ZEROS));
     }
 
     @Override

@@ -18,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.Util;
 
@@ -33,6 +35,8 @@ import org.apache.parquet.format.Util;
 public record BoundQuery(String text, List<Macro> macros, String exported, List<Table> tables, List<Column> result) {
     /** The exported plan reads table N from a file with this name, and with the extension N. */
     static final String STUB = "table.";
+
+    private static final int MAX_DOUBTS = 3;
 
     /**
      * Binds a query to files that only claim the schemas and the sizes of its tables. They have no statistics from
@@ -62,7 +66,7 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
         for (Macro macro : macros) {
             macro.create(duck);
         }
-        duck.check(text);
+        check(duck, text, tables.keySet());
         List<Column> result = duck.describe("FROM query(" + literal(text) + ")");
         String exported;
         try {
@@ -74,6 +78,27 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
             exported = "";
         }
         return new BoundQuery(text, macros, exported, List.copyOf(tables.keySet()), result);
+    }
+
+    /** A column with several readings is text, which may be why DuckDB finds no function or comparison for it. */
+    private static void check(Duck duck, String text, Set<Table> tables) throws IOException {
+        try {
+            duck.check(text);
+        } catch (FormatException e) {
+            List<String> doubts = tables.stream()
+                    .flatMap(table -> table.doubts().entrySet().stream())
+                    .filter(doubt -> mentions(text, doubt.getKey()))
+                    .map(Map.Entry::getValue)
+                    .limit(MAX_DOUBTS)
+                    .toList();
+            throw doubts.isEmpty()
+                    ? e
+                    : new FormatException(String.join(". Also, ", doubts) + ".\nAs it is, DuckDB says: " + e.getMessage(), e);
+        }
+    }
+
+    private static boolean mentions(String text, String column) {
+        return Pattern.compile("(?iU)(?<!\\w)" + Pattern.quote(column) + "(?!\\w)").matcher(text).find();
     }
 
     /** Returns the query, and the body of each macro as another one. */

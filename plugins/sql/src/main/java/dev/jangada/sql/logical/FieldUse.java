@@ -16,10 +16,11 @@ public final class FieldUse {
     private final Set<List<String>> whole;
     private final Set<String> extracted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-    // DuckDB has expanded each star in the plan, so these three come from the user's text.
+    // DuckDB has expanded each star in the plan, so these four come from the user's text.
     private final Set<String> named = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> excluded = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final boolean expands;
+    private final boolean usesUnnamedColumns;
 
     FieldUse(Set<List<String>> whole, Set<String> extracted, SyntaxNode written) {
         this.whole = Set.copyOf(whole);
@@ -27,6 +28,14 @@ public final class FieldUse {
         named.addAll(written.allNames());
         excluded.addAll(written.allExcludedNames());
         expands = written.contains(node -> node.isStar() || selectsUnnest(node));
+        usesUnnamedColumns = written.contains(SyntaxNode::usesUnnamedColumns)
+                || !written.contains(SyntaxNode::isStar)
+                || written.allTableNames().stream().anyMatch(named::contains);
+    }
+
+    /** Returns whether a column that the query reads can only pass through a star into the result. */
+    public boolean onlyCopies(String column) {
+        return !usesUnnamedColumns && !named.contains(column);
     }
 
     private static boolean selectsUnnest(SyntaxNode node) {

@@ -3,6 +3,7 @@ package dev.jangada.sql.physical;
 import static dev.jangada.sql.duck.SqlText.list;
 import static java.util.Objects.requireNonNull;
 
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.staged.Size;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.sql.duck.Column;
@@ -177,6 +178,11 @@ public final class Distributor {
                 .toList();
         Map<String, Column> byName = new LinkedHashMap<>();
         sources.forEach((column, original) -> byName.put(original.name(), column));
+        table.doubts().forEach((column, doubt) -> {
+            if (byName.containsKey(column) && !fields.onlyCopies(column)) {
+                throw new JobDefinitionException(doubt);
+            }
+        });
         TableAccess scan = new TableAccess(
                 table, byName, pathFilters, bounds, maxRows, fields.wholeStructs(table, byName.keySet()));
         return Relation.of(

@@ -58,6 +58,20 @@ public record Table(
         return List.copyOf(all.values());
     }
 
+    /** Returns the message for each column that has several readings, and is therefore text. */
+    public Map<String, String> doubts() {
+        Map<String, String> doubts = new LinkedHashMap<>();
+        List<TableDescription.Column> described =
+                kind == Kind.CONVERTED ? TableDescription.decode(description).columns() : List.of();
+        for (int i = 0; i < described.size(); i++) {
+            String doubt = described.get(i).reading().doubt();
+            if (!doubt.isEmpty()) {
+                doubts.put(stored.get(i).name(), "in the table " + name + ", " + doubt);
+            }
+        }
+        return doubts;
+    }
+
     /** Returns whether a column is the same for all rows of a file. */
     public boolean comesFromPath(String column) {
         return fromPaths.stream().anyMatch(each -> each.name().equalsIgnoreCase(column));

@@ -14,6 +14,7 @@ import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.duck.TypeKind;
+import dev.jangada.tables.describe.Caller;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
@@ -64,7 +65,7 @@ public final class TablePlanner {
         this.name = name;
         this.input = input;
         this.given = given;
-        this.options = TableOptions.parse(given);
+        this.options = TableOptions.parse(given).from(Caller.SQL);
         this.files = planning.files(input);
     }
 

@@ -1,21 +1,24 @@
 package dev.jangada.tables.csv;
 
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.internal.codec.DoubleParser;
 import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.api.internal.text.ShortNumbers;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
-import dev.jangada.tables.model.Conversions;
 import dev.jangada.tables.model.DetectedValues;
+import dev.jangada.tables.model.Markers;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
 import dev.jangada.tables.model.TimePattern;
 import dev.jangada.tables.model.ValueCache;
-import java.time.ZoneId;
+import dev.jangada.tables.model.ValueReading;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,9 @@ final class ColumnConverter {
     private final Shape.Scalar scalar;
     private final boolean isOptional;
     private final Utf8[] nulls;
+    private final boolean readsMarkers;
+    private final ValueReading reading;
+    private final InputRange range;
     private final Function<Utf8, Object> parser;
 
     /** Whether a field of digits is certain to be a value. It is not if a text such as 9999 stands for null. */
@@ -57,15 +63,17 @@ final class ColumnConverter {
         List<String> names = List.of(name, field.column(), field.component());
         List<String> markers = dialect.notation().nullsOf(names);
         this.nulls = markers.stream().map(Utf8::of).toArray(Utf8[]::new);
-        Function<Utf8, Object> standard = parser(
-                dialect.notation().patternOf(names).orElse(null),
-                scalar,
-                name,
-                scan.options().zone());
-        boolean hasComma =
-                Conversions.isNumber(scalar.kind()) && dialect.notation().hasDecimalComma(names);
-        this.parser = hasComma ? text -> standard.apply(withDecimalPoint(text)) : standard;
-        this.trustsDigits = !hasComma
+        this.readsMarkers = scalar.readsMarkers() && dialect.notation().readsMarkers(names);
+        this.reading = dialect.notation().readingOf(names);
+        this.range = scan.range();
+        if (!reading.doubt().isEmpty() && !scalar.isText()) {
+            throw new FormatException(reading.doubt());
+        } else if (reading.style() == ValueReading.Style.PATTERN && !TimePattern.KINDS.contains(scalar.kind())) {
+            throw new FormatException("column " + TextValues.quote(name) + " has a pattern, but is read as "
+                    + scalar.typeName() + ": make it a LocalDate, a LocalTime, a LocalDateTime or an Instant");
+        }
+        this.parser = reading.parser(scalar, scan.options().zone());
+        this.trustsDigits = reading.keepsPlainNumbers(scalar.kind())
                 && !DetectedValues.isGuess(scalar)
                 && markers.stream().noneMatch(text -> text.matches(".*[0-9].*"));
         this.values = new Object[capacity];
@@ -75,30 +83,11 @@ final class ColumnConverter {
                 this::convert);
     }
 
-    private static Function<Utf8, Object> parser(
-            @Nullable TimePattern pattern, Shape.Scalar scalar, String column, Optional<ZoneId> zone)
-            throws FormatException {
-        if (pattern == null) {
-            return TextValues.parser(scalar, zone);
-        } else if (!TimePattern.KINDS.contains(scalar.kind())) {
-            throw new FormatException("column " + TextValues.quote(column) + " has a pattern, but is read as "
-                    + scalar.typeName() + ": make it a LocalDate, a LocalTime, a LocalDateTime or an Instant");
-        }
-        return text -> pattern.parse(text.toString(), scalar.kind(), zone);
-    }
-
-    /** Beside a decimal comma, a point groups digits, so 1.000 must not be read as 1. */
-    private static Utf8 withDecimalPoint(Utf8 text) {
-        byte[] bytes = text.toByteArray();
-        for (int i = 0; i < bytes.length; i++) {
-            if (bytes[i] == '.') {
-                throw new IllegalArgumentException(
-                        "has a point, although the column has a decimal comma (read grouped digits as a String)");
-            } else if (bytes[i] == ',') {
-                bytes[i] = '.';
-            }
-        }
-        return Utf8.wrap(bytes);
+    /** Returns what the summary of the job says about this column. */
+    List<InputNote> notes() {
+        return reading.notes().stream()
+                .filter(note -> readsMarkers || note.kind() != InputNote.Kind.MISSING_VALUE)
+                .toList();
     }
 
     int component() {
@@ -113,6 +102,7 @@ final class ColumnConverter {
     boolean isString() {
         return scalar.isText()
                 && scalar.kind() == Primitive.STRING
+                && !scalar.readsMarkers()
                 && !scalar.form().equals(DetectedValues.UNSEEN);
     }
 
@@ -123,15 +113,29 @@ final class ColumnConverter {
      */
     @Nullable
     Object parse(Utf8 text, boolean isQuoted) {
-        return isNull(text, isQuoted) ? null : parser.apply(text);
+        if (isNull(text, isQuoted)) {
+            return null;
+        } else if (!scalar.readsMarkers() || !Markers.mayBeMarkerOrPadded(text)) {
+            return parser.apply(text);
+        }
+        String value = Markers.withoutPadding(text.toString());
+        if (readsMarkers && Markers.isMarker(value) && !reading.isNumber(value, scalar)) {
+            if (reading.notes().stream().noneMatch(note -> note.kind() == InputNote.Kind.MISSING_VALUE)) {
+                new InputNote(InputNote.Kind.LATE_MISSING_VALUE, value.toUpperCase(Locale.ROOT), "").addTo(range);
+            }
+            return null;
+        }
+        Utf8 bare = Utf8.of(value);
+        return isNull(bare, false) ? null : parser.apply(bare);
     }
 
     /** Quotes make a field text, if it can be. An empty field is the empty text only where it cannot be null. */
     private boolean isNull(Utf8 text, boolean isQuoted) {
-        if (isQuoted && scalar.isText()) {
+        boolean isText = scalar.isText() && !scalar.readsMarkers();
+        if (isQuoted && isText) {
             return false;
         } else if (text.isEmpty()) {
-            return !scalar.isText() || (field.shape() instanceof Shape.Maybe maybe && !maybe.keepsEmptyText());
+            return !isText || isOptional;
         }
         for (Utf8 marker : nulls) {
             if (marker.equals(text)) {
@@ -180,7 +184,7 @@ final class ColumnConverter {
             int start = batch.start(row, column);
             double number = DoubleParser.parse(batch.bytes(), start, batch.end(row, column) - start);
             words[row] = Double.doubleToRawLongBits(number);
-            if (Double.isNaN(number)) {
+            if (!(Math.abs(number) < DoubleParser.EXACT_LIMIT)) {
                 parseValue(batch, to, row);
             }
         }

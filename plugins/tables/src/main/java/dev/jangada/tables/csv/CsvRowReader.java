@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
@@ -92,6 +93,10 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
             }
         }
         List<ColumnConverter> all = Stream.of(targets).filter(Objects::nonNull).toList();
+        all.stream()
+                .flatMap(each -> each.notes().stream())
+                .limit(InputNote.MAX_NOTES / 2) // The notes about the layout need room too.
+                .forEach(note -> note.addTo(range));
         this.converters =
                 all.stream().filter(each -> !scan.isLate(each.component())).toArray(ColumnConverter[]::new);
         this.lateConverters =
@@ -124,7 +129,8 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
     private static void checkOptions(Notation notation, Scan scan, List<String> columns) throws FormatException {
         Set<String> unknown = new TreeSet<>(notation.columnNulls().keySet());
         unknown.addAll(notation.patterns().keySet());
-        notation.decimalCommas().ifPresent(unknown::addAll);
+        unknown.addAll(notation.decimalSeparators().keySet());
+        unknown.remove(Notation.ALL);
         columns.forEach(unknown::remove);
         for (Shape.Field field : scan.shape().fields()) {
             unknown.remove(field.component());
@@ -133,7 +139,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         if (!unknown.isEmpty() && !columns.isEmpty()) {
             throw scan.failure(
                     "has no column " + TextValues.quote(unknown.iterator().next())
-                            + ": correct the name in nullsIn(...), pattern(...) or decimalComma(...)");
+                            + ": correct the name in nullsIn(...), pattern(...), decimalComma(...) or decimalPoint(...)");
         }
     }
 

@@ -91,6 +91,11 @@ public final class CsvSample implements FieldSplitter.Fields {
         return dialect.has(CsvDialect.Trait.VERBATIM) && quoted.get(column) && (columns().size() > 1 || !text(column).isEmpty());
     }
 
+    /** Returns whether a job has written the file. */
+    public boolean isWritten() {
+        return dialect.has(CsvDialect.Trait.VERBATIM);
+    }
+
     /** Returns the offset of the current row. */
     public long offset() {
         return scanner.offset();

@@ -1,6 +1,8 @@
 package dev.jangada.tables.csv;
 
-import dev.jangada.tables.model.TextValues;
+import dev.jangada.tables.model.Markers;
+import dev.jangada.tables.model.NumberText;
+import dev.jangada.tables.model.TimeText;
 import java.util.regex.Pattern;
 
 /** What a field looks like in any notation. It tells names from values, and decides no type. */
@@ -26,7 +28,7 @@ enum FieldKind {
 
     /** Classifies a field without spaces around it. */
     static FieldKind of(String field) {
-        if (field.isEmpty() || TextValues.NULL_MARKERS.contains(field)) {
+        if (field.isEmpty() || Markers.isMarker(field)) {
             return MISSING;
         } else if (field.equalsIgnoreCase("true") || field.equalsIgnoreCase("false")) {
             return BOOLEAN;
@@ -38,7 +40,12 @@ enum FieldKind {
         if (digits == 0 || digits == field.length()) {
             return digits == 0 ? TEXT : NUMBER;
         }
-        return TIMES.matcher(field).matches() ? TIME : NUMBERS.matcher(field).matches() ? NUMBER : TEXT;
+        if (TIMES.matcher(field).matches()) {
+            return TIME;
+        } else if (NUMBERS.matcher(field).matches() || NumberText.of(field) != null) {
+            return NUMBER;
+        }
+        return TimeText.of(field) != null ? TIME : TEXT;
     }
 
     boolean isValue() {

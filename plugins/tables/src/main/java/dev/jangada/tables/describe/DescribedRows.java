@@ -93,6 +93,7 @@ public final class DescribedRows implements ReadFormat.Reader<Object[]> {
                     selection);
             Optional<?> value = ofPath.get(name);
             if (value != null) {
+                Objects.requireNonNull(known.get(name)).reading().notes().forEach(note -> note.addTo(range));
                 constants.put(fields.size(), wanted.isOptional() ? value : value.orElseThrow());
             }
             fields.add(Shapes.exact(name, wanted));

@@ -4,6 +4,7 @@ import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.Conversions;
 import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TimePattern;
 import dev.jangada.tables.model.Times;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,14 +20,13 @@ import java.util.stream.Stream;
 public final class Shapes {
     private static final int MAX_DIGITS = 38;
     private static final int LONG_DIGITS = 19;
-    private static final Set<Primitive> WHOLE = Set.of(Primitive.BYTE, Primitive.SHORT, Primitive.INT, Primitive.LONG);
 
     private Shapes() {}
 
     /** Returns a shape in which each single value is replaced, and then each struct. */
     public static Shape map(Shape shape, UnaryOperator<Shape.Scalar> scalars, UnaryOperator<Shape.Struct> structs) {
         if (shape instanceof Shape.Maybe maybe) {
-            return new Shape.Maybe(map(maybe.content(), scalars, structs), maybe.keepsEmptyText());
+            return new Shape.Maybe(map(maybe.content(), scalars, structs));
         } else if (shape instanceof Shape.ListOf list) {
             return new Shape.ListOf(map(list.element(), scalars, structs));
         } else if (shape instanceof Shape.MapOf entries) {
@@ -57,6 +57,12 @@ public final class Shapes {
 
     static Shape withoutGuesses(Shape shape) {
         return map(shape, each -> DetectedValues.isGuess(each) ? each.withForm("") : each, each -> each);
+    }
+
+    /** Turns the detected dates and times of JSON back into the strings that they are written as. */
+    static Shape withoutTimes(Shape shape) {
+        Shape.Scalar string = Shape.Scalar.of(Primitive.STRING).withForm(DetectedValues.DETECTED);
+        return map(shape, each -> TimePattern.KINDS.contains(each.kind()) ? string : each, each -> each);
     }
 
     /** Returns a shape that holds the values of two shapes, or empty if there is none. */
@@ -130,7 +136,7 @@ public final class Shapes {
             // A plain number has no unit to convert.
             return Optional.of(Times.nanosOfUnit(first) < Times.nanosOfUnit(second) ? first : second)
                     .filter(any -> Times.isDuration(first) && Times.isDuration(second));
-        } else if (left == right && left != Primitive.DECIMAL && !WHOLE.contains(left)) {
+        } else if (left == right && left != Primitive.DECIMAL && !Conversions.isWhole(left)) {
             // Such as times in different units.
             Shape.Scalar finer = first.form().contains("nanos")
                     ? first
@@ -140,7 +146,7 @@ public final class Shapes {
                     first.zone().isEmpty() || !first.zone().equals(second.zone()) ? plain : plain.withArrow(first.zone()));
         } else if (!Conversions.isNumber(left) || !Conversions.isNumber(right)) {
             return Optional.empty();
-        } else if (WHOLE.contains(left) && WHOLE.contains(right)) {
+        } else if (Conversions.isWhole(left) && Conversions.isWhole(right)) {
             return Optional.of(Shape.Scalar.of(Primitive.LONG));
         } else if (Stream.of(left, right).anyMatch(kind -> kind == Primitive.DOUBLE || kind == Primitive.FLOAT)) {
             return Optional.of(Shape.Scalar.of(Primitive.DOUBLE));

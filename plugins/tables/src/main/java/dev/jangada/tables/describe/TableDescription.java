@@ -13,8 +13,8 @@ import dev.jangada.tables.model.PartitionPath;
 import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.ShapeCodec;
-import dev.jangada.tables.model.TimePattern;
 import dev.jangada.tables.model.TypeNames;
+import dev.jangada.tables.model.ValueReading;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +57,10 @@ public record TableDescription(CsvLayouts layouts, List<Column> columns, List<In
      * A column.
      *
      * @param guess the shape, in which {@link DetectedValues} marks the parts that were detected
-     * @param pattern the pattern of its dates or times in CSV, or an empty string
+     * @param reading how its text becomes values, and any doubt about that
      * @param conflict why the column cannot be read, or an empty string
      */
-    public record Column(String name, Shape guess, Origin origin, String pattern, String conflict) {
+    public record Column(String name, Shape guess, Origin origin, ValueReading reading, String conflict) {
         /** Returns the shape of the values. */
         public Shape shape() {
             return Shapes.withoutGuesses(guess);
@@ -80,12 +81,9 @@ public record TableDescription(CsvLayouts layouts, List<Column> columns, List<In
     /** Completes the options of a CSV file. */
     CsvDialect complete(CsvDialect implied, Set<CsvSniffer.Choice> given, InputRange range) throws IOException {
         CsvDialect options = layouts.dialectOf(range, new CsvSniffer.Known(implied, given, Set.of()));
-        Notation notation = options.notation().withBase64(); // Only a declared column has bytes.
-        for (Column column : columns) {
-            if (!column.pattern().isEmpty()) {
-                notation = notation.withPattern(column.name(), new TimePattern(column.pattern()));
-            }
-        }
+        Map<String, ValueReading> readings = new HashMap<>();
+        columns.forEach(column -> readings.put(column.name(), column.reading()));
+        Notation notation = options.notation().withBase64().withReadings(readings); // Only a declared column has bytes.
         return options.with(notation);
     }
 
@@ -119,17 +117,12 @@ public record TableDescription(CsvLayouts layouts, List<Column> columns, List<In
     public String encode() throws FormatException {
         ByteSink out = new ByteSink(256);
         ShapeCodec.writeText(layouts.encode(), out);
-        ShapeCodec.writeCount(notes.size(), out);
-        for (InputNote note : notes) {
-            ShapeCodec.writeCount(note.kind().ordinal(), out);
-            ShapeCodec.writeText(note.subject(), out);
-            ShapeCodec.writeText(note.detail(), out);
-        }
+        ShapeCodec.writeNotes(notes, out);
         for (Column column : columns) {
             ShapeCodec.writeText(column.name(), out);
             ShapeCodec.writeShape(column.guess(), out);
             ShapeCodec.writeCount(column.origin().ordinal(), out);
-            ShapeCodec.writeText(column.pattern(), out);
+            column.reading().write(out);
             ShapeCodec.writeText(column.conflict(), out);
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -156,20 +149,16 @@ public record TableDescription(CsvLayouts layouts, List<Column> columns, List<In
             throw new UncheckedIOException(e);
         }
         CsvLayouts layouts = CsvLayouts.decode(ShapeCodec.readText(in));
-        List<InputNote> notes = new ArrayList<>();
-        for (int left = ShapeCodec.readCount(in); left > 0; left--) {
-            InputNote.Kind kind = InputNote.Kind.values()[ShapeCodec.readCount(in)];
-            notes.add(new InputNote(kind, ShapeCodec.readText(in), ShapeCodec.readText(in)));
-        }
+        List<InputNote> notes = ShapeCodec.readNotes(in);
         List<Column> columns = new ArrayList<>();
         while (in.hasRemaining()) {
             columns.add(new Column(
                     ShapeCodec.readText(in),
                     ShapeCodec.readShape(in),
                     Origin.values()[ShapeCodec.readCount(in)],
-                    ShapeCodec.readText(in),
+                    ValueReading.read(in),
                     ShapeCodec.readText(in)));
         }
-        return new TableDescription(layouts, List.copyOf(columns), List.copyOf(notes));
+        return new TableDescription(layouts, List.copyOf(columns), notes);
     }
 }

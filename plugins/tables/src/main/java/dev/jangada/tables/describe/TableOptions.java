@@ -50,7 +50,7 @@ public record TableOptions(
             Optional.empty(),
             CsvDialect.DEFAULT,
             Set.of(),
-            new Typing(true, SAMPLE_BYTES, Map.of(), List.of()),
+            new Typing(true, SAMPLE_BYTES, Map.of(), List.of(), Caller.COMMAND),
             new Paths(true, Optional.empty()),
             false,
             false);
@@ -62,8 +62,14 @@ public record TableOptions(
      * @param sampleBytes how much text is examined; {@link Long#MAX_VALUE} also examines every file
      * @param declared the shapes of some columns
      * @param patterns the patterns of dates and times to try first
+     * @param caller the language that reads the table
      */
-    public record Typing(boolean detects, long sampleBytes, Map<String, Shape> declared, List<TimePattern> patterns) {}
+    public record Typing(
+            boolean detects,
+            long sampleBytes,
+            Map<String, Shape> declared,
+            List<TimePattern> patterns,
+            Caller caller) {}
 
     /**
      * Which columns come from the paths of the files.
@@ -96,9 +102,9 @@ public record TableOptions(
         return switch (option) {
             case FORMAT -> withFormat(Optional.of(value.format()));
             case TYPES -> declaring(value.types());
-            case DETECT_TYPES -> with(new Typing(value.flag(), typing.sampleBytes, typing.declared, typing.patterns));
-            case SAMPLE -> with(new Typing(typing.detects, value.sampleBytes(), typing.declared, typing.patterns));
-            case PATTERNS -> with(new Typing(typing.detects, typing.sampleBytes, typing.declared, value.patterns()));
+            case DETECT_TYPES -> with(new Typing(value.flag(), typing.sampleBytes, typing.declared, typing.patterns, typing.caller));
+            case SAMPLE -> with(new Typing(typing.detects, value.sampleBytes(), typing.declared, typing.patterns, typing.caller));
+            case PATTERNS -> with(new Typing(typing.detects, typing.sampleBytes, typing.declared, value.patterns(), typing.caller));
             case PARTITIONS -> with(new Paths(value.flag(), paths.fileColumn));
             case FILE_COLUMN -> with(new Paths(paths.hasPartitions, Optional.of(text)));
             case ALLOW_MISSING_COLUMNS ->
@@ -129,7 +135,7 @@ public record TableOptions(
             case EMPTY_ROWS -> with(csv.with(Trait.KEEPS_EMPTY_ROWS, value.oneOf("skip", "keep").equals("keep")));
             case TOTAL_ROW -> withTotalRow(value.oneOf("fail", "skip", "keep"));
             case TRIM_SPACES -> with(csv.with(Trait.PADDED, value.flag())).deciding(Choice.PADDING, true);
-            case DECIMAL_COMMA -> value.flag() ? with(csv.with(csv.notation().withDecimalCommas(List.of()))) : this;
+            case DECIMAL_COMMA -> with(csv.with(csv.notation().withDecimalSeparator(value.flag() ? ',' : '.', List.of())));
             case MAX_RECORD_BYTES -> with(csv.withMaxRecordBytes(value.recordBytes()));
         };
     }
@@ -182,11 +188,16 @@ public record TableOptions(
         return new TableOptions(format, csv, given, typing, other, allowsMissingColumns, skipsBadRows);
     }
 
+    /** Returns these options for a language. */
+    public TableOptions from(Caller caller) {
+        return with(new Typing(typing.detects, typing.sampleBytes, typing.declared, typing.patterns, caller));
+    }
+
     /** Returns these options with the shapes of more columns. */
     public TableOptions declaring(Map<String, Shape> shapes) {
         Map<String, Shape> all = new LinkedHashMap<>(typing.declared);
         all.putAll(shapes);
-        return with(new Typing(typing.detects, typing.sampleBytes, Collections.unmodifiableMap(all), typing.patterns));
+        return with(new Typing(typing.detects, typing.sampleBytes, Collections.unmodifiableMap(all), typing.patterns, typing.caller));
     }
 
     /** Returns what reads the files, before a survey has completed the options of CSV. */

@@ -4,6 +4,7 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
@@ -17,6 +18,7 @@ import dev.jangada.tables.model.PartitionPath;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.ShapeCodec;
 import dev.jangada.tables.model.TypeNames;
+import dev.jangada.tables.model.ValueReading;
 import dev.jangada.tables.parquet.ParquetFormat;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -210,7 +212,7 @@ public final class TableSurvey implements ReadFormat.Survey {
         }
         names.addAll(declared.keySet());
         findOtherCases();
-        text.addShapes(this::add);
+        text.addShapes(declared, !stored.isEmpty(), this::add);
         List<Column> columns = new ArrayList<>();
         for (String name : names) {
             Shape found = stored.containsKey(name) ? storedShape(name) : directoryShape(name, directories.get(name));
@@ -219,14 +221,14 @@ public final class TableSurvey implements ReadFormat.Survey {
                     name,
                     shape,
                     directories.containsKey(name) ? Origin.DIRECTORY : Origin.STORED,
-                    text.pattern(name, shape),
+                    readingOf(name, shape, directories.get(name)),
                     declared.containsKey(name) ? "" : conflicts.getOrDefault(name, "")));
         }
         for (String name : options.paths().fileColumn().stream().toList()) {
             if (names.contains(name)) {
                 throw new FormatException("the table has a column '" + name + "' already: choose another file_column");
             }
-            columns.add(new Column(name, new Shape.Maybe(Shape.Scalar.of(Primitive.STRING)), Origin.FILE_NAME, "", ""));
+            columns.add(new Column(name, new Shape.Maybe(Shape.Scalar.of(Primitive.STRING)), Origin.FILE_NAME, ValueReading.PLAIN, ""));
         }
         return new TableDescription(text.layouts(), List.copyOf(columns), text.notes());
     }
@@ -310,6 +312,13 @@ public final class TableSurvey implements ReadFormat.Survey {
                             Objects.requireNonNull(directories.get(key)).addRecorded(type));
         }
         return directories;
+    }
+
+    private ValueReading readingOf(String name, Shape shape, @Nullable TextSurvey directories) {
+        boolean losesZeros = directories != null
+                && directories.hasPaddedDigit()
+                && shape.content().equals(Shape.Scalar.of(Primitive.LONG));
+        return losesZeros ? text.reading(name).noting(InputNote.Kind.LEADING_ZEROS, name, "") : text.reading(name);
     }
 
     private Shape directoryShape(String name, @Nullable TextSurvey values) {

@@ -13,13 +13,16 @@ import dev.jangada.tables.json.JsonFormat;
 import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.RowProblem;
 import dev.jangada.tables.model.Shape;
-import dev.jangada.tables.model.TimePattern;
+import dev.jangada.tables.model.ValueReading;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +42,8 @@ public final class TextSample {
     private final WrittenTypes written;
     private final boolean proposes;
     private final LayoutSurvey layouts;
-    private final Map<String, TextSurvey> fields = new LinkedHashMap<>();
+    private final CsvColumns fields;
+    private final Map<String, ValueReading> readings = new HashMap<>();
     private final ValueSurvey objects;
     private final Set<InputNote> notes = new LinkedHashSet<>();
     private boolean isComplete;
@@ -62,6 +66,7 @@ public final class TextSample {
         this.layouts = new LayoutSurvey(options, files, Set.of());
         this.options = options;
         this.proposes = proposes;
+        this.fields = new CsvColumns(options, proposes);
         this.objects = new ValueSurvey(proposes);
         this.isComplete = hasAllFiles;
     }
@@ -71,11 +76,7 @@ public final class TextSample {
         CsvDialect dialect = layouts.add(file, implied);
         CsvSample sample = new CsvSample(dialect, file);
         List<String> names = sample.columns();
-        List<TextSurvey> columns = names.stream().map(this::column).toList();
-        boolean[] hasComma = new boolean[names.size()];
-        for (int i = 0; i < hasComma.length; i++) {
-            hasComma[i] = dialect.notation().hasDecimalComma(List.of(names.get(i)));
-        }
+        fields.startFile(dialect, sample);
         long before = bytes;
         for (boolean isFirst = true; sample.next() && hasRoom(isFirst, sample.offset(), share); isFirst = false) {
             bytes = before + sample.offset();
@@ -85,24 +86,9 @@ public final class TextSample {
                 continue;
             }
             rows++;
-            for (int i = 0; i < hasComma.length; i++) {
-                columns.get(i).addField(sample.text(i), sample.isMarkedAsText(i), hasComma[i]);
-            }
+            fields.add(sample);
         }
         return names;
-    }
-
-    private TextSurvey column(String name) {
-        return fields.computeIfAbsent(
-                name,
-                absent -> new TextSurvey(
-                        TextSurvey.Source.CSV,
-                        proposes,
-                        options.csv()
-                                .notation()
-                                .patternOf(List.of(name))
-                                .map(List::of)
-                                .orElse(options.typing().patterns())));
     }
 
     private boolean hasRoom(boolean isFirstRow, long offset, long share) {
@@ -154,7 +140,7 @@ public final class TextSample {
 
     /** Returns the names of the columns, in the order in which they were found. */
     Set<String> names() {
-        Set<String> names = new LinkedHashSet<>(fields.keySet());
+        Set<String> names = new LinkedHashSet<>(fields.all().keySet());
         names.addAll(objects.names());
         names.addAll(laterMembers());
         return names;
@@ -163,7 +149,7 @@ public final class TextSample {
     /** Returns the members of JSON rows that the writer has recorded, and that the sample lacks. */
     private List<String> laterMembers() {
         boolean mayLackSome =
-                !isComplete && !proposes && fields.isEmpty() && !objects.names().isEmpty();
+                !isComplete && !proposes && fields.all().isEmpty() && !objects.names().isEmpty();
         return mayLackSome
                 ? written.columns().stream()
                         .filter(name -> !objects.names().contains(name))
@@ -171,32 +157,58 @@ public final class TextSample {
                 : List.of();
     }
 
-    /** Passes on the shape of each column. Call it once. */
-    void addShapes(ColumnSink sink) {
-        List<String> unused = new ArrayList<>();
-        fields.forEach((name, values) -> {
-            Shape.Scalar shape = Shape.Scalar.of(Primitive.STRING);
-            if (options.typing().detects() && (values.count(true) > 0 || !isComplete)) {
-                shape = values.shape(false, name, unused)
-                        .withForm(values.count(true) > 0 ? DetectedValues.DETECTED : DetectedValues.UNSEEN);
-            }
-            Shape guess = new Shape.Maybe(shape);
-            sink.add(name, options.typing().detects() ? written.apply(name, guess) : guess, "the CSV files");
-        });
-        if (!proposes) {
-            Map<String, Shape> members = new LinkedHashMap<>();
-            objects.fields("", unused).forEach(field -> members.put(field.column(), Shapes.asGuess(field.shape())));
-            laterMembers().forEach(name -> members.put(name, new Shape.Maybe(Shape.Scalar.of(Primitive.JSON))));
-            members.forEach((name, guess) -> sink.add(name, written.apply(name, guess), "the JSON files"));
+    /**
+     * Passes on the shape of each column, and chooses its reading. Call it once.
+     *
+     * @param hasStoredTypes whether the table also has files with a schema
+     */
+    void addShapes(Map<String, Shape> declared, boolean hasStoredTypes, ColumnSink sink) {
+        fields.all().keySet().forEach(name -> sink.add(name, csvShape(name, declared.get(name)), "the CSV files"));
+        if (proposes) {
+            return;
         }
+        Caller caller = options.typing().caller();
+        // Only SQL cannot parse a string when it needs to, and only the files of another format say what it means.
+        boolean keepsStrings = caller != Caller.SQL && !hasStoredTypes && fields.all().isEmpty();
+        Map<String, Shape> members = new LinkedHashMap<>();
+        objects.fields("", new ArrayList<>()).forEach(field -> members.put(field.column(), Shapes.asGuess(field.shape())));
+        laterMembers().forEach(name -> members.put(name, new Shape.Maybe(Shape.Scalar.of(Primitive.JSON))));
+        members.forEach((name, guess) -> {
+            Shape shape = written.has(name) || !keepsStrings ? written.apply(name, guess) : Shapes.withoutTimes(guess);
+            if (caller == Caller.SQL && !declared.containsKey(name) && objects.hasNumbersAndStrings(name)) {
+                String cause = "it has numbers, but also strings, with which it would sort as text";
+                readings.put(name, ValueReading.PLAIN.withDoubt(caller.doubt(name, cause, List.of(), "json")));
+            }
+            sink.add(name, shape, "the JSON files");
+        });
     }
 
-    /** Returns the pattern with which the CSV fields of a column have a shape, or an empty string. */
-    String pattern(String name, Shape shape) {
-        TextSurvey values = fields.get(name);
-        return values != null && shape.content() instanceof Shape.Scalar scalar
-                ? values.patternOf(scalar.kind()).map(TimePattern::toString).orElse("")
-                : "";
+    private Shape csvShape(String name, @Nullable Shape declared) {
+        Shape text = new Shape.Maybe(Shape.Scalar.of(Primitive.STRING));
+        if (declared != null && declared.content() instanceof Shape.Scalar type) {
+            readings.put(name, fields.choose(List.of(name), Optional.of(type), isComplete).reading());
+            return text;
+        } else if (!options.typing().detects()) {
+            return text;
+        }
+        CsvColumns.Choice choice = fields.choose(List.of(name), Optional.empty(), isComplete);
+        Shape.Scalar type = choice.type();
+        boolean hasValues = Objects.requireNonNull(fields.all().get(name)).count(isComplete) > 0;
+        if (type.form().isEmpty() && (hasValues || !isComplete)) {
+            type = type.withForm(hasValues ? DetectedValues.DETECTED : DetectedValues.UNSEEN);
+        }
+        Shape shape = written.apply(name, new Shape.Maybe(type));
+        if (written.has(name) && !shape.content().equals(type)) {
+            readings.put(name, ValueReading.of(ValueReading.Style.WRITTEN, ""));
+        } else if (!written.isText(name)) {
+            readings.put(name, choice.reading());
+        }
+        return shape;
+    }
+
+    /** Returns the reading of a column, after {@link #addShapes}. */
+    ValueReading reading(String name) {
+        return readings.getOrDefault(name, ValueReading.PLAIN);
     }
 
     /** Returns what the summary of a job says about the layout of the files. */
@@ -209,8 +221,8 @@ public final class TextSample {
         return layouts.result();
     }
 
-    /** Returns the values of each CSV column, by its name. */
-    public Map<String, TextSurvey> csvColumns() {
+    /** Returns the values of the CSV columns. */
+    public CsvColumns csvColumns() {
         return fields;
     }
 

@@ -1,145 +1,116 @@
 package dev.jangada.tables.describe;
 
-import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.DetectedValues;
+import dev.jangada.tables.model.Markers;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
 import dev.jangada.tables.model.TimePattern;
-import java.math.BigDecimal;
-import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the most specific type that holds all texts of one column without loss. A survey that proposes a record class
- * also considers what a user must confirm: markers of missing values, decimal commas, exact amounts and UUIDs. Owned by
- * one thread.
+ * Sorts the texts of one column into numbers, dates and times, truth values, markers of missing values and the rest.
+ * For a column of CSV, {@link ReadingChoice} then decides what they mean. Programs write JSON and directories, so those
+ * have one notation, and this class finds their type. Owned by one thread.
  */
 public final class TextSurvey {
+    /** A column in which this many texts are words, and most others too, is text whatever follows. */
+    private static final int ENOUGH_WORDS = 200;
 
-    /** Amounts of money have at most this many digits after the point. Measurements have more, or an exponent. */
-    private static final int AMOUNT_SCALE = 4;
+    /** The number of different words and markers that are kept. */
+    static final int MAX_EXAMPLES = 3;
 
-    /** The precisions that fit into a long, that Spark and DuckDB support, and that we support. */
-    private static final List<Integer> PRECISIONS = List.of(18, 38, 500);
+    private static final Pattern UUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
-    /** A number such as 12E3 may be a code. Programs write an exponent with a sign, or after a fraction. */
-    private static final Pattern CODE = Pattern.compile("[0-9]++([eE][0-9]++)?");
-
-    /** A number whose comma or point may also separate thousands. */
-    private static final Pattern GROUPED = Pattern.compile("-?[1-9][0-9]{0,2}[.,][0-9]{3}");
-
-    private static final Pattern DECIMAL_COMMA = Pattern.compile("[^,]*+,[0-9][^,]*+");
-    private static final Pattern YEAR = Pattern.compile("^[0-9]{4}[-/.]|^.{3,14}[-/. ][0-9]{4}\\b");
-
-    private static final List<Candidate> STANDARD = Stream.of(
-                    Primitive.BOOLEAN,
-                    Primitive.DATE,
-                    Primitive.TIME,
-                    Primitive.DATE_TIME,
-                    Primitive.INSTANT,
-                    Primitive.UUID)
-            .map(kind -> new Candidate(kind, null))
-            .toList();
-
-    /** Its own class, so that a table without dates does not wait for the patterns. */
-    private static final class CommonPatterns {
-        /** A year with two digits has no pattern here, because its century would be a guess. */
-        static final List<Candidate> ALL = Stream.of(
-                        "yyyy-M-d",
-                        "yyyy/M/d",
-                        "yyyy.M.d",
-                        "M/d/yyyy",
-                        "d/M/yyyy",
-                        "M-d-yyyy",
-                        "d-M-yyyy",
-                        "d.M.yyyy",
-                        "d-MMM-yyyy",
-                        "d MMM yyyy",
-                        "MMM d, yyyy",
-                        "d MMMM yyyy",
-                        "MMMM d, yyyy")
-                .flatMap(date -> Stream.of("", " H:mm[:ss]", " h:mm[:ss] a")
-                        .map(time -> new Candidate(
-                                time.isEmpty() ? Primitive.DATE : Primitive.DATE_TIME, new TimePattern(date + time))))
-                .toList();
-
-        private CommonPatterns() {}
-    }
-
+    final NumberSurvey numbers = new NumberSurvey();
+    final TimeSurvey times;
     private final Source source;
     private final boolean proposes;
-    private final List<Candidate> possible = new ArrayList<>();
-    private final List<TimePattern> patterns;
+    private final Set<String> markers = new LinkedHashSet<>();
+    private final Set<String> words = new LinkedHashSet<>();
+
+    /** The directories 0 to 9, and then 00 to 09. */
+    private final BitSet digits = new BitSet();
+
     private Shape.@Nullable Scalar recorded;
     private boolean isText;
-    private final Set<String> markers = new TreeSet<>();
     private long values;
     private long markedValues;
-    private String previous = "";
-    private boolean isNumber = true;
-    private boolean isLong = true;
-    private boolean isDouble = true;
-    private boolean isFinite = true;
-    private boolean hasExponent;
-    private boolean mayBeCodes = true;
-    private boolean mayBeGrouped = true;
-    private boolean hasComma;
-    private boolean hasPoint;
-    private boolean hasOffset;
-    private int wholeDigits;
-    private int scale;
+    private long booleans;
+    private long uuids;
 
-    /** Where the texts are. Only CSV files can have patterns, decimal commas and markers of missing values. */
+    /** Where the texts are. */
     public enum Source {
         CSV,
         JSON,
         DIRECTORY
     }
 
-    private record Candidate(Primitive kind, @Nullable TimePattern pattern) {
+    /**
+     * Creates a survey that prefers some patterns of dates and times to all other types.
+     *
+     * @param proposes whether the type is for a record class, which also has exact amounts and UUIDs
+     */
+    TextSurvey(Source source, boolean proposes, List<TimePattern> patterns) {
+        this.source = source;
+        this.proposes = proposes;
+        this.times = new TimeSurvey(patterns);
+    }
 
-        boolean fits(String text) {
-            if (kind == Primitive.BOOLEAN) {
-                return DetectedValues.isBoolean(text);
-            }
-            try {
-                Object value = pattern != null
-                        ? pattern.parse(text, kind, Optional.empty())
-                        : TextValues.parser(Shape.Scalar.of(kind), Optional.empty())
-                                .apply(Utf8.of(text));
-                return kind == Primitive.UUID ? value.toString().equals(text) : !DetectedValues.hasNanoseconds(text);
-            } catch (IllegalArgumentException e) {
-                return false;
+    /**
+     * Adds a field of a CSV file.
+     *
+     * @param isWritten whether a job has written the file, in which NaN is a number
+     */
+    void addField(String field, boolean isMarkedAsText, boolean isWritten) {
+        isText |= isMarkedAsText;
+        String text = isText ? field : Markers.withoutPadding(field);
+        if (isText) {
+            values += isMarkedAsText || !field.isEmpty() ? 1 : 0;
+        } else if (text.isEmpty()) {
+            markedValues += field.isEmpty() ? 0 : 1;
+        } else if (Markers.isMarker(text) && !(isWritten && DetectedValues.isNotFinite(text))) {
+            markedValues++;
+            keep(markers, text);
+        } else {
+            values++;
+            times.testPatterns(text);
+            if (!numbers.addPlain(text) && !(hasDigit(text) && (times.add(text) || numbers.addOther(text)))) {
+                addWord(text);
             }
         }
     }
 
-    /** Creates a survey that prefers some patterns of dates and times to all other types. */
-    TextSurvey(Source source, boolean proposes, List<TimePattern> patterns) {
-        this.source = source;
-        this.proposes = proposes;
-        this.patterns = patterns;
+    private static boolean hasDigit(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) >= '0' && text.charAt(i) <= '9') {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** Adds a field of a CSV file. */
-    void addField(String text, boolean isMarkedAsText, boolean hasDecimalComma) {
-        if (isMarkedAsText) {
-            values++;
-            isText = true;
-            isNumber = false;
-        } else if (!text.isEmpty()) {
-            // Beside a decimal comma, a point groups digits.
-            isNumber &= !(hasDecimalComma && text.contains("."));
-            add(hasDecimalComma && isNumber && DECIMAL_COMMA.matcher(text).matches() ? text.replace(',', '.') : text);
+    private void addWord(String text) {
+        booleans += DetectedValues.isBoolean(text) ? 1 : 0;
+        uuids += proposes && uuids == values - 1 && UUID.matcher(text).matches() ? 1 : 0;
+        keep(words, text);
+        long others = values - numbers.count() - times.count();
+        isText = others >= ENOUGH_WORDS
+                && 2 * others > values
+                && words.size() == MAX_EXAMPLES
+                && Math.max(booleans, uuids) < values
+                && times.given().isEmpty();
+    }
+
+    private static void keep(Set<String> examples, String text) {
+        if (examples.size() < MAX_EXAMPLES) {
+            examples.add(text);
         }
     }
 
@@ -150,182 +121,93 @@ public final class TextSurvey {
                 : (Shape.Scalar) Shapes.merge(recorded, type).orElse(Shape.Scalar.of(Primitive.STRING));
     }
 
-    void add(String field) {
-        String text = source == Source.CSV ? field.strip() : field;
-        if (proposes
-                && source == Source.CSV
-                && TextValues.NULL_MARKERS.contains(field)
-                && !field.equalsIgnoreCase("nan")) {
-            markers.add(field);
-            markedValues++;
-        } else if (values++ == 0 || !text.equals(previous)) {
-            previous = text;
-            isNumber = isNumber && addNumber(proposes ? withPoint(text) : text) && !(hasComma && hasPoint);
-            isNumber &= !proposes || text.equals(field); // The fields of a record are not stripped.
-            if (values == 1) {
-                addCandidates(text);
-            }
-            possible.removeIf(candidate -> !candidate.fits(candidate.pattern == null && !proposes ? text : field));
-            hasOffset |= !possible.isEmpty() && !text.endsWith("Z") && !text.endsWith("+00:00");
+    /** Adds a single value of JSON, or the value of a directory. */
+    void add(String given) {
+        values++;
+        String text = given;
+        if (source == Source.DIRECTORY && given.matches("0?[0-9]")) {
+            // Months, days and hours are padded so that they sort. A longer number with a leading zero is a code.
+            text = given.substring(given.length() - 1);
+            digits.set(Integer.parseInt(text) + (given.length() - 1) * 10);
         }
-    }
-
-    private void addCandidates(String first) {
-        for (TimePattern pattern : patterns) {
-            Stream.of(Primitive.DATE, Primitive.TIME, Primitive.DATE_TIME, Primitive.INSTANT)
-                    .forEach(kind -> possible.add(new Candidate(kind, pattern)));
-        }
-        STANDARD.stream()
-                .filter(each -> proposes || each.kind != Primitive.UUID)
-                .forEach(possible::add);
-        if (source == Source.CSV
-                && !isNumber
-                && YEAR.matcher(first).find()
-                && (proposes || STANDARD.stream().noneMatch(each -> each.fits(first)))) {
-            possible.addAll(CommonPatterns.ALL);
+        if (!isText && !numbers.addPlain(text) && !times.addIso(text)) {
+            addWord(text);
+            isText = Math.max(booleans, uuids) < values;
         }
     }
 
     /** Adds the texts of another survey of JSON. */
     void addAll(TextSurvey other) {
-        if (values == 0) {
-            possible.addAll(other.possible);
-        } else if (other.values > 0) {
-            possible.retainAll(other.possible);
-        }
         values += other.values;
-        isNumber &= other.isNumber;
-        isLong &= other.isLong;
-        isDouble &= other.isDouble;
-        isFinite &= other.isFinite;
-        hasExponent |= other.hasExponent;
-        hasOffset |= other.hasOffset;
-        wholeDigits = Math.max(wholeDigits, other.wholeDigits);
-        scale = Math.max(scale, other.scale);
-    }
-
-    /** Notes the decimal separator of a text, and returns the text with a point in its place. */
-    private String withPoint(String text) {
-        boolean isComma = source == Source.CSV
-                && text.contains(",")
-                && DECIMAL_COMMA.matcher(text).matches();
-        boolean isPoint = text.contains(".");
-        hasComma |= isComma;
-        hasPoint |= isPoint;
-        mayBeGrouped =
-                mayBeGrouped && (!(isComma || isPoint) || GROUPED.matcher(text).matches());
-        return isComma ? text.replace(',', '.') : text;
-    }
-
-    /** Returns whether the texts are numbers, of which some have this decimal separator. */
-    public boolean hasSeparator(char separator) {
-        return isNumber && (separator == ',' ? hasComma : hasPoint);
-    }
-
-    /** Returns whether each comma or point could also separate thousands, as in 1,234. */
-    public boolean mayBeGrouped() {
-        return mayBeGrouped;
-    }
-
-    /** Rules out that the texts are numbers. */
-    public void excludeNumbers() {
-        isNumber = false;
-    }
-
-    private boolean addNumber(String text) {
-        DetectedValues.Numeral numeral = DetectedValues.numeral(text);
-        if (numeral == null) {
-            isLong = false;
-            isFinite = false;
-            return DetectedValues.isNotFinite(text);
-        }
-        mayBeCodes = mayBeCodes
-                && source != Source.JSON
-                && (numeral.hasExponent()
-                        ? CODE.matcher(text).matches()
-                        : !numeral.hasPoint() && !text.startsWith("-"));
-        hasExponent |= numeral.hasExponent();
-        isLong = isLong && numeral.isLong(text);
-        isDouble = isDouble && numeral.isDouble(text);
-        BigDecimal scaled = numeral.hasExponent() ? new BigDecimal(text) : null;
-        wholeDigits =
-                Math.max(wholeDigits, scaled == null ? numeral.wholeDigits() : scaled.precision() - scaled.scale());
-        scale = Math.max(scale, scaled == null ? numeral.scale() : scaled.scale());
-        return true;
+        booleans += other.booleans;
+        uuids += other.uuids;
+        isText |= other.isText;
+        numbers.addAll(other.numbers);
+        times.addAll(other.times);
     }
 
     /**
-     * Returns the type, and describes doubts in {@code notes}. Texts that {@code areStrings} in JSON stay strings or
-     * times.
+     * Returns the type of the values of JSON or of directories, and describes doubts in {@code notes}. Texts that
+     * {@code areStrings} in JSON stay strings or times.
      */
     public Shape.Scalar shape(boolean areStrings, String column, List<String> notes) {
-        if (recorded != null || isText) {
-            return recorded != null ? recorded : Shape.Scalar.of(Primitive.STRING);
-        } else if (!possible.isEmpty()
-                && possible.get(0).pattern != null
-                && patterns.contains(possible.get(0).pattern)) {
-            return Shape.Scalar.of(possible.get(0).kind);
+        Optional<Shape.Scalar> type;
+        if (recorded != null) {
+            return recorded;
+        } else if (numbers.count() == values && values > 0 && !areStrings) {
+            // The directories version=1.1 and version=1.10 must stay apart, as must 9 and 09.
+            type = numbers.type('.', proposes)
+                    .filter(found -> source == Source.JSON
+                            || (found.kind() == Primitive.LONG
+                                    && !digits.get(0, 10).intersects(digits.get(10, 20))));
+        } else if (times.count() == values && times.kinds().size() == 1 && !times.hasNanoseconds()) {
+            type = times.kinds().keySet().stream().findFirst().map(Shape.Scalar::of);
+        } else {
+            type = kindOfWords()
+                    .filter(kind -> !areStrings || kind != Primitive.BOOLEAN)
+                    .map(Shape.Scalar::of);
         }
-        String name = TextValues.quote(column);
-        int digits = wholeDigits + scale;
-        if (isNumber && hasExponent && mayBeCodes) {
-            notes.add(name + " is a String, because values such as 12E3 may be codes. If they are numbers, change the"
-                    + " type to double.");
-        } else if (values > 0 && isNumber && !areStrings && (isLong || source != Source.DIRECTORY)) {
-            // The directories version=1.1 and version=1.10 must stay apart, so only whole numbers are detected there.
-            if (isLong || (isDouble && (!proposes || !isFinite || hasExponent || scale > AMOUNT_SCALE))) {
-                return Shape.Scalar.of(isLong ? Primitive.LONG : Primitive.DOUBLE);
-            } else if (isFinite && digits <= PRECISIONS.get(proposes ? 2 : 1)) {
-                // Three spare digits leave room for larger values in other files.
-                int precision = proposes && digits + 3 <= PRECISIONS.get(0)
-                        ? PRECISIONS.get(0)
-                        : Math.max(digits, PRECISIONS.get(1));
-                if (precision > PRECISIONS.get(1)) {
-                    notes.add(name + " needs more than the 38 digits of Spark and DuckDB. A double would round it.");
-                }
-                return new Shape.Scalar(Primitive.DECIMAL, Map.of(), precision, scale);
-            }
+        type.ifPresent(found -> explain(found, column, notes));
+        return type.orElse(Shape.Scalar.of(Primitive.STRING));
+    }
+
+    /** Describes what a component of a type cannot do. */
+    public void explain(Shape.Scalar type, String column, List<String> notes) {
+        if (type.kind() == Primitive.INSTANT && times.hasOffset()) {
+            notes.add(TextValues.quote(column) + " is an Instant, which keeps the time but not its offset from UTC.");
+        } else if (type.precision() > NumberSurvey.MAX_SQL_DIGITS) {
+            notes.add(TextValues.quote(column)
+                    + " needs more than the 38 digits of Spark and DuckDB. A double would round it.");
         }
-        Optional<Candidate> found = chosen().filter(candidate -> !areStrings || candidate.kind != Primitive.BOOLEAN);
-        if (found.isEmpty() && values > 0 && possible.size() > 1) {
-            notes.add(name + " is a String, because its dates may be " + possible.get(0).pattern + " or "
-                    + possible.get(1).pattern + ". Choose one with pattern(...), and change the type.");
-        } else if (hasOffset && found.isPresent() && found.get().kind == Primitive.INSTANT) {
-            notes.add(name + " is an Instant, which keeps the time but not its offset from UTC.");
-        }
-        return Shape.Scalar.of(found.map(Candidate::kind).orElse(Primitive.STRING));
     }
 
-    /** Returns the first candidate, unless the day and the month could be swapped. */
-    private Optional<Candidate> chosen() {
-        Predicate<String> startsPattern = start ->
-                possible.stream().anyMatch(each -> String.valueOf(each.pattern).matches(start + "[/-].*"));
-        boolean isAmbiguous = startsPattern.test("M") && startsPattern.test("d");
-        return values == 0 || isAmbiguous ? Optional.empty() : possible.stream().findFirst();
+    /** Returns the kind of the values if all are truth values, or all are UUIDs. */
+    Optional<Primitive> kindOfWords() {
+        return Optional.of(booleans == values ? Primitive.BOOLEAN : Primitive.UUID)
+                .filter(kind -> values > 0 && Math.max(booleans, uuids) == values);
     }
 
-    /** Returns the pattern that the type needs. */
-    public Optional<TimePattern> pattern() {
-        return chosen().map(Candidate::pattern);
+    /** Returns whether the name of a directory is a number such as 09. */
+    boolean hasPaddedDigit() {
+        return recorded == null && digits.length() > 10;
     }
 
-    /** Returns the pattern with which the texts are values of a kind, if they need one and it is certain. */
-    Optional<TimePattern> patternOf(Primitive kind) {
-        Optional<Candidate> first =
-                possible.stream().filter(each -> each.kind == kind).findFirst();
-        return first.map(Candidate::pattern)
-                .filter(pattern -> patterns.contains(pattern) || chosen().equals(first))
-                .or(() -> values == 0 && TimePattern.KINDS.contains(kind)
-                        ? patterns.stream().findFirst()
-                        : Optional.empty());
+    /** Returns whether the column is certain to be text. */
+    boolean isText() {
+        return isText;
     }
 
-    /** Returns the texts that look like markers of missing values. */
+    /** Returns the first few texts that are no numbers, dates, times or markers. */
+    List<String> words() {
+        return List.copyOf(words);
+    }
+
+    /** Returns the first few texts that look like markers of missing values. */
     public List<String> markers() {
         return List.copyOf(markers);
     }
 
-    /** Returns the number of texts, with or without the {@link #markers}. */
+    /** Returns the number of texts, with or without the markers and the blank ones. */
     public long count(boolean withMarkers) {
         return values + (withMarkers ? markedValues : 0);
     }

@@ -45,6 +45,7 @@ final class ValueSurvey {
 
     private boolean hasSkippedMembers;
     private long values;
+    private long numbers;
 
     /** The number of array elements or of members, including nulls. */
     private long entries;
@@ -99,6 +100,7 @@ final class ValueSurvey {
         } else {
             String text = parser.getText();
             scalars.add(text);
+            numbers += token.isNumeric() ? 1 : 0;
             // Our own output has these numbers in quotes.
             if (!text.equals("NaN") && !text.equals("Infinity") && !text.equals("-Infinity")) {
                 kinds.add(
@@ -181,6 +183,14 @@ final class ValueSurvey {
         members.forEach((name, member) ->
                 fields.add(Shape.Field.of(name, member.shape(values, ColumnNames.child(path, name), notes))));
         return fields;
+    }
+
+    /** Returns whether most values of a member are numbers, and the others are strings. */
+    boolean hasNumbersAndStrings(String name) {
+        ValueSurvey member = members.get(name);
+        return member != null
+                && member.kinds.equals(EnumSet.of(JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_STRING))
+                && 2 * member.numbers > member.values;
     }
 
     /** Returns the names of the members of the objects. */

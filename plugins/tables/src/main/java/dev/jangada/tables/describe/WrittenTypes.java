@@ -72,6 +72,16 @@ final class WrittenTypes {
         return types.columns();
     }
 
+    /** Returns whether the writer has recorded the type of a column. */
+    boolean has(String column) {
+        return !types.isEmpty() && !types.at(Path.ROW.member(column)).isEmpty();
+    }
+
+    /** Returns whether the writer has recorded that a column is text. */
+    boolean isText(String column) {
+        return has(column) && types.at(Path.ROW.member(column)).equals(List.of("string"));
+    }
+
     /** Returns the shape of a column. */
     Shape apply(String column, Shape guess) {
         return types.isEmpty() ? guess : apply(Path.ROW.member(column), guess);
@@ -79,7 +89,7 @@ final class WrittenTypes {
 
     private Shape apply(Path path, Shape guess) {
         if (guess instanceof Shape.Maybe maybe) {
-            return new Shape.Maybe(apply(path, maybe.content()), maybe.keepsEmptyText());
+            return new Shape.Maybe(apply(path, maybe.content()));
         }
         List<String> names = types.at(path);
         boolean isMap = names.equals(List.of("map"));

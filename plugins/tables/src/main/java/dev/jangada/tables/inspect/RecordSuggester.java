@@ -13,6 +13,7 @@ import dev.jangada.tables.csv.CsvDialect.Trait;
 import dev.jangada.tables.csv.CsvGuess;
 import dev.jangada.tables.csv.CsvSniffer.Choice;
 import dev.jangada.tables.csv.SuggestedEncoding;
+import dev.jangada.tables.describe.CsvColumns;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
@@ -24,6 +25,7 @@ import dev.jangada.tables.model.FileFormat;
 import dev.jangada.tables.model.RowProblem;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
+import dev.jangada.tables.model.ValueReading;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -82,7 +84,7 @@ public final class RecordSuggester {
         TextSample.BadRow repeat = first.text().firstRepeatedHeader().orElse(null);
         if (repeat != null) {
             // A row of numbers, or of one word, can equal the header by chance.
-            Set<String> names = first.text().csvColumns().keySet();
+            Set<String> names = first.text().csvColumns().all().keySet();
             boolean isRow = names.size() == 1 || names.stream().allMatch(name -> name.matches("[0-9]+"));
             notes.add((isRow ? "Kept" : "Left out") + " the rows that repeat the header, the first at byte offset "
                     + repeat.offset() + ".");
@@ -92,7 +94,7 @@ public final class RecordSuggester {
         this.format = detected.get(0) instanceof CsvDialect ? options.csv() : detected.get(0);
         this.layoutOptions = format instanceof CsvDialect dialect ? options(dialect, options.given()) : "";
         this.text = survey.text();
-        this.texts = text.csvColumns();
+        this.texts = text.csvColumns().all();
         text.layouts().first().stream()
                 .flatMap(guess -> guess.notes(given.csv()).stream())
                 .forEach(note -> notes.add("Guessed that " + note.sentence() + "."));
@@ -143,8 +145,8 @@ public final class RecordSuggester {
         Map<String, Shape.Field> fields = new LinkedHashMap<>();
         StringBuilder options = new StringBuilder(layoutOptions);
         StringBuilder columnOptions = new StringBuilder();
-        (format instanceof CsvDialect dialect
-                        ? csvFields(dialect, columnOptions)
+        (format instanceof CsvDialect
+                        ? csvFields(columnOptions)
                         : format instanceof JsonFormat ? text.jsonFields(notes) : storedFields())
                 .forEach(field -> fields.put(field.column(), field));
         if (fields.isEmpty() || (text.rows() == 0 && text.badRows() > 0)) {
@@ -220,57 +222,31 @@ public final class RecordSuggester {
         return Shape.Field.of(column, isOptional ? new Shape.Maybe(shape) : shape);
     }
 
-    /** Returns the columns, and appends their options. A marker is a missing value only among numbers or times. */
-    private List<Shape.Field> csvFields(CsvDialect dialect, StringBuilder options) {
+    /** Returns the columns, and appends the options that the user has given for them. A job finds the rest itself. */
+    private List<Shape.Field> csvFields(StringBuilder options) {
         List<Shape.Field> fields = new ArrayList<>();
-        options.append(decimalCommas(dialect));
+        ((CsvDialect) format)
+                .notation()
+                .decimalSeparatorOf(List.of())
+                .ifPresent(separator -> options.append(separator == ',' ? ".decimalComma()" : ".decimalPoint()"));
         texts.forEach((name, values) -> {
-            Shape.Scalar shape = values.shape(false, name, notes);
-            boolean isText = shape.kind() == Primitive.STRING;
-            if (!values.markers().isEmpty() && isText) {
+            CsvColumns.Choice choice = text.csvColumns().choose(List.of(name), Optional.empty(), text.isComplete());
+            ValueReading reading = choice.reading();
+            boolean isText = choice.type().kind() == Primitive.STRING;
+            values.explain(choice.type(), name, notes);
+            if (!reading.doubt().isEmpty()) {
+                notes.add("A String holds the text, but " + reading.doubt() + ".");
+            } else if (isText && !values.markers().isEmpty()) {
                 notes.add(TextValues.quote(name) + " keeps " + literals(values.markers())
                         + " as text. If that is a missing value, pass --nulls.");
-            } else if (!values.markers().isEmpty()) {
-                List<String> markers = new ArrayList<>(dialect.notation().nulls());
-                markers.addAll(values.markers());
-                options.append(".nullsIn(" + literal(name) + ", " + literals(markers) + ")");
-                notes.add("Guessed that the texts in nullsIn(...) stand for missing values.");
+            } else if (reading.style() == ValueReading.Style.PATTERN) {
+                options.append(".pattern(" + literal(name) + ", " + literal(reading.detail()) + ")");
+            } else {
+                reading.notes().forEach(note -> notes.add("Guessed that " + note.sentence() + "."));
             }
-            values.pattern()
-                    .ifPresent(pattern ->
-                            options.append(".pattern(" + literal(name) + ", " + literal(pattern.toString()) + ")"));
-            fields.add(field(name, shape, values.count(isText) < Math.max(1, text.rows())));
+            fields.add(field(name, choice.type(), values.count(isText) < Math.max(1, text.rows())));
         });
         return fields;
-    }
-
-    /**
-     * Decides which columns have a decimal comma, and returns the option for them. One number such as 2,5 shows that
-     * the file has decimal commas. There 1.234 may be a whole number, and in other files 1,234 may be one.
-     */
-    private String decimalCommas(CsvDialect dialect) {
-        boolean hasCommas = text.layouts().first().map(CsvGuess::separator).orElse(dialect.separator()) != ','
-                && texts.values().stream().anyMatch(values -> values.hasSeparator(',') && !values.mayBeGrouped());
-        texts.forEach((name, values) -> {
-            if (!hasCommas && values.hasSeparator(',')) {
-                values.excludeNumbers();
-                notes.add(TextValues.quote(name) + " is a String, because its commas may separate thousands or items."
-                        + " If they are decimal commas, add decimalComma(" + literal(name) + ") and change the type.");
-            } else if (hasCommas && values.hasSeparator('.') && values.mayBeGrouped()) {
-                values.excludeNumbers();
-                notes.add(TextValues.quote(name) + " is a String, because its points may separate thousands.");
-            }
-        });
-        if (!hasCommas) {
-            return "";
-        }
-        notes.add("Guessed that a comma in a number is a decimal comma.");
-        boolean hasPoints = texts.values().stream().anyMatch(values -> values.hasSeparator('.'));
-        List<String> columns = texts.entrySet().stream()
-                .filter(column -> hasPoints && column.getValue().hasSeparator(','))
-                .map(Map.Entry::getKey)
-                .toList();
-        return ".decimalComma(" + literals(columns) + ")";
     }
 
     /** Returns the calls that set the options which the user has given, except the encoding. A job finds the rest. */

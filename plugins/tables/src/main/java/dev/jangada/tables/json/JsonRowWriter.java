@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.type.JsonValue;
+import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.Conversions;
 import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.RowWriter;
@@ -161,7 +162,7 @@ public final class JsonRowWriter implements RowWriter {
         String text = text(shape, column, value);
         boolean isNumber = Conversions.isNumber(shape.kind()) && Character.isDigit(text.charAt(text.length() - 1));
         boolean isPlain = switch (shape.kind()) {
-            case STRING, TEXT, UUID -> true;
+            case STRING, TEXT, UUID -> !shape.form().equals(DetectedValues.WITH_OFFSET);
             case DECIMAL -> DetectedValues.isGuess(shape) && shape.scale() == 0; // A large integer.
             case FLOAT -> false;
             default -> isNumber;
@@ -169,7 +170,7 @@ public final class JsonRowWriter implements RowWriter {
         if (out instanceof Typed typed && (Times.isDuration(shape) || !shape.zone().isEmpty())) {
             typed.writeWithUnit(shape, text);
         } else if (!isPlain && out instanceof Typed typed) {
-            typed.open(shape.kind().name());
+            typed.open((shape.kind() == Primitive.STRING ? Primitive.INSTANT : shape.kind()).name());
             out.writeString(text);
             out.writeEndObject();
         } else if (isNumber) {

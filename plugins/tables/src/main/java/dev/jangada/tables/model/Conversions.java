@@ -45,6 +45,10 @@ public final class Conversions {
         return NUMBERS.contains(kind);
     }
 
+    public static boolean isWhole(Primitive kind) {
+        return kind == Primitive.LONG || kind == Primitive.INT || kind == Primitive.SHORT || kind == Primitive.BYTE;
+    }
+
     /**
      * Returns the conversion of stored values, or empty if no value of that kind can be converted. A stored
      * {@code STRING} or {@code JSON} is passed as the array of its bytes, which the result may keep.

@@ -22,6 +22,12 @@ public final class DetectedValues {
     /** The form of a CSV column that is text only because the sample has no value in it. */
     public static final String UNSEEN = "unseen";
 
+    /** The form of a string that is an instant in ISO 8601 with its offset, which an {@code Instant} would lose. */
+    public static final String WITH_OFFSET = "with offset";
+
+    /** The start of the form of a string that has several readings. The message for a job that needs one follows. */
+    public static final String IN_DOUBT = "in doubt: ";
+
     /** The name of the last field of a struct, if that field collects the JSON members that no other field has. */
     public static final String REST = "\0rest";
 
@@ -32,9 +38,6 @@ public final class DetectedValues {
     private static final int MAX_EXPONENT_DIGITS = 3;
     private static final Pattern NOT_FINITE = Pattern.compile("(?i)nan|-?inf(inity)?");
     private static final Pattern NANOSECONDS = Pattern.compile("\\.[0-9]{6}0{0,2}[1-9]");
-
-    /** A number, a date or a time in any common notation. As text, 9.5 would be greater than 100.25. */
-    private static final Pattern NUMERIC = Pattern.compile("\\s*[-+]?[.,]?\\d[-+\\d.,:/ eETZ]*");
 
     private DetectedValues() {}
 
@@ -115,7 +118,9 @@ public final class DetectedValues {
     public static boolean mayHaveOtherType(String text) {
         String value = text.strip();
         return !value.isEmpty()
-                && ("-.0123456789".indexOf(value.charAt(0)) >= 0 || isBoolean(value) || isNotFinite(value));
+                && ("-+(.0123456789".indexOf(value.charAt(0)) >= 0
+                        || Character.getType(value.charAt(0)) == Character.CURRENCY_SYMBOL
+                        || isBoolean(value) || isNotFinite(value));
     }
 
     /** Returns whether a time has more digits than Parquet, Avro, Python and DuckDB keep. */
@@ -132,8 +137,10 @@ public final class DetectedValues {
     static Function<Utf8, Object> parser(Shape.Scalar shape, Function<Utf8, Object> declared) {
         if (shape.form().equals(UNSEEN)) {
             return text -> {
+                // As text, 9.5 would be greater than 100.25.
+                String value = Markers.withoutPadding(TextValues.string(text));
                 require(
-                        !NUMERIC.matcher(TextValues.string(text)).matches(),
+                        NumberText.of(value) == null && TimeText.of(value) == null,
                         "is empty in the sample, so it was taken for text, but has a number or a date");
                 return declared.apply(text);
             };

@@ -102,6 +102,12 @@ public sealed interface Shape {
                     && (kind == Primitive.STRING || kind == Primitive.TEXT || kind == Primitive.BYTES);
         }
 
+        /** Returns whether a {@linkplain Markers marker} in CSV is a missing value of this shape. */
+        public boolean readsMarkers() {
+            return (constants.isEmpty() && !isText() && kind != Primitive.JSON)
+                    || form.equals(DetectedValues.WITH_OFFSET);
+        }
+
         @Override
         public String typeName() {
             return constants.isEmpty()
@@ -113,16 +119,8 @@ public sealed interface Shape {
         }
     }
 
-    /**
-     * An {@code Optional}. It also stands for a reference that may be null.
-     *
-     * @param keepsEmptyText whether an empty field of a CSV file is the empty text, and not a missing value
-     */
-    record Maybe(Shape content, boolean keepsEmptyText) implements Shape {
-
-        public Maybe(Shape content) {
-            this(content, false);
-        }
+    /** An {@code Optional}. It also stands for a reference that may be null. */
+    record Maybe(Shape content) implements Shape {
 
         @Override
         public boolean isOptional() {

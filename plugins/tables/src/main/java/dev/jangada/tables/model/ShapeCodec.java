@@ -2,6 +2,7 @@ package dev.jangada.tables.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
@@ -68,6 +69,23 @@ public final class ShapeCodec {
             }
             default -> new Shape.Scalar(Primitive.values()[tag], Map.of(), readCount(in), readCount(in), readText(in));
         };
+    }
+
+    public static void writeNotes(List<InputNote> notes, ByteSink out) {
+        writeCount(notes.size(), out);
+        for (InputNote note : notes) {
+            writeCount(note.kind().ordinal(), out);
+            writeText(note.subject(), out);
+            writeText(note.detail(), out);
+        }
+    }
+
+    public static List<InputNote> readNotes(ByteBuffer in) {
+        List<InputNote> notes = new ArrayList<>();
+        for (int left = readCount(in); left > 0; left--) {
+            notes.add(new InputNote(InputNote.Kind.values()[readCount(in)], readText(in), readText(in)));
+        }
+        return List.copyOf(notes);
     }
 
     /** Writes seven bits in each byte, the lowest first. */

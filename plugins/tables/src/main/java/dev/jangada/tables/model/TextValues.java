@@ -18,7 +18,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TextValues {
 
-    /** The texts that programs commonly write for a missing value. Only {@code jangada schema} acts on them. */
-    public static final Set<String> NULL_MARKERS = Set.of(
-            "NA", "N/A", "n/a", "na", "#N/A", "<NA>", "NULL", "null", "Null", "None", "NaN", "nan", "NaT", "\\N", "?",
-            "-", "--", ".", "..", " ");
-
     private TextValues() {}
 
     /**
@@ -43,6 +37,8 @@ public final class TextValues {
     public static Function<Utf8, Object> parser(Shape.Scalar shape, Optional<ZoneId> zone) {
         if (!shape.constants().isEmpty()) {
             return text -> constant(shape, text);
+        } else if (shape.form().equals(DetectedValues.WITH_OFFSET)) {
+            return TextValues::withOffset;
         }
         Function<Utf8, Object> declared = switch (shape.kind()) {
             case BYTES -> TextValues::base64;
@@ -62,9 +58,18 @@ public final class TextValues {
             return number < 0 ? null : number;
         } else if (kind == Primitive.DOUBLE) {
             double number = DoubleParser.parse(bytes, offset, length);
-            return Double.isNaN(number) ? null : number;
+            return Math.abs(number) < DoubleParser.EXACT_LIMIT ? number : null;
         }
         return kind == Primitive.DECIMAL ? ShortNumbers.decimal(bytes, offset, length) : null;
+    }
+
+    private static String withOffset(Utf8 text) {
+        TimeText time = TimeText.of(text.toString());
+        String iso = time == null || time.offset() == null ? null : time.iso(TimeText.Order.UNKNOWN, Primitive.INSTANT);
+        if (iso == null || DetectedValues.hasNanoseconds(iso)) {
+            throw new IllegalArgumentException("was detected as instant, but has another value");
+        }
+        return iso;
     }
 
     private static Object constant(Shape.Scalar shape, Utf8 text) {

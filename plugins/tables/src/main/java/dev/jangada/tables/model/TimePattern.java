@@ -78,6 +78,13 @@ public final class TimePattern {
         }
     }
 
+    /** Returns whether this pattern starts with the day or with the month. */
+    public TimeText.Order order() {
+        return pattern.startsWith("d")
+                ? TimeText.Order.DAY_FIRST
+                : pattern.matches("MM?[^M].*") ? TimeText.Order.MONTH_FIRST : TimeText.Order.UNKNOWN;
+    }
+
     @Override
     public String toString() {
         return pattern;

@@ -45,7 +45,7 @@ public final class TypeNames {
         }
         Shape.Scalar scalar = (Shape.Scalar) content;
         return switch (scalar.kind()) {
-            case TEXT -> "string";
+            case STRING, TEXT -> scalar.form().equals(DetectedValues.WITH_OFFSET) ? "instant" : "string";
             case EXACT_SUM -> "double";
             case DECIMAL ->
                 scalar.precision() == 0 ? "decimal" : "decimal(" + scalar.precision() + "," + scalar.scale() + ")";
