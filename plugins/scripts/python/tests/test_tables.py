@@ -197,6 +197,8 @@ class TablesTest(unittest.TestCase):
         for keys in ([], ["k"]):
             with self.assertRaisesRegex(jangada.JobFailed, "NUL|cannot name a directory"):
                 self.session.of([{"k": "a\0", "n": 1}]).write_csv("refused", partition_by=keys)
+        with self.assertRaisesRegex(jangada.JobFailed, "ends with a CR"):
+            self.session.of(["a\r"]).write_text("refused")
 
     def test_csv_for_a_spreadsheet_has_no_formula(self):
         rows = self.session.of([{"=a": "=1+1", "n": -5}])

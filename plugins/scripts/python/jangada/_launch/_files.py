@@ -92,7 +92,7 @@ def _content(node: dict, source: Any) -> bytes:
     if isinstance(source, str):
         if kind not in ("json", "csv"):
             raise DefinitionError("the input of this format must be a list of dicts, or a pathlib.Path")
-        return _text.line(source)
+        return _text.joined(source)
     if kind == "json":
         return b"".join(_text.dumps(row) + b"\n" for row in source)
     if kind == "csv":
@@ -114,9 +114,9 @@ def _given(node: dict, source: Any) -> list[bytes]:
     if kind == "documents":
         if not isinstance(source, Mapping):
             raise DefinitionError("read_documents needs a dict from the name of each file to its text as its input")
-        return [_values.joined(name.encode(), _text.line(text)) for name, text in source.items()]
+        return [_values.joined(name.encode(), _text.joined(text)) for name, text in source.items()]
     if kind == "text":
-        return _lines(_text.line(source)) if isinstance(source, str) else [_text.line(record) for record in source]
+        return _lines(_text.joined(source)) if isinstance(source, str) else [_text.joined(record) for record in source]
     if kind in ("parquet", "avro", "table") and not isinstance(source, str):
         return [tagged(record) for record in source]
     with tempfile.TemporaryDirectory(prefix="jangada-") as directory:

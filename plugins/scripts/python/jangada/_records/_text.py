@@ -131,6 +131,13 @@ def loads(row: bytes, errors: str = "surrogateescape") -> Any:
 
 def line(record: Any) -> bytes:
     """Returns the line that ``write_text`` writes for a record."""
+    text = joined(record)
+    if text[-1:] == b"\r":
+        raise ValueError(f"{describe(record)} ends with a CR, which a reader would drop: strip it, or use write_json")
+    return text
+
+
+def joined(record: Any) -> bytes:
     if not isinstance(record, (tuple, list)):
         return column(record).encode("utf-8", "surrogateescape")
     columns = _columns(record, [])
@@ -142,7 +149,7 @@ def line(record: Any) -> bytes:
 def pair_line(pair: Any) -> bytes:
     """Returns the line that ``write_text`` writes for a pair. A value that is a string may contain tabs."""
     key, value = pair
-    return line((key,)) + b"\t" + line(value)
+    return joined((key,)) + b"\t" + line(value)
 
 
 def _columns(record: Any, columns: list[str]) -> list[str]:

@@ -78,6 +78,11 @@ public final class OutputNames {
                 .matches();
     }
 
+    /** Returns whether a file is named like an output part, with any extension. Its lines end with LF. */
+    public static boolean startsLikePart(String path) {
+        return PART.matcher(path.substring(path.lastIndexOf('/') + 1)).matches();
+    }
+
     /** Returns the error message for an invalid name, or empty if the name is valid. */
     public static Optional<String> errorMessage(String name) {
         return problem(name).map(reason -> message(name, reason));

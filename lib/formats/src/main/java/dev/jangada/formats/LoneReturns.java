@@ -27,7 +27,7 @@ final class LoneReturns extends BulkInputStream {
         while (at < to && bytes[at] == '\r') {
             at++;
         }
-        return (at == to || bytes[at] != '\n') && !OutputNames.isPart(fileName);
+        return (at == to || bytes[at] != '\n') && !OutputNames.startsLikePart(fileName);
     }
 
     /**

@@ -19,11 +19,11 @@ public final class RecordRenderer {
         this.endsLine = endsLine;
     }
 
-    /** Returns a renderer that gives another remedy for a line break. The usual remedy suits only a job's output. */
-    public RecordRenderer withLineBreakRemedy(String remedy) {
+    /** Returns a renderer for the input of a command. It allows a CR, and gives its own remedy for a line break. */
+    public RecordRenderer forCommand(String remedy) {
         return new RecordRenderer(
-                keyColumn == null ? null : keyColumn.withLineBreakRemedy(remedy),
-                valueColumn == null ? null : valueColumn.withLineBreakRemedy(remedy),
+                keyColumn == null ? null : keyColumn.forCommand(remedy),
+                valueColumn == null ? null : valueColumn.forCommand(remedy),
                 endsLine);
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param isChecked whether the text is part of a line and could contain an LF
  * @param columns the number of columns in the text, or {@link #ANY}; a record type counts its own
  * @param isLast whether the text ends the line
+ * @param keepsCr whether the reader of the line keeps a CR at its end, as a command and {@code Text.utf8()} do
  * @param lineBreakRemedy what a user can do about a line break in the text
  * @param codec counts the columns that it renders, if the type has one
  */
@@ -27,6 +28,7 @@ record TextColumn(
         boolean isChecked,
         int columns,
         boolean isLast,
+        boolean keepsCr,
         String lineBreakRemedy,
         @Nullable FieldCodec codec) {
 
@@ -38,6 +40,7 @@ record TextColumn(
                 isChecked,
                 columns,
                 isLast,
+                (Object) type == Type.TEXT,
                 "replace it, or end the job with write(FixedLength.output())",
                 EngineAccess.codecOf(type));
     }
@@ -62,8 +65,8 @@ record TextColumn(
         return new TextColumn(type, mayContainText(known), isOneColumn ? 1 : ANY, false);
     }
 
-    TextColumn withLineBreakRemedy(String remedy) {
-        return new TextColumn(type, isChecked, columns, isLast, remedy, codec);
+    TextColumn forCommand(String remedy) {
+        return new TextColumn(type, isChecked, columns, isLast, true, remedy, codec);
     }
 
     private static boolean mayContainText(Object type) {
@@ -78,7 +81,6 @@ record TextColumn(
         } else if (isChecked && codec != null) {
             int written = EngineAccess.renderColumns(codec, encoded, offset, length, out);
             if ((Object) type instanceof RecordType<?>) {
-                rejectTrailingCr(start, out);
                 expected = written;
             } else {
                 expected = written == 1 && isLast ? ANY : written;
@@ -90,6 +92,10 @@ record TextColumn(
             throw new FormatException(
                     "the job writes lines, but " + quote(start, out) + " has a line break: " + lineBreakRemedy);
         }
+        if (isChecked && isLast && !keepsCr && out.length() > start && out.bytes()[out.length() - 1] == '\r') {
+            throw new FormatException("the job writes lines, but " + quote(start, out)
+                    + " ends with a CR, which a reader would drop: call strip() on text that comes from CRLF lines");
+        }
         if (expected == 0) {
             throw new FormatException("the job writes tab-separated columns, but a column of " + quote(start, out)
                     + " is an empty text in an Optional or a one-element List, which would be read back as an empty"
@@ -98,13 +104,6 @@ record TextColumn(
         if (expected != ANY && 1 + ByteScan.count(out.bytes(), start, out.length(), (byte) '\t') != expected) {
             throw new FormatException("the job writes tab-separated columns, but a column of " + quote(start, out)
                     + " has a tab: replace it, or use a record for a key of several columns");
-        }
-    }
-
-    private void rejectTrailingCr(int start, ByteSink out) throws FormatException {
-        if (isLast && out.length() > start && out.bytes()[out.length() - 1] == '\r') {
-            throw new FormatException("the job writes records as lines, but " + quote(start, out)
-                    + " ends with a CR, which Tsv would drop: call strip() on text that comes from CRLF lines");
         }
     }
 

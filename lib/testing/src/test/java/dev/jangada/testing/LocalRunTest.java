@@ -232,6 +232,18 @@ class LocalRunTest {
                 .withMessageContaining("'a\\r' ends with a CR");
     }
 
+    @Test
+    void lineWithACrIsReadBackOrRefused() {
+        assertThatExceptionOfType(LocalRunException.class)
+                .isThrownBy(LocalRun.of(job -> job.of(List.of("a\r")).writeText())::run)
+                .withMessageContaining("'a\\r' ends with a CR");
+        assertThat(LocalRun.of(job -> job.readText().map(String::length).writeText())
+                        .file("part-r-00000.txt", "a\rb\rc\n")
+                        .run()
+                        .output())
+                .containsExactly("5");
+    }
+
     record Remark(String text) {}
 
     @Test

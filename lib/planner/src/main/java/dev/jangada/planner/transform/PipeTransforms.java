@@ -18,7 +18,7 @@ public final class PipeTransforms {
 
     /** Returns the transform for records. {@code callSite} names the call in messages. */
     public static Transform ofRecords(Command command, Type<Object> type, String callSite) {
-        RecordRenderer renderer = TextWriteFormat.LINES.forRecords(type).withLineBreakRemedy(LINE_BREAK_REMEDY);
+        RecordRenderer renderer = TextWriteFormat.LINES.forRecords(type).forCommand(LINE_BREAK_REMEDY);
         return transform(command, callSite, encoded -> (record, line) -> {
             encoded.clear();
             type.encode(record, encoded);
@@ -29,7 +29,7 @@ public final class PipeTransforms {
     /** Returns the transform for pairs. {@code callSite} names the call in messages. */
     public static Transform ofPairs(Command command, Type<Object> keyType, Type<Object> valueType, String callSite) {
         RecordRenderer renderer =
-                TextWriteFormat.LINES.forPairs(keyType, valueType).withLineBreakRemedy(LINE_BREAK_REMEDY);
+                TextWriteFormat.LINES.forPairs(keyType, valueType).forCommand(LINE_BREAK_REMEDY);
         return transform(command, callSite, encoded -> (pair, line) -> {
             encoded.clear();
             keyType.encode(((Pair) pair).key(), encoded);
