@@ -19,7 +19,9 @@ import java.util.SortedMap;
 import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A script with its tables and options, as the user has given them. Immutable.
@@ -36,6 +38,9 @@ public record Query(
         SortedMap<String, String> options) {
     /** The prefix of the options that are the values of parameters, as SQL. */
     public static final String PARAMETER = "$.";
+
+    /** The last script. Every step and task asks for it several times, and a list of ids makes it long. */
+    private static final AtomicReference<Map.@Nullable Entry<Query, Script>> PARSED = new AtomicReference<>();
 
     /** DuckDB needs about this much for its buffers alone. */
     private static final long MIN_MEMORY_BYTES = 128 << 20;
@@ -134,6 +139,11 @@ public record Query(
 
     /** Parses the text. */
     public Script script() {
-        return Script.parse(text, below(PARAMETER, options));
+        Map.Entry<Query, Script> known = PARSED.get();
+        if (known == null || !known.getKey().equals(this)) {
+            known = Map.entry(this, Script.parse(text, below(PARAMETER, options)));
+            PARSED.set(known);
+        }
+        return known.getValue();
     }
 }

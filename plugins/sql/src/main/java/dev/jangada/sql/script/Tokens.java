@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The tokens of a piece of SQL, by the lexical rules of DuckDB. Comments are no tokens. Immutable. */
 final class Tokens {
@@ -144,7 +143,13 @@ final class Tokens {
 
     /** Returns whether a token is one of some keywords or symbols. */
     boolean is(int index, String... words) {
-        return Stream.of(words).anyMatch(text(index)::equalsIgnoreCase);
+        String token = text(index);
+        for (String word : words) {
+            if (token.equalsIgnoreCase(word)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the index after some consecutive words if they start at an index, and otherwise that index. */
