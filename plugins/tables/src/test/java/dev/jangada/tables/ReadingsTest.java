@@ -90,23 +90,10 @@ class ReadingsTest {
         return new ByteArrayRange(name, bytes, 0, bytes.length, false);
     }
 
-    /** Reads several files as a job does, after one survey of all. */
     private static <R> List<R> table(ReadFormat<R> format, Map<String, String> files) throws IOException {
-        List<ListedFile> listed = files.keySet().stream()
-                .sorted()
-                .map(name -> new ListedFile(name, files.get(name).getBytes(UTF_8).length))
-                .toList();
-        ReadFormat.Survey survey = format.survey(listed).orElseThrow();
-        for (Optional<ListedFile> next = survey.next(); next.isPresent(); next = survey.next()) {
-            survey.read(range(next.get().name(), files.get(next.get().name())));
-        }
-        String result = survey.result();
-        List<R> records = new ArrayList<>();
-        for (ListedFile file : listed) {
-            InputRange whole = range(file.name(), files.get(file.name())).surveyed(result);
-            records.addAll(TableFiles.read(format, whole));
-        }
-        return records;
+        Map<String, byte[]> bytes = new LinkedHashMap<>();
+        files.forEach((name, content) -> bytes.put(name, content.getBytes(UTF_8)));
+        return TableFiles.read(format, bytes);
     }
 
     @ParameterizedTest
@@ -127,6 +114,7 @@ class ReadingsTest {
             , => 1.234|2.500 => 1.234|2.5
             ; => 1.234|0.500 => 1.234|0.5
             , => (1,200)|300 => -1200|300
+            ; => 1.200,-|3,50 => 1200|3.5
             ; => 12,50-|3,00 => -12.5|3
             , => +1.5|\u22122|+3 => 1.5|-2|3
             ; => 1,5E-3|2 => 0.0015|2
@@ -147,6 +135,7 @@ class ReadingsTest {
             31/01/2026|1/2/2026|NA => 2026-01-31|2026-02-01|
             1/31/2026|1/2/2026 => 2026-01-31|2026-01-02
             01.02.2026|03.04.2026 => 2026-02-01|2026-04-03
+            31.1.26|1.2.26 => 2026-01-31|2026-02-01
             13-02-2026|01-03-2026 => 2026-02-13|2026-03-01
             2026/1/5|2026-01-06|2026.01.07|0000-00-00 => 2026-01-05|2026-01-06|2026-01-07|
             12/31/99|1/2/00 => 1999-12-31|2000-01-02
@@ -190,6 +179,7 @@ class ReadingsTest {
         String german = "city;n;price\na;950;1,50\nb;1.234;2,75\nc;12.501;3,00\n";
         assertThat(cat(german)).isEqualTo("950|1234|12501");
         assertThat(TableFiles.read(Csv.of(Count.class), german)).extracting(Count::n).containsExactly(950, 1234, 12501);
+        assertThat(TableFiles.read(Csv.of(Count.class), file(';', "1.234"))).containsExactly(new Count(1234));
         assertThat(cat("city;n;price\na;1.234;1.50\n")).isEqualTo("1.234");
         assertThat(cat("city,n,end\na,01/02/2026,01/31/2026\n")).isEqualTo("2026-01-02");
     }
@@ -231,6 +221,7 @@ class ReadingsTest {
             , => 13/01/2026|01/13/2026|14/01/2026 => has the day first
             , => 2026-01-31|2026-02-01|soon => missing values with .option("nulls", "soon")
             , => 2026-01-31T10:00:00Z|2026-01-31T10:00:00 => have different parts
+            , => 1/31/2026 10:00 EST|2/1/2026 9:00 EST => in an unknown notation
             , => 3:45|4:10 => a duration
             ; => 1.234|2.345 => 1.234 with .option("decimal_comma", "false"); 1234 with
             ; => 950|1,200 => may separate thousands

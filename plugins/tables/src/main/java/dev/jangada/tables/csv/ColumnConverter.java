@@ -34,6 +34,11 @@ final class ColumnConverter {
     private final Shape.Scalar scalar;
     private final boolean isOptional;
     private final Utf8[] nulls;
+    private final boolean isText;
+
+    /** Whether spaces around a value are ignored, and whether the common markers are missing values too. */
+    private final boolean ignoresPadding;
+
     private final boolean readsMarkers;
     private final ValueReading reading;
     private final InputRange range;
@@ -63,7 +68,9 @@ final class ColumnConverter {
         List<String> names = List.of(name, field.column(), field.component());
         List<String> markers = dialect.notation().nullsOf(names);
         this.nulls = markers.stream().map(Utf8::of).toArray(Utf8[]::new);
-        this.readsMarkers = scalar.readsMarkers() && dialect.notation().readsMarkers(names);
+        this.ignoresPadding = scalar.readsMarkers();
+        this.isText = scalar.isText() && !ignoresPadding;
+        this.readsMarkers = ignoresPadding && dialect.notation().readsMarkers(names);
         this.reading = dialect.notation().readingOf(names);
         this.range = scan.range();
         if (!reading.doubt().isEmpty() && !scalar.isText()) {
@@ -100,9 +107,8 @@ final class ColumnConverter {
 
     /** Returns whether the component is a {@code String}, which can fail only because of its encoding. */
     boolean isString() {
-        return scalar.isText()
+        return isText
                 && scalar.kind() == Primitive.STRING
-                && !scalar.readsMarkers()
                 && !scalar.form().equals(DetectedValues.UNSEEN);
     }
 
@@ -115,7 +121,7 @@ final class ColumnConverter {
     Object parse(Utf8 text, boolean isQuoted) {
         if (isNull(text, isQuoted)) {
             return null;
-        } else if (!scalar.readsMarkers() || !Markers.mayBeMarkerOrPadded(text)) {
+        } else if (!ignoresPadding || !Markers.mayBeMarkerOrPadded(text)) {
             return parser.apply(text);
         }
         String value = Markers.withoutPadding(text.toString());
@@ -131,7 +137,6 @@ final class ColumnConverter {
 
     /** Quotes make a field text, if it can be. An empty field is the empty text only where it cannot be null. */
     private boolean isNull(Utf8 text, boolean isQuoted) {
-        boolean isText = scalar.isText() && !scalar.readsMarkers();
         if (isQuoted && isText) {
             return false;
         } else if (text.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.jangada.tables.csv;
 
+import dev.jangada.api.internal.InputNote;
 import dev.jangada.tables.model.TimePattern;
 import dev.jangada.tables.model.ValueReading;
 import java.util.Collections;
@@ -109,9 +110,13 @@ public record Notation(
 
     /** Returns how to read a column. The first name is that in the file. */
     ValueReading readingOf(List<String> names) {
+        ValueReading found = readings.getOrDefault(names.get(0), ValueReading.PLAIN);
+        List<InputNote> markers = found.notes().stream()
+                .filter(note -> note.kind() == InputNote.Kind.MISSING_VALUE)
+                .toList();
         return patternOf(names)
-                .map(pattern -> ValueReading.of(ValueReading.Style.PATTERN, pattern.toString()))
-                .orElse(readings.getOrDefault(names.get(0), ValueReading.PLAIN));
+                .map(pattern -> new ValueReading(ValueReading.Style.PATTERN, pattern.toString(), "", markers))
+                .orElse(found);
     }
 
     public Optional<TimePattern> patternOf(List<String> names) {

@@ -69,6 +69,7 @@ final class NumberSurvey {
 
     private boolean hasBareHundreds;
     private boolean hasFinalZero;
+    private boolean hasFraction;
     private boolean hasBareTenThousands;
 
     /** What the numbers of one reading need. */
@@ -205,7 +206,11 @@ final class NumberSurvey {
         markedExample = marked++ == 0 ? text : markedExample;
         notWithPoint = fitsPoint || !notWithPoint.isEmpty() ? notWithPoint : text;
         notWithComma = fitsComma || !notWithComma.isEmpty() ? notWithComma : text;
-        hasFinalZero = hasFinalZero || (fitsPoint && fitsComma && text.matches(".*0\\D*"));
+        if (fitsPoint && fitsComma) {
+            int group = Math.max(text.indexOf('.'), text.indexOf(',')) + 1;
+            hasFinalZero |= text.startsWith("0", group + 2);
+            hasFraction |= !text.startsWith("000", group);
+        }
     }
 
     /** Ends a file. The next may come from a program that prints the same numbers with other zeros. */
@@ -268,6 +273,11 @@ final class NumberSurvey {
     /** Returns whether they leave little doubt about it. */
     boolean areLikeThousands() {
         return !hasBareTenThousands && hasBareHundreds && hasFinalZero;
+    }
+
+    /** Returns whether a number that allows both readings is whole in only one of them. */
+    boolean hasFraction() {
+        return hasFraction;
     }
 
     boolean hasBareTenThousands() {

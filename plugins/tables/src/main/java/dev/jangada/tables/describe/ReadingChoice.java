@@ -80,6 +80,10 @@ record ReadingChoice(
         if (!texts.times.given().isEmpty()) {
             TimeSurvey.Given first = texts.times.given().getFirst();
             return withPattern(Shape.Scalar.of(first.kind()), first.pattern());
+        } else if (texts.times.withUnknownEnd() > 0 && areNearlyAll(texts.times.withUnknownEnd() + texts.times.count())) {
+            return doubt(
+                    quote(texts.times.unknown()) + " is a date with a time in an unknown notation",
+                    "times with a pattern such as " + habits.caller().pattern(name, "d/M/yyyy H:mm z"));
         }
         return texts.kindOfWords()
                 .map(kind -> new Choice(Shape.Scalar.of(kind), ValueReading.PLAIN))
@@ -134,7 +138,13 @@ record ReadingChoice(
         }
         // Each separator has three digits after it, as in 1.200.
         char mark = numbers.markedExample().contains(".") ? '.' : ',';
-        return groupsThousands(mark).map(groups -> groups == (mark == '.') ? ',' : '.');
+        return groupsThousands(mark)
+                .or(() -> Optional.of(true).filter(any -> isWhole() && numbers.hasFraction()))
+                .map(groups -> groups == (mark == '.') ? ',' : '.');
+    }
+
+    private boolean isWhole() {
+        return declared.filter(type -> Conversions.isWhole(type.kind())).isPresent();
     }
 
     /** Weighs the other columns, the currency, the separator of the fields and the numbers without a separator. */
@@ -169,11 +179,10 @@ record ReadingChoice(
         ValueReading reading = ValueReading.of(separator == ',' ? Style.DECIMAL_COMMA : Style.DECIMAL_POINT, unit);
         if (numbers.isPlain() && separator == '.') {
             boolean isKnown = hasMarks || given.isPresent() || habits.decimalSeparator().isPresent();
-            boolean isWhole = declared.filter(type -> Conversions.isWhole(type.kind())).isPresent();
             if (habits.isWritten() || declared.isEmpty()) {
                 return ValueReading.of(habits.isWritten() ? Style.WRITTEN : Style.PLAIN, "");
             }
-            return !isKnown && (isWhole || habits.fieldSeparator() == ';')
+            return !isKnown && (isWhole() || habits.fieldSeparator() == ';')
                     ? ValueReading.of(Style.PLAIN_WITHOUT_THOUSANDS, "")
                     : reading;
         } else if (!numbers.hasNotation(separator) || (given.isPresent() && unit.isEmpty())) {
@@ -274,8 +283,9 @@ record ReadingChoice(
         } else if (habits.order() != Order.UNKNOWN) {
             return habits.order();
         }
-        // No country writes the month first with points.
-        boolean isDayFirst = pattern.get().startsWith("d.")
+        // No country writes the month first with points, but 1.2.10 may be a version.
+        TimeText.Date date = Objects.requireNonNull(times.unordered().orElseThrow().parts().date());
+        boolean isDayFirst = (pattern.get().startsWith("d.") && (date.isPadded() || !date.hasShortYear()))
                 || !times.onlyIn(Order.DAY_FIRST).isEmpty()
                 || (!times.dependsOnOrder() && habits.isComplete());
         return isDayFirst ? Order.DAY_FIRST : Order.UNKNOWN;
@@ -316,9 +326,11 @@ record ReadingChoice(
         TimeSurvey times = texts.times;
         Order order = order();
         Style style = order == Order.UNKNOWN ? Style.TIMES : order == Order.DAY_FIRST ? Style.DAY_FIRST : Style.MONTH_FIRST;
-        boolean isPlain = times.count() > 0
-                && declared.stream().allMatch(type -> times.kinds().containsKey(type.kind()))
-                && times.kinds().size() == 1;
+        boolean hasClock = times.kinds().containsKey(Primitive.DATE_TIME);
+        boolean isPlain = times.kinds().size() == 1
+                && declared.map(Shape.Scalar::kind)
+                        .map(kind -> times.kinds().containsKey(kind) || (kind == Primitive.INSTANT && hasClock))
+                        .orElse(true);
         return times.unordered()
                 .or(times::unusual)
                 .map(example -> ValueReading.of(style, "")

@@ -100,7 +100,7 @@ public final class TextSurvey {
         booleans += DetectedValues.isBoolean(text) ? 1 : 0;
         uuids += proposes && uuids == values - 1 && UUID.matcher(text).matches() ? 1 : 0;
         keep(words, text);
-        long others = values - numbers.count() - times.count();
+        long others = values - numbers.count() - times.count() - times.withUnknownEnd();
         isText = others >= ENOUGH_WORDS
                 && 2 * others > values
                 && words.size() == MAX_EXAMPLES

@@ -22,6 +22,8 @@ final class TimeSurvey {
     private static final List<Primitive> KINDS =
             List.of(Primitive.DATE, Primitive.TIME, Primitive.DATE_TIME, Primitive.INSTANT);
 
+    private static final List<String> UTC = List.of("Z", "UTC", "+00:00", "+0000", "+00", "-00:00");
+
     /** A pattern of the user, and a kind of values that it gives. */
     record Given(TimePattern pattern, Primitive kind) {}
 
@@ -39,6 +41,8 @@ final class TimeSurvey {
     private final IntSummaryStatistics lasts = new IntSummaryStatistics();
     private Primitive lastKind = Primitive.DATE;
     private long count;
+    private long withUnknownEnd;
+    private String unknown = "";
     private long onlyDayFirst;
     private long onlyMonthFirst;
     private String dayFirstExample = "";
@@ -72,29 +76,27 @@ final class TimeSurvey {
     boolean addIso(String text) {
         // A failure of the parser is slow, so it gets only texts that start as they should.
         if (text.length() < "00:00".length()
-                || !(text.charAt(2) == ':' || (text.length() >= "2026-01-31".length() && text.indexOf('-', 4) >= 4))
                 || text.charAt(0) > '9'
-                || text.charAt(2) == '-'
-                || text.charAt(2) == '/') {
+                || !(text.charAt(2) == ':' || text.charAt(4) == '-' || text.charAt(0) == '+' || text.charAt(0) == '-')
+                || text.indexOf('-', 5) + text.indexOf(':') < 0) {
             return false;
         }
-        Utf8 bytes = Utf8.of(text.replace('\ufffd', '?'));
-        if (!isIso(bytes, lastKind)) {
+        if (!isIso(text, lastKind)) {
             Optional<Primitive> kind =
-                    KINDS.stream().filter(each -> isIso(bytes, each)).findFirst();
+                    KINDS.stream().filter(each -> isIso(text, each)).findFirst();
             if (kind.isEmpty()) {
                 return false;
             }
             lastKind = kind.get();
         }
         count(lastKind, text);
-        hasOffset |= lastKind == Primitive.INSTANT && !text.matches(".*(Z|UTC|[-+]00(:?00)?)");
+        hasOffset = hasOffset || (lastKind == Primitive.INSTANT && UTC.stream().noneMatch(text::endsWith));
         return true;
     }
 
-    private static boolean isIso(Utf8 text, Primitive kind) {
+    private static boolean isIso(String text, Primitive kind) {
         try {
-            kind.parseValue(text);
+            kind.parseValue(Utf8.of(text));
             return true;
         } catch (IllegalArgumentException e) {
             return false;
@@ -117,6 +119,7 @@ final class TimeSurvey {
         boolean fitsDayFirst = date == null || date.in(Order.DAY_FIRST) != null;
         boolean fitsMonthFirst = date == null || date.in(Order.MONTH_FIRST) != null;
         if (parts == null || !(fitsDayFirst || fitsMonthFirst)) {
+            unknown = parts == null && TimeText.startsWithUnsortedDate(text) && withUnknownEnd++ == 0 ? text : unknown;
             return false;
         }
         count(parts.kind(), text);
@@ -129,7 +132,7 @@ final class TimeSurvey {
             dependsOnOrder |= date.first() != date.second();
             dayFirstExample = !fitsMonthFirst && onlyDayFirst++ == 0 ? text : dayFirstExample;
             monthFirstExample = !fitsDayFirst && onlyMonthFirst++ == 0 ? text : monthFirstExample;
-            if (date.hasShortYear() && text.matches("[0-9]{2}\\D[0-9]{2}\\D.*") && fitsDayFirst) {
+            if (date.hasShortYear() && date.isPadded() && fitsDayFirst) {
                 firsts.accept(date.first());
                 lasts.accept(date.year());
             }
@@ -147,6 +150,16 @@ final class TimeSurvey {
 
     long count() {
         return count;
+    }
+
+    /** Returns how many texts start with a date that does not sort as text, and go on in an unknown way. */
+    long withUnknownEnd() {
+        return withUnknownEnd;
+    }
+
+    /** Returns the first of those texts. */
+    String unknown() {
+        return unknown;
     }
 
     /** Returns the first text of each kind. */

@@ -26,6 +26,9 @@ public record NumberText(Sign sign, String digits, String unit) {
             + "([.,]?[0-9]++(?:[.,'\u2019\\h][0-9]++){0,20}(?:[eE][-+]?[0-9]{1,3})?)\\h*+([-)])?\\h*+" + UNIT
             + "?\\h*+([-)])?");
 
+    /** Prices in German and Dutch end like 12,- if they are whole. */
+    private static final Pattern NO_CENTS = Pattern.compile("(?<=[0-9][.,])--?");
+
     /** 192.168.100.200 is an address, and no number of billions. */
     private static final Pattern ADDRESS = Pattern.compile("[12]?[0-9]{1,2}(\\.[12][0-9]{2}){3}");
 
@@ -39,7 +42,8 @@ public record NumberText(Sign sign, String digits, String unit) {
     }
 
     /** Returns the parts of a text without padding, or null if it is no number in any notation. */
-    public static @Nullable NumberText of(String text) {
+    public static @Nullable NumberText of(String given) {
+        String text = given.indexOf('-') > 1 ? NO_CENTS.matcher(given).replaceFirst("00") : given;
         Matcher parts = PARTS.matcher(text);
         if (text.length() > MAX_LENGTH
                 || !parts.matches()

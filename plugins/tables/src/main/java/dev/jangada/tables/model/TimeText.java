@@ -78,9 +78,10 @@ public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable 
      * @param first the day, unless the date {@code needsOrder}
      * @param second the month, unless the date {@code needsOrder}
      * @param year the year as it is written
+     * @param isPadded whether the first two numbers have two digits each
      * @param layout a pattern in which {@code 1} and {@code 2} stand for the first two numbers if it needs an order
      */
-    public record Date(int first, int second, int year, boolean hasShortYear, boolean needsOrder, String layout) {
+    public record Date(int first, int second, int year, boolean hasShortYear, boolean needsOrder, boolean isPadded, String layout) {
         /** Returns whether the century is anyone's guess. */
         public boolean lacksCentury() {
             return hasShortYear && year >= FIRST_UNCLEAR_YEAR && year < FIRST_OLD_YEAR;
@@ -134,6 +135,16 @@ public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable 
         }
     }
 
+    /** Returns whether a text starts with a date whose year is last, and goes on with a time in some notation. */
+    public static boolean startsWithUnsortedDate(String text) {
+        Matcher day = DATE.matcher(text);
+        Date date = text.length() <= MAX_LENGTH && day.lookingAt() ? date(day) : null;
+        return date != null
+                && !date.layout().startsWith("y")
+                && text.substring(day.end()).matches("[-, T]+[0-9]{1,2}[.:h].*")
+                && (date.in(Order.DAY_FIRST) != null || date.in(Order.MONTH_FIRST) != null);
+    }
+
     private static @Nullable Date date(Matcher parts) {
         String one = parts.group(1);
         String two = parts.group(3);
@@ -147,12 +158,10 @@ public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable 
         String monthText = startsWithName ? one : two;
         String yearText = isYearFirst ? one : three;
         boolean hasShortYear = yearText.length() == 2;
-        // 1.2.10 is a version, and 1-2-10 is a score.
         boolean isCommon = hasName
                 || gap.equals("\u5e74")
                 || (gap.equals(parts.group(4))
-                        && List.of("/", "-", ".", ". ").contains(gap)
-                        && (!hasShortYear || gap.equals("/") || one.length() + two.length() == 4));
+                        && List.of("/", "-", ".", ". ").contains(gap));
         if (!isCommon
                 || dayText.length() > 2
                 || (!hasName && monthText.length() > 2)
@@ -168,6 +177,7 @@ public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable 
                 Integer.parseInt(yearText),
                 hasShortYear,
                 needsOrder,
+                one.length() + two.length() == 4,
                 layout.replace("1", isYearFirst ? "yyyy" : startsWithName ? month : needsOrder ? "1" : "d")
                         .replace("2", startsWithName ? "d" : month)
                         .replace("3", isYearFirst ? "d" : hasShortYear ? "yy" : "yyyy"));
