@@ -7,8 +7,10 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.tables.csv.CsvDialect.Trait;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -85,13 +87,15 @@ final class Header {
         Set<String> repeated = new HashSet<>();
         fields.stream().filter(field -> !taken.add(field)).forEach(repeated::add);
         List<String> names = new ArrayList<>();
+        Map<String, Integer> nextNumbers = new HashMap<>();
         for (String field : fields) {
             String name = field;
             if (field.isEmpty() || repeated.contains(field)) {
-                int number = field.isEmpty() ? names.size() : 1;
+                int number = field.isEmpty() ? names.size() : nextNumbers.getOrDefault(field, 1);
                 do {
                     name = field.isEmpty() ? position(number++, fields.size()) : field + "_" + number++;
                 } while (!taken.add(name));
+                nextNumbers.put(field, number);
             }
             names.add(name);
         }

@@ -133,7 +133,7 @@ public record TableDescription(CsvLayouts layouts, List<Column> columns, List<In
         }
         if (bytes.size() > MAX_ENCODED_BYTES) {
             throw new FormatException(
-                    "the table has too many columns (" + columns.size() + "): read it with a record class, or as text");
+                    "the names and types of the table's " + columns.size() + " columns need more than " + (MAX_ENCODED_BYTES >> 10) + " KiB after compression: read it with a record class, or as text");
         }
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }

@@ -47,7 +47,7 @@ public final class JsonFormat implements FileFormat {
 
     /** Jackson describes its own settings and positions at the end of some messages. */
     private static final Pattern PARSER_DETAILS =
-            Pattern.compile("(?s)( \\(start marker|: enable `| \\(for \\w+ starting).*");
+            Pattern.compile("(?s)( \\(start marker|: enable `|, from `Stream| \\(for \\w+ starting).*");
 
     /** The highest bit of each of eight bytes. */
     private static final long NOT_ASCII = 0x8080_8080_8080_8080L;
