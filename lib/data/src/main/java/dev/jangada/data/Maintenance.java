@@ -9,9 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Merges the runs of a data set and deletes expired versions. May run concurrently with any readers and writers.
@@ -27,24 +24,27 @@ public final class Maintenance {
     /** The size limit of an automatic merge. It runs in one thread while the job waits. */
     private static final long MAX_MERGED_BYTES = 1L << 30;
 
-    /** A run of at most this size is always included in a merge. */
-    private static final long SMALL_BYTES = 1 << 20;
+    /** A run of at most this size is always included in a merge, and is copied into the pack of its versions. */
+    static final long SMALL_BYTES = 32 << 10;
 
     private static final long PART_BYTES = 128L << 20;
 
     private final VersionLog log;
+    private final Expiry expiry;
 
     public Maintenance(VersionLog log) {
         this.log = log;
+        this.expiry = new Expiry(log);
     }
 
     /**
-     * Expires and merges after a commit. A failure is only logged: the commit has succeeded, and the next writer tries
-     * again.
+     * Expires, packs and merges after a commit. A failure is only logged: the commit has succeeded, and the next writer
+     * tries again.
      */
     void afterCommit() {
         try {
-            expire(GRACE);
+            expiry.deleteVersions(GRACE);
+            new Packing(log).run();
             Version latest = log.latest();
             if (latest.runs().size() > MAX_RUNS_WITHOUT_MERGE) {
                 merge(latest, newest(latest.runs()));
@@ -86,8 +86,8 @@ public final class Maintenance {
     public void compact(Duration grace) throws StorageException {
         Version latest = log.writers().isEmpty() ? log.snapshot().version() : log.latest();
         merge(latest, latest.runs());
-        expire(grace);
-        abortWriters(grace);
+        expiry.deleteVersions(grace);
+        expiry.abortWriters(grace);
     }
 
     /** Removes the data set and deletes its runs immediately. */
@@ -115,8 +115,8 @@ public final class Maintenance {
         for (Run run : last.runs()) {
             log.deleteRun(run.tag());
         }
-        expire(Duration.ZERO);
-        abortWriters(GRACE);
+        expiry.deleteVersions(Duration.ZERO);
+        expiry.abortWriters(GRACE);
     }
 
     private void merge(Version base, List<Run> runs) throws StorageException {
@@ -169,43 +169,5 @@ public final class Maintenance {
         runs.subList(first, first + old.size()).clear();
         runs.add(first, merged);
         return new Version.Content(latest.schemas(), runs, latest.owner());
-    }
-
-    /**
-     * Deletes expired runs and versions, oldest first, so the parent chain from the latest version has no gap. Version
-     * files stay for at least {@link #GRACE}, because writers follow that chain.
-     */
-    private void expire(Duration grace) throws StorageException {
-        List<Long> numbers = log.numbers();
-        boolean isOldest = true;
-        for (int i = 1; i < numbers.size(); i++) {
-            Optional<Version> next = log.read(numbers.get(i));
-            if (next.isEmpty() || !log.isOlder(next.get(), grace)) {
-                return;
-            }
-            for (Run run : log.read(numbers.get(i - 1)).map(Version::runs).orElse(List.of())) {
-                // A writer that was paused for a day may have recreated the next version, so check the latest one too.
-                if (!next.get().hasRun(run.tag()) && !log.latest().hasRun(run.tag())) {
-                    log.deleteRun(run.tag());
-                }
-            }
-            isOldest = isOldest && (grace.compareTo(GRACE) >= 0 || log.isOlder(next.get(), GRACE));
-            if (isOldest) {
-                log.deleteVersion(numbers.get(i - 1));
-            }
-        }
-    }
-
-    private void abortWriters(Duration grace) throws StorageException {
-        Set<String> writers = new TreeSet<>(log.writers());
-        for (long number : log.numbers()) {
-            log.read(number).ifPresent(version -> version.runs().forEach(run -> writers.remove(run.tag())));
-        }
-        for (String writer : writers) {
-            Optional<WriteIntent> intent = log.intent(writer);
-            if (intent.isPresent() && log.isOlder(intent.get(), grace)) {
-                new Transaction(log, intent.get().job()).abort();
-            }
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.data;
 
 import dev.jangada.api.text.Utf8;
+import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -181,16 +182,24 @@ public final class Snapshot {
         return damages;
     }
 
-    /** Returns a clearer exception if the run is unreadable because it has expired, and otherwise the given one. */
-    StorageException explain(Run run, StorageException failure) {
+    /**
+     * Returns the copy of a part that could not be read from its run.
+     *
+     * @throws StorageException {@code failure} if there is no copy, or a clearer one if the run has expired
+     */
+    byte[] packedCopy(Run run, PartSummary part, StorageException failure) throws StorageException {
+        boolean isDeleted;
         try {
+            Optional<byte[]> copy = log.history().table(version.number(), run.tag(), part.name());
+            if (copy.isPresent() && copy.get().length == part.bytes()) {
+                return copy.get();
+            }
             Version latest = log.latest();
-            boolean isDeleted =
-                    latest.number() > version.number() && !latest.hasRun(run.tag()) && !log.isPublished(run.tag());
-            return isDeleted ? log.superseded(version.number()) : failure;
+            isDeleted = latest.number() > version.number() && !latest.hasRun(run.tag()) && !log.isPublished(run.tag());
         } catch (StorageException also) {
             failure.addSuppressed(also);
-            return failure;
+            throw failure;
         }
+        throw isDeleted ? log.superseded(version.number()) : failure;
     }
 }

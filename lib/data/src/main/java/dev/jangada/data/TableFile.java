@@ -8,6 +8,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ final class TableFile implements Closeable {
     private PartCache cache;
     private @Nullable ReadableFile original;
     private @Nullable FileChannel copy;
+    private byte @Nullable [] packed;
 
     TableFile(Snapshot snapshot, Run run, PartSummary part, PartCache cache) {
         this.snapshot = snapshot;
@@ -62,26 +64,30 @@ final class TableFile implements Closeable {
         return readOriginal(position, length, hasMore);
     }
 
+    /** A small run can move into the pack of its version at any time, even between two reads. */
     private byte[] readOriginal(long position, int length, boolean hasMore) throws StorageException {
-        byte[] bytes = new byte[length];
-        try {
-            if (original == null) {
-                original = snapshot.log().warehouse().storage().open(path);
-            }
-            if (hasMore) {
-                original.expect(position, part.bytes());
-            }
-            for (int done = 0; done < length; ) {
-                int read = original.read(position + done, bytes, done, length - done);
-                if (read < 0) {
-                    throw damaged("it is shorter than " + part.bytes() + " bytes");
-                }
-                done += read;
-            }
-        } catch (StorageException e) {
-            throw snapshot.explain(run, e);
-        }
         snapshot.countFetched(length);
+        if (packed == null) {
+            try {
+                return readRun(position, length, hasMore);
+            } catch (StorageException e) {
+                packed = snapshot.packedCopy(run, part, e);
+            }
+        }
+        return Arrays.copyOfRange(packed, (int) position, (int) position + length);
+    }
+
+    private byte[] readRun(long position, int length, boolean hasMore) throws StorageException {
+        if (original == null) {
+            original = snapshot.log().warehouse().storage().open(path);
+        }
+        if (hasMore) {
+            original.expect(position, part.bytes());
+        }
+        byte[] bytes = new byte[length];
+        if (original.readFully(position, bytes, 0, length) < length) {
+            throw damaged("it is shorter than " + part.bytes() + " bytes");
+        }
         return bytes;
     }
 

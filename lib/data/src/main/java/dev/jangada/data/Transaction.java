@@ -157,6 +157,29 @@ public final class Transaction {
      *     fails
      */
     public void publish(Manifest manifest) throws StorageException {
+        try {
+            commitRun(manifest);
+        } catch (StorageException e) {
+            if (!isPacked()) {
+                throw e;
+            }
+        }
+        new Maintenance(log).afterCommit();
+    }
+
+    /**
+     * Returns whether the run was committed and packed. Its files and its intent may then be gone. Without this check:
+     *
+     * <ol>
+     *   <li>A publisher commits the run, and dies. Other writers merge the run, and pack its versions.
+     *   <li>The next publisher finds no intent, and fails a job whose objects are saved.
+     * </ol>
+     */
+    private boolean isPacked() throws StorageException {
+        return log.history().hasRunOf(job.tag());
+    }
+
+    private void commitRun(Manifest manifest) throws StorageException {
         WriteIntent intent = intent();
         Run run = new Run(job.tag(), manifest.parts());
         commit(intent, manifest, latest -> {
@@ -176,7 +199,6 @@ public final class Transaction {
                     runs,
                     keepsOwner ? latest.owner() : job.principal().name());
         });
-        new Maintenance(log).afterCommit();
     }
 
     WriteIntent intent() throws StorageException {
@@ -220,10 +242,10 @@ public final class Transaction {
         String writer = job.tag();
         Optional<WriteIntent> intent = log.intent(writer);
         if (intent.isEmpty()) {
-            return false;
+            return isPacked();
         }
         if (intent.get().operation() == Version.Operation.REMOVE || log.isPublished(writer)) {
-            long beforeOldest = log.numbers().stream().findFirst().orElse(1L) - 1;
+            long beforeOldest = log.oldest() - 1;
             Version own = log.commit(
                     writer, Math.max(intent.get().base(), beforeOldest), Version.Operation.ABANDON, Version::content);
             if (own.hasRun(writer)) {
@@ -231,7 +253,7 @@ public final class Transaction {
             }
         }
         log.deleteRun(writer);
-        return false;
+        return isPacked();
     }
 
     /** The body of a transaction. */

@@ -3,6 +3,7 @@ package dev.jangada.data;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.JsonFile;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
  */
 public final class VersionLog {
     /** The subdirectories of a data set. */
-    static final List<String> DIRECTORIES = List.of("versions", "writers", "runs");
+    static final List<String> DIRECTORIES = List.of("versions", "writers", "runs", History.DIRECTORY);
 
     private static final String JSON = ".json";
     private static final JsonFile<WriteIntent> INTENT =
@@ -37,12 +38,44 @@ public final class VersionLog {
     private final String name;
     private final String directory;
     private final MetadataStore files;
+    private final History history;
 
     VersionLog(Warehouse warehouse, String name) throws StorageException {
         this.warehouse = warehouse;
         this.name = DataSetNames.check(name);
         this.directory = warehouse.location() + "/" + name;
         this.files = warehouse.storage().metadata(warehouse.location());
+        this.history = new History(directory, files);
+    }
+
+    /** Reads versions, and keeps the last pack that it has read. Owned by one thread, for one walk. */
+    final class Chain {
+        private Optional<Pack> pack = Optional.empty();
+
+        /**
+         * A pack overrides a file, and is looked for after it. Otherwise:
+         *
+         * <ol>
+         *   <li>A writer is about to create version 7, and is paused. Others create 7 to 40, and pack 1 to 31.
+         *   <li>It creates the file of version 7 again, and a job that reads version 7 finds other runs in it.
+         * </ol>
+         */
+        Optional<Version> read(long number) throws StorageException {
+            if (pack.isEmpty() || pack.get().start() != Pack.startOf(number)) {
+                String file = versionFile(number, JSON);
+                Optional<byte[]> bytes = files.read(file);
+                pack = history.read(number);
+                if (pack.isEmpty()) {
+                    return bytes.isEmpty() ? Optional.empty() : Optional.of(VersionFile.decode(bytes.get(), file));
+                }
+            }
+            return pack.get().version(number);
+        }
+
+        /** Returns the version that another one has superseded, or empty if it is no longer kept. */
+        Optional<Version> parentOf(Version version) throws StorageException {
+            return read(version.number() - 1).filter(before -> before.writer().equals(version.parent()));
+        }
     }
 
     /** Computes the content of the next version, or throws to reject the change. */
@@ -63,6 +96,14 @@ public final class VersionLog {
 
     Warehouse warehouse() {
         return warehouse;
+    }
+
+    History history() {
+        return history;
+    }
+
+    Chain chain() {
+        return new Chain();
     }
 
     /** Returns the latest version. Check {@link Version#exists}, because the data set may not exist. */
@@ -105,7 +146,7 @@ public final class VersionLog {
                 .anyMatch(VERSION_FILE.asMatchPredicate());
     }
 
-    /** Returns the numbers of the retained versions, oldest first. */
+    /** Returns the numbers of the versions that have a file of their own, oldest first. */
     List<Long> numbers() throws StorageException {
         return files.names(directory + "/versions").stream()
                 .filter(VERSION_FILE.asMatchPredicate())
@@ -115,10 +156,20 @@ public final class VersionLog {
                 .toList();
     }
 
+    /** Returns the number of the oldest version that is kept, or 1 if there is none. */
+    long oldest() throws StorageException {
+        long oldest = numbers().stream().findFirst().orElse(1L);
+        for (long start : history.starts()) {
+            Optional<Pack> pack = history.read(start);
+            if (pack.isPresent()) {
+                return pack.get().versions().getFirst().number();
+            }
+        }
+        return oldest;
+    }
+
     Optional<Version> read(long number) throws StorageException {
-        String file = versionFile(number, JSON);
-        Optional<byte[]> bytes = files.read(file);
-        return bytes.isEmpty() ? Optional.empty() : Optional.of(VersionFile.decode(bytes.get(), file));
+        return chain().read(number);
     }
 
     StorageException superseded(long number) {
@@ -164,11 +215,10 @@ public final class VersionLog {
 
     /** Searches for a writer's version by following parent links from {@code from} back to the number {@code after}. */
     Optional<Version> find(String writer, Version from, long after) throws StorageException {
+        Chain chain = chain();
         Version at = from;
         while (at.number() > after + 1 && !at.writer().equals(writer)) {
-            String parent = at.parent();
-            at = read(at.number() - 1)
-                    .filter(before -> before.writer().equals(parent))
+            at = chain.parentOf(at)
                     .orElseThrow(() -> StorageException.permanent("The data set '" + name
                             + "' has changed and this writer started more than a day ago, so it is"
                             + " unknown whether its objects were saved: write them again."));
@@ -184,12 +234,13 @@ public final class VersionLog {
      * @throws StorageException if the run is gone and the versions that tell why have expired, or the storage fails
      */
     public Optional<String> replacerOf(String writer) throws StorageException {
+        Chain chain = chain();
         Version at = latest();
         while (!at.hasRun(writer)) {
             if (at.operation() == Version.Operation.SAVE || !at.exists() || at.number() == 1) {
                 return Optional.of(at.writer());
             }
-            at = read(at.number() - 1)
+            at = chain.parentOf(at)
                     .orElseThrow(() -> StorageException.permanent("the data set '" + name
                             + "' has been merged or replaced since, and its older versions are no longer kept"));
         }
@@ -217,6 +268,11 @@ public final class VersionLog {
     /** Returns whether a version is older than {@code age}, by both its own time and the clock of the storage. */
     boolean isOlder(Version version, Duration age) throws StorageException {
         return isOlder(version.time(), versionFile(version.number(), JSON), age);
+    }
+
+    /** Returns whether a pack is older than {@code age}, by both its own time and the clock of the storage. */
+    boolean isOlder(Pack pack, Duration age) throws StorageException {
+        return isOlder(pack.time(), history.packFile(pack.start()), age);
     }
 
     /** Returns whether an intent is older than {@code age}, by both its own time and the clock of the storage. */
@@ -248,6 +304,11 @@ public final class VersionLog {
 
     String runDirectory(String writer) {
         return directory + "/runs/" + writer;
+    }
+
+    /** Returns the whole of a small part, or empty if it has been deleted. */
+    Optional<byte[]> readPart(Run run, PartSummary part) throws StorageException {
+        return files.read(runDirectory(run.tag()) + "/" + part.name());
     }
 
     boolean isPublished(String writer) throws StorageException {

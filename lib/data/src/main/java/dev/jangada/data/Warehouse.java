@@ -95,7 +95,7 @@ public final class Warehouse {
         return new VersionLog(this, name);
     }
 
-    /** Returns the latest version of each data set, by name. Makes two storage requests per data set. */
+    /** Returns the latest version of each data set, by name. Makes three storage requests per data set. */
     public SortedMap<String, Version> list() throws StorageException {
         List<String> names = storage.metadata(location).names(location).stream()
                 .filter(DataSetNames::isName)

@@ -232,7 +232,7 @@ class LocalWarehouseTest extends WarehouseContract {
 
         assertThat(storage.home(home().location()).versions("x").snapshot().partitions())
                 .hasSize(1_000);
-        assertThat(storage.calls()).containsExactly("names", "read");
+        assertThat(storage.calls()).containsExactly("names", "read", "read");
     }
 
     @Test

@@ -52,7 +52,7 @@ public abstract class WarehouseContract extends OwnershipContract {
     }
 
     /** Returns the warehouse as it is when days have passed, for both the writer and the storage. */
-    private static Warehouse later(Warehouse warehouse, int days) {
+    static Warehouse later(Warehouse warehouse, int days) {
         return withClockOff(warehouse, days).withStorage(new ForwardingStorage() {
             @Override
             protected Storage storageFor(String path) {
@@ -278,6 +278,23 @@ public abstract class WarehouseContract extends OwnershipContract {
 
         texts(later(warehouse, 2)).putAll(OTHER);
         assertThatThrownBy(() -> all(before)).hasMessageContaining("Version 1 of the data set 'x' is no longer in");
+    }
+
+    @Test
+    void readerSeesItsVersionAfterThatIsPacked() throws IOException {
+        Warehouse warehouse = withOld();
+        VersionLog log = warehouse.versions("x");
+        Snapshot before = log.snapshot();
+        write(warehouse, Mode.REPLACE, 1, NEW).publish(warehouse);
+        for (int number = 3; number < Pack.SIZE + Packing.UNPACKED_VERSIONS; number++) {
+            log.commit("idle-" + number, number - 1, Version.Operation.ABANDON, Version::content);
+        }
+
+        texts(warehouse).putAll(OTHER);
+
+        assertThat(log.numbers()).startsWith((long) Pack.SIZE);
+        assertThat(log.isPublished(before.version().writer())).isFalse();
+        assertThat(all(log.snapshot(before.version().id(), PartCache.NONE))).isEqualTo(OLD);
     }
 
     @Test

@@ -36,7 +36,8 @@ public final class StorageQueryHandler {
 
     private static final int MAX_NAME_BYTES = 1 << 20;
     private static final String VERSION_NAME = "[0-9]{10,18}\\.(json|made)";
-    private static final Pattern VERSION = Pattern.compile("(?s).*/versions/" + VERSION_NAME);
+    private static final Pattern VERSION =
+            Pattern.compile("(?s).*/(versions/" + VERSION_NAME + "|history/[0-9]{10,18}\\.(json|tables))");
     private static final Pattern TABLE = Pattern.compile("(?s).*/runs/[^/]+/part-r-[0-9]{5,9}");
 
     private StorageQueryHandler() {}

@@ -42,6 +42,19 @@ class StorageQueryHandlerTest {
     }
 
     @Test
+    void packsOfADataSetAreRead() throws IOException {
+        Path history = Files.createDirectories(root.resolve("set/history"));
+        for (String name : List.of("0000000032.json", "0000000032.tables")) {
+            assertThat(read(Files.writeString(history.resolve(name), name).toString())
+                            .getContent()
+                            .toStringUtf8())
+                    .isEqualTo(name);
+        }
+        assertThat(read(history.resolve("0000000064.json").toString()).getError())
+                .isEmpty();
+    }
+
+    @Test
     void answerIsBounded() throws IOException {
         Path table = Files.createDirectories(root.resolve("set/runs/r")).resolve("part-r-00000");
         Files.write(table, new byte[StorageQueryHandler.MAX_READ_BYTES + 1]);
