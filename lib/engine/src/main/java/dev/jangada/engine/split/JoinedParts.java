@@ -23,8 +23,8 @@ import java.util.TreeMap;
  * part gets no task of its own, and a union of small parts gets about as many tasks as its widest input.
  *
  * <p>Every part is still read, in its order, so a wrong size could cost only time. The slots play no role, so a failure
- * does not change the parts of an output. A branch keeps a task for each part if its output may be partitioned as its
- * input is.
+ * does not change the parts of an output. A branch keeps a task for each part if a later join may rely on its
+ * partitions, or if it writes them as the parts of the job's output.
  */
 final class JoinedParts {
     /** Measuring so few parts would cost a short step more than their tasks do. */
@@ -49,6 +49,7 @@ final class JoinedParts {
         this.plan = plan;
         this.environment = environment;
         boolean shuffles = !plan.isMapOnly() || plan.sink() instanceof StepSink.ShuffleOutput;
+        boolean isIntermediate = plan.sink() instanceof StepSink.Materialized;
         if (plan.hasUnits() || plan.staged().isPresent() || plan.window().isPresent()) {
             return;
         }
@@ -56,7 +57,7 @@ final class JoinedParts {
             MapBranch branch = plan.branches().get(number);
             if (branch.source() instanceof SourceKind.StepResult result
                     && !result.isSorted()
-                    && (shuffles || branch.isUnited())) {
+                    && (shuffles || branch.isUnited() || (isIntermediate && !result.isPartitioned()))) {
                 steps.put(number, result.step());
             }
         }

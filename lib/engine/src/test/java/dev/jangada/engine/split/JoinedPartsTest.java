@@ -2,6 +2,7 @@ package dev.jangada.engine.split;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobDefinition;
@@ -81,6 +82,45 @@ class JoinedPartsTest {
 
         assertThat(output()).containsExactlyInAnyOrder(7L, 8L, 290L);
         assertThat(tasks).isBetween(300, 312);
+    }
+
+    @Test
+    void emptyPartsGetNoTaskInALoopWithoutAShuffle() throws Exception {
+        int tasks = run(job -> job.generate(100)
+                .filter(n -> n == 7 || n == 90)
+                .iterate(5, (numbers, iteration) -> numbers.map(n -> n + 1))
+                .writeText());
+
+        assertThat(output()).containsExactly(12L, 95L);
+        assertThat(tasks).isBetween(100, 120);
+    }
+
+    @Test
+    void loopKeepsTheEmptyPartitionsThatItsMergeJoinReliesOn() throws Exception {
+        new LocalJob(
+                        job -> {
+                            var counts = job.of(List.of(7L, 90L, 90L)).countByValue();
+                            counts.iterate(2, (sums, iteration) -> sums.mapValues(sum -> sum * 10))
+                                    .join(counts)
+                                    .map(Long::sum)
+                                    .values()
+                                    .writeText();
+                        },
+                        storage,
+                        work)
+                .reducers(40)
+                .run();
+
+        assertThat(output()).containsExactlyInAnyOrder(101L, 202L);
+    }
+
+    @Test
+    void planAboveTheLimitIsRefusedBeforeAnyTaskRuns() {
+        assertThatThrownBy(() -> run(job -> job.generate(1_000_000)
+                        .union(job.generate(1))
+                        .map(n -> n / (n - n))
+                        .writeText()))
+                .hasMessageContaining("a step may have at most 1000000 tasks");
     }
 
     @Test

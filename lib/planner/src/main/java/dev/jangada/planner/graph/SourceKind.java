@@ -109,11 +109,12 @@ public sealed interface SourceKind {
      * @param step the id of the step
      * @param types the encoding of the result
      * @param isSorted whether a task sorts the pairs of its part by key while it reads them
+     * @param isPartitioned whether a later step may rely on each key being in the part of its hash
      */
-    record StepResult(String step, ElementTypes types, boolean isSorted) implements SourceKind {
-        /** Creates a source that keeps the stored order. */
+    record StepResult(String step, ElementTypes types, boolean isSorted, boolean isPartitioned) implements SourceKind {
+        /** Creates a source that keeps the stored order and the parts. */
         public StepResult(String step, ElementTypes types) {
-            this(step, types, false);
+            this(step, types, false, true);
         }
 
         @Override

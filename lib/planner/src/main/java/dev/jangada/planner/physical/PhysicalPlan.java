@@ -321,6 +321,11 @@ public final class PhysicalPlan {
                 && (mergeJoins.contains(node) || (node instanceof Node.Loop && partitioning.isPartitioned(node)));
     }
 
+    /** Returns whether the pairs of a node are hash-partitioned by their keys. */
+    boolean isPartitioned(Node node) {
+        return partitioning.isPartitioned(node);
+    }
+
     private void addSideEntries() {
         for (Node node : nodes.all()) {
             Node.Grouping join = grouping(node).orElse(null);

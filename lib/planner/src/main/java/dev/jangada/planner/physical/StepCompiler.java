@@ -364,7 +364,7 @@ public final class StepCompiler {
             addWithin(node, transforms, function);
         } else if (!plan.writesShuffleOutput(node)) {
             boolean isSorted = node instanceof Node.Loop && plan.isSortedByReader(node);
-            SourceKind source = new SourceKind.StepResult(step(node), types(node), isSorted);
+            SourceKind source = new SourceKind.StepResult(step(node), types(node), isSorted, plan.isPartitioned(node));
             addBranch(branch(source, List.of(), transforms, function));
         }
     }
