@@ -297,7 +297,7 @@ public interface Job {
      *
      * <p>The default is 30 seconds. An embedded cluster writes no checkpoints by default.
      *
-     * @param interval the minimum time between checkpoints, or zero for no checkpoints
+     * @param interval the time after which a step waits for a checkpoint, or zero for no checkpoints
      * @return the modified copy
      * @throws IllegalArgumentException if {@code interval} is negative
      */

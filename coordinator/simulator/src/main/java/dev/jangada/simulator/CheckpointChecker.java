@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CheckpointChecker {
 
-    private static final long LONG_STEP = 5 * EventQueue.SECOND;
+    /** The results of simulated steps are small. */
+    private static final long LONG_STEP = EventQueue.SECOND;
 
     /** Without faults, this covers the leader's next tick and the uploads of a step. */
     private static final long TIME_TO_STORE = EventQueue.SECOND;

@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 
 /**
- * Checks that the end of a worker's process is acted on before the timers for silence expire, and that a leader is
- * deceived at most once about each process. Owned by the simulation's thread.
+ * Checks that the end of a worker's process is acted on before the timers for silence expire, that a failover does not
+ * lengthen those timers, and that a leader is deceived at most once about each process. Owned by the simulation's
+ * thread.
  */
 final class ExitChecker {
     /** The timers take 2 s after a broken connection, 10 s under a new leader, and 9.5 s more for the outputs. */
@@ -63,6 +65,7 @@ final class ExitChecker {
     private final Set<SimWorker> founders = new HashSet<>();
 
     private final Map<WorkerId, String> incarnations = new HashMap<>();
+    private final Map<WorkerId, Integer> returns = new HashMap<>();
 
     /** The processes that the current leader has taken for ended. */
     private final Set<String> takenForEnded = new HashSet<>();
@@ -99,7 +102,9 @@ final class ExitChecker {
         if (!isCheckable(sim.schedule())) {
             return;
         }
-        Absence absence = new Absence(dead, dead.generation(), leaders);
+        long life = dead.generation();
+        Absence absence =
+                new Absence(new WorkerId(dead.id()), () -> !dead.isAlive() && dead.generation() == life, leaders);
         sim.events()
                 .schedule(
                         suspectedWithin,
@@ -107,21 +112,33 @@ final class ExitChecker {
                         () -> SimCheck.EXIT_IS_ACTED_ON.require(
                                 !holds(absence, (state, worker) -> worker.isTrusted()),
                                 dead.id() + " has ended, and is still trusted"));
-        sim.events().schedule(GIVEN_UP_WITHIN, "check exit", () -> {
+        expectGivenUp(absence, SimCheck.EXIT_IS_ACTED_ON);
+    }
+
+    private void expectGivenUp(Absence absence, SimCheck check) {
+        sim.events().schedule(GIVEN_UP_WITHIN, "check outputs", () -> {
             if (holds(absence, ExitChecker::holdsUpAJob)) {
                 sim.events()
                         .schedule(
                                 TWO_TICKS,
-                                "check exit",
-                                () -> SimCheck.EXIT_IS_ACTED_ON.require(
+                                "check outputs",
+                                () -> check.require(
                                         !holds(absence, ExitChecker::holdsUpAJob),
-                                        dead.id() + " has ended, and a job still waits for its outputs"));
+                                        "a job still waits for the outputs of " + absence.worker()));
             }
         });
     }
 
-    /** The time in which a worker stays dead, and the same master leads. */
-    private record Absence(SimWorker worker, long life, long leader) {}
+    /** The time in which a worker stays away, and the same master leads. */
+    private record Absence(WorkerId worker, BooleanSupplier lasts, long leader) {}
+
+    private void missedNewLeader(WorkerId worker) {
+        if (isCheckable(sim.schedule())) {
+            int before = returns.getOrDefault(worker, 0);
+            Absence absence = new Absence(worker, () -> returns.getOrDefault(worker, 0) == before, leaders);
+            expectGivenUp(absence, SimCheck.FAILOVER_ADDS_NO_WAIT);
+        }
+    }
 
     private static boolean holdsUpAJob(ClusterState state, Worker worker) {
         return worker.isSuspected()
@@ -133,8 +150,7 @@ final class ExitChecker {
         Optional<SimMaster> leader = sim.masters().stream()
                 .filter(master -> master.leadingTerm() > 0)
                 .findFirst();
-        if (absence.worker().isAlive()
-                || absence.worker().generation() != absence.life()
+        if (!absence.lasts().getAsBoolean()
                 || absence.leader() != leaders
                 || leader.isEmpty()
                 || sim.workers().stream().noneMatch(this::isWitness)) {
@@ -142,7 +158,7 @@ final class ExitChecker {
         }
         return leader.get()
                 .core()
-                .read(state -> state.worker(new WorkerId(absence.worker().id()))
+                .read(state -> state.worker(absence.worker())
                         .filter(worker -> claim.test(state, worker))
                         .isPresent());
     }
@@ -173,11 +189,16 @@ final class ExitChecker {
             takenForEnded.clear();
         } else if (event instanceof Event.WorkerRegistered registered) {
             incarnations.put(registered.worker().worker(), registered.incarnation());
+            returns.merge(registered.worker().worker(), 1, Integer::sum);
         } else if (event instanceof Event.WorkerReturned returned) {
             incarnations.put(returned.worker().worker(), returned.incarnation());
+            returns.merge(returned.worker().worker(), 1, Integer::sum);
             if (takenForEnded.contains(returned.incarnation())) {
                 sim.cover(Coverage.EXIT_DISPROVED);
             }
+        } else if (event instanceof Event.WorkerSuspected suspected
+                && suspected.reason().kind() == WorkerLoss.Kind.MISSED_NEW_LEADER) {
+            missedNewLeader(suspected.worker().worker());
         } else if (event instanceof Event.WorkerSuspected suspected && isBeforeTheTimer(suspected.reason())) {
             sim.cover(Coverage.EXIT_DETECTED);
             SimCheck.WRONG_EVIDENCE_IS_NOT_REPEATED.require(

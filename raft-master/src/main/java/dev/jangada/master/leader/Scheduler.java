@@ -115,7 +115,9 @@ final class Scheduler implements WorkerReports.Listener {
         this.tickMillis = settings.tick().toMillis();
         this.liveness = new Liveness(leaseMillis, settings.detachedGrace().toMillis());
         this.outputWait = new OutputWait(
-                settings.minOutputWait().toMillis(), settings.maxOutputWait().toMillis());
+                settings.minOutputWait().toMillis(),
+                settings.maxOutputWait().toMillis(),
+                settings.electionGrace().toMillis() - leaseMillis);
 
         this.electionGraceUntil =
                 soft.readyAtMillis() + settings.electionGrace().toMillis();
@@ -160,8 +162,7 @@ final class Scheduler implements WorkerReports.Listener {
                 wanted.add(withLogs(state, overdue));
             }
         }
-        boolean couldCompute = !isLate && !state.suspected().isEmpty() && hasRunningWorker(state);
-        wanted.addAll(outputWait.expired(state, couldCompute ? passedMillis : 0));
+        wanted.addAll(outputWait.expired(state, isLate ? 0 : passedMillis, health::isRunning, logClock.getAsLong()));
         wanted.addAll(Timeouts.expiredJobs(state, logClock.getAsLong()));
         StateQuota.jobToEvict(state).ifPresent(job -> wanted.add(new Command.EvictJob(job.id())));
         if (ticks % TICKS_PER_ATTEMPT_CHECK == 0) {
@@ -219,11 +220,6 @@ final class Scheduler implements WorkerReports.Listener {
      */
     private boolean isFindingTheLeader(WorkerRef worker, long nowMillis) {
         return nowMillis < electionGraceUntil && !newcomers.contains(worker);
-    }
-
-    private boolean hasRunningWorker(ClusterState state) {
-        return state.workers().stream()
-                .anyMatch(worker -> worker.state() == WorkerState.ACTIVE && health.isRunning(worker.id()));
     }
 
     private void forgetWorkers(ClusterState state, long nowMillis, List<Command> wanted) {

@@ -79,7 +79,7 @@ class RoutineCostTest {
             count(
                     "uploads, " + moment,
                     () -> Uploads.due(state, state.trusted(W1).orElseThrow(), 16, now));
-            count("wait for outputs, " + moment, () -> new OutputWait(0, 60_000).expired(state, 0));
+            count("wait for outputs, " + moment, () -> new OutputWait(0, 60_000, 0).expired(state, 0, _ -> true, now));
         }
 
         private void count(String routine, Supplier<?> work) {

@@ -3,7 +3,6 @@ package dev.jangada.core.policy;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
@@ -256,11 +255,7 @@ public final class ExitDetector {
      * @param running the workers that the leader hears
      */
     public Map<WorkerId, Long> outlived(ClusterState state, Set<WorkerId> running, long nowMillis) {
-        long oldestSince = state.workers().stream()
-                .filter(worker -> worker.state() == WorkerState.ACTIVE && running.contains(worker.id()))
-                .mapToLong(Worker::sinceMillis)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        long oldestSince = OutputWait.survivorSince(state, running::contains).orElse(Long.MAX_VALUE);
         Map<WorkerId, Long> awayMillis = new LinkedHashMap<>();
         for (Worker worker : state.suspected()) {
             WorkerProcess process = processOf(worker);

@@ -4,6 +4,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * Decides how long a job waits for the outputs on a suspected worker before it computes them again.
@@ -38,12 +41,18 @@ public final class OutputWait {
 
     private final long minMillis;
     private final long maxMillis;
+    private final long extraGraceMillis;
     private Map<Absence, Long> waitedMillis = new LinkedHashMap<>();
 
     private record Absence(WorkerRef worker, long sinceMillis) {}
 
-    /** Creates the policy with the bounds of the wait, which starts when a worker is suspected. */
-    public OutputWait(long minMillis, long maxMillis) {
+    /**
+     * Creates the policy with the bounds of the wait, which starts when a worker is suspected.
+     *
+     * @param extraGraceMillis by how much a new leader waits longer than a lease before it suspects a worker
+     */
+    public OutputWait(long minMillis, long maxMillis, long extraGraceMillis) {
+        this.extraGraceMillis = extraGraceMillis;
         this.minMillis = minMillis;
         this.maxMillis = maxMillis;
     }
@@ -51,16 +60,27 @@ public final class OutputWait {
     /**
      * Returns commands that give up the outputs which jobs have waited for long enough.
      *
-     * @param passedMillis the time since the last call during which the leader ran and another worker could have
-     *     computed the outputs. Other time does not count, so that a restart of all workers loses nothing.
+     * @param passedMillis the time since the last call during which the leader ran
+     * @param running the workers that the leader hears. Only time in which one of them could have computed the outputs
+     *     counts, so that a restart of all workers loses nothing.
+     * @param nowMillis the log time
      */
-    public List<Command.GiveUpOutputs> expired(ClusterState state, long passedMillis) {
+    public List<Command.GiveUpOutputs> expired(
+            ClusterState state, long passedMillis, Predicate<WorkerId> running, long nowMillis) {
+        OptionalLong survivorSince = state.suspected().isEmpty() ? OptionalLong.empty() : survivorSince(state, running);
         Map<Absence, Long> waited = new LinkedHashMap<>();
         List<Command.GiveUpOutputs> expired = new ArrayList<>();
         for (Worker worker : state.suspected()) {
             Absence absence = new Absence(worker.ref(), worker.sinceMillis());
             Long before = waitedMillis.get(absence);
-            long millis = before == null ? 0 : before + passedMillis;
+            long millis;
+            if (before != null) {
+                millis = before + (survivorSince.isPresent() ? passedMillis : 0);
+            } else if (survivorSince.isPresent()) {
+                millis = waitedEarlier(worker, survivorSince.getAsLong(), nowMillis);
+            } else {
+                continue;
+            }
             waited.put(absence, millis);
             if (millis < minMillis || worker.neededOutputs() == 0) {
                 continue;
@@ -69,6 +89,28 @@ public final class OutputWait {
         }
         waitedMillis = waited;
         return expired;
+    }
+
+    /** Returns since when the oldest of the running workers has been active, or empty if none is. */
+    static OptionalLong survivorSince(ClusterState state, Predicate<WorkerId> running) {
+        return state.workers().stream()
+                .filter(worker -> worker.state() == WorkerState.ACTIVE && running.test(worker.id()))
+                .mapToLong(Worker::sinceMillis)
+                .min();
+    }
+
+    /**
+     * Returns the time that a failover has already spent on a worker. If it did not count:
+     *
+     * <ol>
+     *   <li>A machine with the leader and a worker loses its power. The new leader waits 10 s for that worker.
+     *   <li>The job waits as long for its outputs as after a lease of 5 s, and again after each further failover.
+     * </ol>
+     */
+    private long waitedEarlier(Worker worker, long survivorSinceMillis, long nowMillis) {
+        boolean hadGrace = worker.loss().orElseThrow().kind() == WorkerLoss.Kind.MISSED_NEW_LEADER;
+        long since = worker.sinceMillis() - (hadGrace ? extraGraceMillis : 0);
+        return Math.max(0, nowMillis - Math.max(since, survivorSinceMillis));
     }
 
     /**

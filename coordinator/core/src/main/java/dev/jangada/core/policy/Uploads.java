@@ -7,6 +7,7 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.HeldOutputs;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
@@ -23,10 +24,19 @@ public final class Uploads {
     private static final long FIRST_RETRY_MILLIS = 1_000;
     private static final long MAX_RETRY_MILLIS = 30_000;
 
-    /** The work that a crash may undo. */
-    static final long LONG_STEP_MILLIS = 5_000;
+    /** The work that a crash may undo, however large the results are. */
+    static final long MAX_RISK_MILLIS = 5_000;
 
-    /** A series of short steps is stored at most this often in a checkpoint interval, which gives 5 s by default. */
+    /** The work that a crash may undo if the results are small. A shorter job stores nothing. */
+    static final long MIN_RISK_MILLIS = 1_000;
+
+    /** A storage that takes 100 MB/s is then busy for at most a twentieth of the time. */
+    private static final long BYTES_PER_MILLI_AT_RISK = 5_000;
+
+    /** A file and its log entry cost about as much as these bytes. */
+    private static final long BYTES_PER_PART = 200_000;
+
+    /** Large results of short steps are stored at most this often in a checkpoint interval: every 5 s by default. */
     private static final int SERIES_PER_INTERVAL = 6;
 
     private Uploads() {}
@@ -98,20 +108,34 @@ public final class Uploads {
         Step current = job.currentStep();
         List<StepId> reads = current.spec().reads();
         Step previous = job.step(reads.get(reads.size() - 1)).orElseThrow();
-        return nowMillis - current.beganMillis() >= LONG_STEP_MILLIS
-                || current.beganMillis() - previous.startedMillis() >= LONG_STEP_MILLIS
-                || endsLongSeries(current, nowMillis);
+        long allowed = allowedRiskMillis(current);
+        return nowMillis - current.beganMillis() >= allowed
+                || current.beganMillis() - previous.startedMillis() >= allowed
+                || endsLongSeries(current, allowed, nowMillis);
+    }
+
+    /** Returns how much work must be at risk before it pays to store the inputs of a step. It follows their size. */
+    private static long allowedRiskMillis(Step current) {
+        long bytes = 0;
+        for (Step input : current.job().results(current)) {
+            Stage parts = input.stage(StepResult.producerKind(input)).orElseThrow();
+            if (parts.stored() < parts.size()) {
+                bytes += parts.totals().outputBytes() + parts.size() * BYTES_PER_PART;
+            }
+        }
+        return Math.clamp(bytes / BYTES_PER_MILLI_AT_RISK, MIN_RISK_MILLIS, MAX_RISK_MILLIS);
     }
 
     /**
      * Returns whether short steps, as in a loop, have added up to a long one. If the storage is slower than the steps,
      * each input is released before it is stored. The uploads then stop, until a step waits for a checkpoint.
      */
-    private static boolean endsLongSeries(Step current, long nowMillis) {
+    private static boolean endsLongSeries(Step current, long allowedMillis, long nowMillis) {
         Job job = current.job();
-        long allowed = Math.max(LONG_STEP_MILLIS, job.spec().options().checkpointMillis() / SERIES_PER_INTERVAL);
+        long longest = Math.max(MAX_RISK_MILLIS, job.spec().options().checkpointMillis() / SERIES_PER_INTERVAL);
         long since = Math.max(job.startedMillis(), job.checkpoints().sinceMillis());
-        return nowMillis - since >= allowed && current.beganMillis() - since < 2 * allowed;
+        return nowMillis - since >= (double) longest * allowedMillis / MAX_RISK_MILLIS
+                && current.beganMillis() - since < 2 * longest;
     }
 
     /** Returns whether the worker stores every needed output of the step, and not only the parts of a checkpoint. */

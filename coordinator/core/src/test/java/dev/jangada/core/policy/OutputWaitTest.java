@@ -27,7 +27,7 @@ class OutputWaitTest {
     private final TestCluster world = new TestCluster();
     private final WorkerRef w1 = world.worker("w1");
     private final WorkerRef w2 = world.worker("w2");
-    private final OutputWait wait = new OutputWait(10_000, 120_000);
+    private final OutputWait wait = new OutputWait(10_000, 120_000, 5_000);
 
     private void map(JobId job, int index, WorkerRef worker, long runMillis) {
         AttemptId attempt = world.run(new TaskId(job, TaskKind.MAP, index), worker);
@@ -45,7 +45,44 @@ class OutputWaitTest {
     }
 
     private List<Command.GiveUpOutputs> after(long millis) {
-        return wait.expired(world.state(), millis);
+        return wait.expired(world.state(), millis, _ -> true, world.state().timeMillis());
+    }
+
+    @Test
+    void graceOfANewLeaderIsPartOfTheWait() {
+        JobId job = world.planned(w2, 1, 1);
+        map(job, 0, w1, 100);
+        world.at(60_000);
+        world.apply(new Command.SuspectWorker(w1, WorkerLoss.of(WorkerLoss.Kind.MISSED_NEW_LEADER)));
+        assertThat(after(0)).isEmpty();
+        assertThat(after(4_999)).isEmpty();
+        assertThat(after(1)).containsExactly(new Command.GiveUpOutputs(job, w1));
+    }
+
+    @Test
+    void waitUnderAnEarlierLeaderCountsOnceASurvivorIsHeard() {
+        JobId job = world.planned(w2, 1, 1);
+        map(job, 0, w1, 100);
+        world.apply(new Command.SuspectWorker(w1, WorkerLoss.silentFor(5_000)));
+        long elected = world.state().timeMillis() + 8_000;
+        assertThat(wait.expired(world.state(), 0, _ -> false, elected)).isEmpty();
+        assertThat(wait.expired(world.state(), 0, _ -> true, elected)).isEmpty();
+        assertThat(wait.expired(world.state(), 60_000, _ -> false, elected)).isEmpty();
+        assertThat(after(1_999)).isEmpty();
+        assertThat(after(1)).containsExactly(new Command.GiveUpOutputs(job, w1));
+    }
+
+    @Test
+    void timeBeforeTheOnlyOtherWorkerJoinedDoesNotCount() {
+        JobId job = world.planned(w2, 1, 1);
+        map(job, 0, w1, 100);
+        world.apply(new Command.SuspectWorker(w1, WorkerLoss.silentFor(5_000)));
+        world.apply(new Command.SuspectWorker(w2, WorkerLoss.silentFor(5_000)));
+        world.at(60_000);
+        world.worker("w3");
+        assertThat(after(0)).isEmpty();
+        assertThat(after(9_999)).isEmpty();
+        assertThat(after(1)).containsExactly(new Command.GiveUpOutputs(job, w1));
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package dev.jangada.core.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.CounterSet;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
@@ -13,16 +14,21 @@ import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.plan.ShuffleSize;
+import dev.jangada.core.report.AttemptResult;
 import dev.jangada.core.report.UploadResult;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.Attempt;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** In each test, w1 has the result of the first step, and w2 has finished one task of the second. */
 class UploadsTest {
     private static final long START = 1_000;
-    private static final long LATE = START + Uploads.LONG_STEP_MILLIS;
+    private static final long LATE = START + Uploads.MAX_RISK_MILLIS;
     private static final long INTERVAL = 30_000;
 
     private final TestCluster world = new TestCluster();
@@ -30,13 +36,21 @@ class UploadsTest {
     private final WorkerRef w2 = world.worker("w2");
     private final JobId job = world.state().nextJobId();
     private final AttemptId part = new TaskId(job, TaskKind.MAP, 0).attempt(0);
+    private long resultBytes = 100_000_000;
+
+    private void commit(AttemptId result) {
+        world.apply(new Command.CommitAttempt(
+                result,
+                w1,
+                new AttemptResult.Mapped(CounterSet.EMPTY, resultBytes, Optional.empty(), ShuffleSize.NONE, 0)));
+    }
 
     private void runUntilSecondStep(long checkpointMillis, long secondBeginsAt) {
         world.submit(JobSpec.Options.DEFAULT.withCheckpointMillis(checkpointMillis));
         world.planWithNextStep(StepId.first(job), w1, 1);
         world.run(part.task(), w1);
         world.at(secondBeginsAt);
-        world.commitMap(part, w1);
+        commit(part);
         StepId second = new StepId(job, 2);
         world.planWithNextStep(second, w2, 2);
         world.commitMap(world.run(new TaskId(second, TaskKind.MAP, 0), w2), w2);
@@ -68,6 +82,27 @@ class UploadsTest {
         assertThat(rollbacksAfterACrash()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"10, 1000", "9800000, 2000", "24800000, 5000"})
+    void smallerInputIsStoredSooner(long bytes, long riskMillis) {
+        resultBytes = bytes;
+        runUntilSecondStep(INTERVAL, START);
+        assertThat(due(START + riskMillis - 1)).isEmpty();
+        assertThat(due(START + riskMillis)).containsExactly(part);
+    }
+
+    @Test
+    void crashInALoopWithASmallStateUndoesNoFinishedIteration() {
+        resultBytes = 1_000;
+        world.submit(JobSpec.Options.DEFAULT);
+        for (int second = 1; second <= 3; second++) {
+            AttemptId result = runShortSteps(1);
+            assertThat(due(START + 1_000L * second)).containsExactly(result);
+            world.apply(new Command.ReportUpload(result, w1, UploadResult.STORED, ""));
+        }
+        assertThat(rollbacksAfterACrash()).isEmpty();
+    }
+
     @Test
     void resultOfALongStepIsStoredAtOnce() {
         runUntilSecondStep(INTERVAL, LATE);
@@ -82,7 +117,7 @@ class UploadsTest {
             world.planWithNextStep(step, w1, 1);
             result = world.run(new TaskId(step, TaskKind.MAP, 0), w1);
             world.at(START + 1_000L * step.number());
-            world.commitMap(result, w1);
+            commit(result);
         }
         return result;
     }

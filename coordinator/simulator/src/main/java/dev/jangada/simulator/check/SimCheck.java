@@ -149,6 +149,8 @@ public enum SimCheck {
     HEALTHY_IS_NOT_SUSPECTED,
     /** The end of a worker's process is acted on before any timer expires, also by a new leader. */
     EXIT_IS_ACTED_ON,
+    /** The time that a new leader has given a silent worker counts toward the wait for its outputs. */
+    FAILOVER_ADDS_NO_WAIT,
     /** A leader takes a running process for ended at most once. */
     WRONG_EVIDENCE_IS_NOT_REPEATED,
     /**
@@ -156,7 +158,7 @@ public enum SimCheck {
      * was away for over 10 s.
      */
     FINISHED_WORK_IS_KEPT,
-    /** A job does not roll back in or after a step of over 5 s, if it could store its results before any fault. */
+    /** A job does not roll back in or after a step of over 1 s, if it could store its results before any fault. */
     LONG_STEPS_ARE_KEPT,
     /** A worker that returns brings back every output that was given up and has not been computed again. */
     RETURNED_OUTPUTS_ARE_USED,
