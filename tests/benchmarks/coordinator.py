@@ -86,7 +86,6 @@ def section():
     """Measures this clone, and returns the section of the performance page."""
     run = HOME / "tests/benchmarks/run"
     lines = _output_of(run, "latency", "--jobs", 40).splitlines()[1:]
-    lines += _output_of(run, "failover", "--kills", 3).splitlines()[-3:]
     with tempfile.TemporaryDirectory(prefix="jangada-coordinator") as work:
         lines += [f"{name}: {value:,.2f}" for name, value in throughput(HOME, Path(work)).items()]
     return "\n\n".join(

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Names the Spark release that SparkExchangeIT exchanges files with. This is not a module: the test asks Maven for the
+  Names the Spark release of SparkExchangeIT and of the benchmark of failovers. This is not a module: they ask Maven for the
   class path, so a normal build does not download Spark, and Spark's libraries never mix with ours.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

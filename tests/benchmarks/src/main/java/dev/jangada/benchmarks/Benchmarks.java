@@ -60,6 +60,18 @@ public final class Benchmarks {
         return 0;
     }
 
+    @Command(name = "rollback", description = "Measure what killing a worker costs jobs of several steps.")
+    int rollback(
+            @Option(
+                            names = "--kills",
+                            defaultValue = "10",
+                            description = "number of kills in each job (default: ${DEFAULT-VALUE})")
+                    int kills)
+            throws Exception {
+        new RollbackBenchmark(workDirectory(), out).run(kills);
+        return 0;
+    }
+
     @Command(
             name = "latency",
             description = "Measure the latency of tiny jobs on a warm cluster, from submission to result.")

@@ -1,0 +1,106 @@
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.apache.spark.SparkConf;
+import org.apache.spark.api.java.JavaSparkContext;
+import scala.Tuple2;
+
+/**
+ * Runs the job of the benchmark "failover" in Spark, on three executors with two cores, and kills one of them early in
+ * the reduce stage. It prints the rows of that benchmark's table.
+ */
+public class Stall {
+    private static final int TASKS = 120;
+    private static final long TASK_MILLIS = 100;
+    private static final int EXECUTORS = 3;
+    private static final int REDUCED_BEFORE_KILL = 20;
+
+    private record Times(double still, double job) {}
+
+    public static void main(String[] arguments) throws Exception {
+        List<Times> usual = new ArrayList<>();
+        List<Times> killed = new ArrayList<>();
+        // The status store otherwise hears of finished tasks only every 100 ms.
+        SparkConf settings = new SparkConf().set("spark.ui.liveUpdate.period", "0");
+        try (JavaSparkContext spark = new JavaSparkContext(settings)) {
+            for (int round = 0; round < Integer.parseInt(arguments[0]); round++) {
+                usual.add(run(spark, false));
+                killed.add(run(spark, true));
+                System.out.println(usual.getLast() + ", with a kill: " + killed.getLast());
+            }
+        }
+        double job = median(usual.stream().map(Times::job).toList());
+        System.out.printf(Locale.ROOT, "The job takes %.1f s without a kill.%n", job);
+        System.out.println("| Spark: an executor | " + cells(killed.stream().map(Times::still).toList(), 0) + " | "
+                + cells(killed.stream().map(Times::job).toList(), job) + " |");
+    }
+
+    private static Times run(JavaSparkContext spark, boolean kills) throws Exception {
+        while (spark.sc().statusTracker().getExecutorInfos().length <= EXECUTORS) {
+            pause();
+        }
+        long begin = System.nanoTime();
+        Future<List<List<Long>>> job = spark.parallelize(IntStream.range(0, TASKS).boxed().toList(), TASKS)
+                .flatMapToPair(task -> {
+                    long start = work();
+                    return IntStream.range(0, TASKS).mapToObj(key -> new Tuple2<>(key, start)).iterator();
+                })
+                .groupByKey(TASKS)
+                .map(group -> {
+                    List<Long> starts = new ArrayList<>(List.of(work()));
+                    group._2().forEach(starts::add);
+                    return starts;
+                })
+                .collectAsync();
+        while (!isReducing(spark)) {
+            pause();
+        }
+        long killedAt = System.currentTimeMillis();
+        if (kills) {
+            ProcessHandle.current().children().findFirst().orElseThrow().destroyForcibly();
+        }
+        NavigableSet<Long> starts = new TreeSet<>();
+        job.get().forEach(starts::addAll);
+        double took = (System.nanoTime() - begin) / 1e9;
+        long longest = TASK_MILLIS;
+        for (long start : starts.tailSet(killedAt, false)) {
+            longest = Math.max(longest, start - starts.lower(start));
+        }
+        return new Times((longest - TASK_MILLIS) / 1e3, took);
+    }
+
+    private static boolean isReducing(JavaSparkContext spark) {
+        for (int id : spark.statusTracker().getActiveStageIds()) {
+            var stage = spark.statusTracker().getStageInfo(id);
+            if (stage != null && stage.name().startsWith("collect") && stage.numCompletedTasks() >= REDUCED_BEFORE_KILL) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static long work() throws InterruptedException {
+        long start = System.currentTimeMillis();
+        Thread.sleep(TASK_MILLIS);
+        return start;
+    }
+
+    private static void pause() {
+        LockSupport.parkNanos(50_000_000);
+    }
+
+    private static double median(List<Double> times) {
+        List<Double> sorted = times.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    }
+
+    private static String cells(List<Double> times, double usual) {
+        double worst = times.stream().max(Double::compare).orElseThrow();
+        return String.format(Locale.ROOT, "%.2f s | %.2f s", median(times) - usual, worst - usual);
+    }
+}
