@@ -1,3 +1,6 @@
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +11,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.api.java.JavaSparkContext;
-import scala.Tuple2;
 
 /**
  * Runs the job of the benchmark "failover" in Spark, on three executors with two cores, and kills one of them early in
@@ -44,18 +46,13 @@ public class Stall {
         while (spark.sc().statusTracker().getExecutorInfos().length <= EXECUTORS) {
             pause();
         }
+        String log = Files.writeString(Path.of("starts"), "").toAbsolutePath().toString();
         long begin = System.nanoTime();
-        Future<List<List<Long>>> job = spark.parallelize(IntStream.range(0, TASKS).boxed().toList(), TASKS)
-                .flatMapToPair(task -> {
-                    long start = work();
-                    return IntStream.range(0, TASKS).mapToObj(key -> new Tuple2<>(key, start)).iterator();
-                })
+        Future<List<Integer>> job = spark.parallelize(IntStream.range(0, TASKS).boxed().toList(), TASKS)
+                .map(number -> work(number, log))
+                .keyBy(number -> number)
                 .groupByKey(TASKS)
-                .map(group -> {
-                    List<Long> starts = new ArrayList<>(List.of(work()));
-                    group._2().forEach(starts::add);
-                    return starts;
-                })
+                .map(group -> work(group._1(), log))
                 .collectAsync();
         while (!isReducing(spark)) {
             pause();
@@ -64,9 +61,10 @@ public class Stall {
         if (kills) {
             ProcessHandle.current().children().findFirst().orElseThrow().destroyForcibly();
         }
-        NavigableSet<Long> starts = new TreeSet<>();
-        job.get().forEach(starts::addAll);
+        job.get();
         double took = (System.nanoTime() - begin) / 1e9;
+        NavigableSet<Long> starts = new TreeSet<>();
+        Files.readAllLines(Path.of(log)).forEach(start -> starts.add(Long.valueOf(start)));
         long longest = TASK_MILLIS;
         for (long start : starts.tailSet(killedAt, false)) {
             longest = Math.max(longest, start - starts.lower(start));
@@ -84,10 +82,10 @@ public class Stall {
         return false;
     }
 
-    private static long work() throws InterruptedException {
-        long start = System.currentTimeMillis();
+    private static int work(int number, String log) throws Exception {
+        Files.writeString(Path.of(log), System.currentTimeMillis() + "\n", StandardOpenOption.APPEND);
         Thread.sleep(TASK_MILLIS);
-        return start;
+        return number;
     }
 
     private static void pause() {

@@ -9,17 +9,13 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.Stage;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
 /**
  * Kills the leader, a worker or both early in the reduce stage of a job, on a cluster with the default settings. It
@@ -96,7 +92,8 @@ final class FailoverBenchmark {
             case BOTH -> List.of(leader, "w1");
         };
         AtomicLong killedAt = new AtomicLong();
-        double took = cluster.run(timedTasks, job -> {
+        Path starts = Files.writeString(cluster.writable().resolve("starts"), "");
+        double took = cluster.run(timedTasks.arg("starts", starts.toString()), job -> {
             awaitReduces(job);
             killedAt.set(System.currentTimeMillis());
             for (String name : names) {
@@ -106,7 +103,7 @@ final class FailoverBenchmark {
         for (String name : names) {
             cluster.restart(name);
         }
-        double still = stillMillis(starts(directory.resolve("output")), killedAt.get()) / 1e3;
+        double still = stillMillis(starts, killedAt.get()) / 1e3;
         out.printf(Locale.ROOT, "%s killed: stood still for %.2f s, took %.2f s%n", victim.text, still, took);
         timesOf(victim).still().add(still);
         timesOf(victim).job().add(took);
@@ -120,21 +117,11 @@ final class FailoverBenchmark {
                         .findFirst());
     }
 
-    private static NavigableSet<Long> starts(Path output) throws IOException {
-        NavigableSet<Long> starts = new TreeSet<>();
-        try (DirectoryStream<Path> parts = Files.newDirectoryStream(output, "part-*")) {
-            for (Path part : parts) {
-                Files.readAllLines(part).stream()
-                        .flatMap(line -> Stream.of(line.split(" ")))
-                        .forEach(start -> starts.add(Long.parseLong(start)));
-            }
-        }
-        return starts;
-    }
-
-    private static long stillMillis(NavigableSet<Long> starts, long killedAt) {
+    private static long stillMillis(Path log, long killedAt) throws IOException {
+        List<Long> starts =
+                Files.readAllLines(log).stream().map(Long::valueOf).sorted().toList();
         long longest = TimedTasks.TASK_MILLIS;
-        long previous = starts.first();
+        long previous = starts.getFirst();
         for (long start : starts) {
             if (start > killedAt) {
                 longest = Math.max(longest, start - previous);

@@ -2,12 +2,15 @@ package dev.jangada.benchmarks.jobs;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.type.Type;
-import java.util.StringJoiner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
 /**
- * Runs map and reduce tasks that only sleep. The output has the times at which they began, in milliseconds since the
- * epoch and separated by spaces. Each reduce task repeats those of all map tasks, so a map task that ran again has two.
+ * Runs map and reduce tasks that only sleep. Each appends the time at which it began, in milliseconds since the epoch,
+ * to the file that the argument {@code starts} names. A time in a map's output would make all reduce tasks run again
+ * with that map.
  */
 public final class TimedTasks implements JobDefinition {
     /** The number of map tasks, and of keys. */
@@ -18,25 +21,18 @@ public final class TimedTasks implements JobDefinition {
 
     @Override
     public void define(JobBuilder job) {
+        String starts = job.arguments().string("starts");
         job.generate(TASKS)
-                .flatMapToPairs(Type.LONG, Type.LONG, (task, out) -> {
-                    long start = work();
-                    for (long key = 0; key < TASKS; key++) {
-                        out.emit(key, start);
-                    }
-                })
-                .mapGroups((key, mapStarts) -> {
-                    StringJoiner starts = new StringJoiner(" ").add(Long.toString(work()));
-                    mapStarts.forEach(start -> starts.add(start.toString()));
-                    return starts.toString();
-                })
+                .map(number -> work(number, starts))
+                .keyBy(number -> number)
+                .mapGroups((key, _) -> work(key, starts))
                 .values()
                 .writeText();
     }
 
-    private static long work() throws InterruptedException {
-        long start = System.currentTimeMillis();
+    private static long work(long number, String starts) throws IOException, InterruptedException {
+        Files.writeString(Path.of(starts), System.currentTimeMillis() + "\n", StandardOpenOption.APPEND);
         Thread.sleep(TASK_MILLIS);
-        return start;
+        return number;
     }
 }

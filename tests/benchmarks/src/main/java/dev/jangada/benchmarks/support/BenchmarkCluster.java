@@ -15,7 +15,14 @@ public final class BenchmarkCluster implements AutoCloseable {
     /** The value for {@code --masters}. */
     private final String masters;
 
+    private final Map<String, String> environment;
+
     public BenchmarkCluster(Path directory, String masters) {
+        this(directory, masters, Map.of());
+    }
+
+    private BenchmarkCluster(Path directory, String masters, Map<String, String> environment) {
+        this.environment = environment;
         this.directory = directory;
         this.masters = masters;
     }
@@ -32,7 +39,7 @@ public final class BenchmarkCluster implements AutoCloseable {
             throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("cluster", "start", "--dir", directory.toString()));
         arguments.addAll(options);
-        return new BenchmarkCluster(directory, run(arguments, environment).strip());
+        return new BenchmarkCluster(directory, run(arguments, environment).strip(), environment);
     }
 
     /** Returns the process with the given name, such as {@code m1}. */
@@ -45,7 +52,7 @@ public final class BenchmarkCluster implements AutoCloseable {
 
     /** Restarts a process, for example after it was killed. */
     public void restart(String name) throws IOException, InterruptedException {
-        run(List.of("cluster", "restart", name, "--dir", directory.toString()), Map.of());
+        run(List.of("cluster", "restart", name, "--dir", directory.toString()), environment);
     }
 
     /** Writes a backup of the masters. */

@@ -9,6 +9,7 @@ import dev.jangada.client.MastersStatus;
 import dev.jangada.client.WorkerStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +29,7 @@ public final class KillableCluster implements AutoCloseable {
 
     private final BenchmarkCluster cluster;
     private final Jangada jangada;
+    private final Path writable;
 
     /** What happens while a job runs. */
     @FunctionalInterface
@@ -41,8 +43,15 @@ public final class KillableCluster implements AutoCloseable {
                 "%d cores, Java %s, %d masters and %d workers with %d slots as processes under %s%n",
                 Runtime.getRuntime().availableProcessors(), Runtime.version(), MASTERS, WORKERS, SLOTS, directory);
         List<String> size = List.of("--worker-count", Integer.toString(WORKERS), "--slots", Integer.toString(SLOTS));
-        cluster = BenchmarkCluster.start(directory.resolve("cluster"), size, Map.of());
+        writable = Files.createDirectories(directory.resolve("writable")).toAbsolutePath();
+        cluster = BenchmarkCluster.start(
+                directory.resolve("cluster"), size, Map.of("JANGADA_ALLOW_WRITE", writable.toString()));
         jangada = Jangada.connect(cluster.masters());
+    }
+
+    /** Returns a directory that tasks may write to from their sandboxes. */
+    public Path writable() {
+        return writable;
     }
 
     /** Runs a job, and returns the seconds from its submission until the client knows that it has succeeded. */
