@@ -86,7 +86,7 @@ class TablesTest(unittest.TestCase):
             getattr(getattr(self.session, f"read_{kind}")(kind).filter(matches), f"write_{kind}")(f"{kind}-copy")
             self.assertEqual(repr(self.session.read_table(f"{kind}-copy").collect()), repr(expected))
         keys = self.session.read_csv("csv").map(lambda row: (row["month"], row["day"] + datetime.timedelta(1)))
-        self.assertEqual(repr(keys.distinct().sort().first()), repr((9, datetime.date(2024, 3, 11))))
+        self.assertEqual(repr(keys.distinct().order_by(lambda key: key).first()), repr((9, datetime.date(2024, 3, 11))))
 
     def test_script_sees_paths_as_written_and_writes_maps_as_objects(self):
         self.write("in/a.csv", "n\n1\n")

@@ -6,6 +6,7 @@ first.
 
 from __future__ import annotations
 
+import collections
 import contextlib
 import datetime
 import decimal
@@ -399,7 +400,10 @@ def _column(name: str, values: list, wanted: Any, is_declared: bool) -> Any:
         values = [None if type(each).__name__ in ("NaTType", "NAType") else each for each in values]
     try:
         if wanted is None:
-            return _with_widest_decimals(_infer(values))
+            found = _with_widest_decimals(_infer(values))
+            if _kind(found.type) == "instant" and len({str(each.tzinfo) for each in values if hasattr(each, "tzinfo")}) > 1:
+                return found.cast(_in_utc(found.type))
+            return found
         if is_declared and pa.types.is_decimal(wanted):
             values = [decimal.Decimal(str(each)) if isinstance(each, (str, float)) else each for each in values]
         try:
@@ -498,20 +502,24 @@ def infer(records: Iterator[Any], stored: Iterable[Any] = ()) -> Iterator[Any]:
     yield schema
 
 
+def _in_utc(kind: Any) -> Any:
+    """Returns the type for instants with different offsets. A column has only one zone."""
+    return pa.timestamp(kind.unit, "UTC")
+
+
 def _unify(all_schemas: list) -> Any:
     if all(each.equals(all_schemas[0]) for each in all_schemas):
         return all_schemas[0] if all_schemas else pa.schema([])
     kinds = {(field.name, field.type) for field in itertools.chain.from_iterable(all_schemas)}
-    all_schemas = [
-        pa.schema(
-            [
-                field.with_type(_unsigned(field.type)) if (field.name, _unsigned(field.type)) in kinds else field
-                for field in each
-            ],
-            each.metadata,
-        )
-        for each in all_schemas
-    ]
+    zones = {(name, kind.tz) for name, kind in kinds if _kind(kind) == "instant"}
+    mixed = {name for name, count in collections.Counter(name for name, _ in zones).items() if count > 1}
+
+    def common(field: Any) -> Any:
+        if field.name in mixed and _kind(field.type) == "instant":
+            return field.with_type(_in_utc(field.type))
+        return field.with_type(_unsigned(field.type)) if (field.name, _unsigned(field.type)) in kinds else field
+
+    all_schemas = [pa.schema(map(common, each), each.metadata) for each in all_schemas]
     try:
         result = pa.unify_schemas([each for each in all_schemas if each.names], promote_options="permissive")
         for field in itertools.chain.from_iterable(all_schemas):

@@ -143,6 +143,9 @@ final class JobWaiter {
                 successReport.accept(end);
             }
         });
+        if (form.json() && terminal.request() != null) {
+            JobReport.guesses(end, terminal.err()); // A session shows no summary, but passes these lines on.
+        }
         return switch (end.state()) {
             case SUCCEEDED ->
                 mustConverge && JobReport.hasNotConverged(end) ? ExitCode.NOT_CONVERGED : ExitCode.SUCCEEDED;

@@ -123,9 +123,14 @@ public final class JobReport {
         });
     }
 
+    /** Prints what was unusual about the inputs of a job. */
+    public static void guesses(JobStatus job, PrintStream to) {
+        InputNote.in(job.counters()).forEach(note -> to.println("  input   " + note.sentence()));
+    }
+
     /** Prints what a successful job has guessed, reused, left out or left unfinished. */
     public static void notes(JobStatus job, PrintStream to) {
-        InputNote.in(job.counters()).forEach(note -> to.println("  input   " + note.sentence()));
+        guesses(job, to);
         CacheReport.summary(job.counters()).ifPresent(summary -> to.println("  cache   " + summary));
         CacheReport.warnings(job.counters()).forEach(warning -> to.println("  warning " + warning));
         long skipped = job.counters().getOrDefault(SKIPPED_RECORDS, 0L);

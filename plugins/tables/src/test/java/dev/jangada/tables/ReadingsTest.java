@@ -222,6 +222,7 @@ class ReadingsTest {
             , => 2026-01-31|2026-02-01|soon => missing values with .option("nulls", "soon")
             , => 2026-01-31T10:00:00Z|2026-01-31T10:00:00 => have different parts
             , => 1/31/2026 10:00 EST|2/1/2026 9:00 EST => in an unknown notation
+            , => 01|02|12|SEASON => but also 'SEASON'
             , => 3:45|4:10 => a duration
             ; => 1.234|2.345 => 1.234 with .option("decimal_comma", "false"); 1234 with
             ; => 950|1,200 => may separate thousands

@@ -320,6 +320,11 @@ final class NumberSurvey {
         return (count > 0 && withPlus == count) || (!code().isEmpty() && (shortest == longest || 5 * codes >= count));
     }
 
+    /** Returns whether no number has more than two characters, so that a leading zero may only be padding. */
+    boolean areShort() {
+        return longest <= 2;
+    }
+
     /** Returns whether all numbers have the layout of an identifier or a remark, such as 123 456 789 or (1995). */
     boolean mayBeLabels() {
         boolean hasThreeGroups = shortest == longest && example.matches("[0-9]{3}([ .][0-9]{3}){2,}");

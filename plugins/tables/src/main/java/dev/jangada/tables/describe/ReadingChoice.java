@@ -106,7 +106,7 @@ record ReadingChoice(
         NumberSurvey numbers = texts.numbers;
         if (!areNearlyAll(numbers.count())) {
             return TEXT;
-        } else if (numbers.areCodes()) {
+        } else if (numbers.areCodes() && (numbers.count() == texts.count(false) || !numbers.areShort())) {
             return new Choice(STRING, ValueReading.PLAIN.noting(InputNote.Kind.CODES, name, ""));
         }
         Optional<Character> separator = decimalSeparator();
