@@ -296,6 +296,8 @@ class CsvTest {
             for (int i = 0; i < file.length; i++) {
                 file[i] = (byte) alphabet.charAt(random.nextInt(alphabet.length()));
             }
+            // A file without any good row is refused.
+            System.arraycopy("x,x\n".getBytes(StandardCharsets.UTF_8), 0, file, 0, 4);
             Csv<Two> plain = Csv.of(Two.class).columns().rejects("bad");
             Csv<Two> format = round % 2 == 0 ? plain : plain.backslashEscapes();
             Object whole = outcome(format, file, file.length);

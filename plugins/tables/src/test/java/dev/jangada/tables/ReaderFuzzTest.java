@@ -119,7 +119,8 @@ class ReaderFuzzTest {
                         && format.canSplit(new ByteArrayRange(name, file, 0, file.length, false));
                 TableFiles.read(format, name, file, isSplit ? 1 + file.length / 2 : 1 + file.length);
             } catch (FormatException e) {
-                assertThat(e).hasMessageContaining(name);
+                // A survey speaks of the input as a whole.
+                assertThat(e.getMessage()).containsAnyOf(name, "no row of the input");
             } catch (BadRecordException e) {
                 assertThat(format).isSameAs(TableFiles.VIEW);
             }
