@@ -4,7 +4,6 @@ import contextlib
 import datetime
 import decimal
 import io
-import itertools
 import math
 import os
 import pathlib

@@ -227,8 +227,8 @@ class Sources:
         """Reads each row of CSV files as a dict; see `CsvOptions` and `TableOptions`.
 
         Numbers, truth values, dates and times are detected from a sample of all files. An empty field is None, and so
-        is NA among numbers or dates. A later value of another type fails the job. A column with several readings, such as
-        01/02/2026, can be copied, but comparing or adding its values fails the job.
+        is NA among numbers or dates. A later value of another type fails the job. A column with several readings, such
+        as 01/02/2026, can be copied, but comparing or adding its values fails the job.
         """
         return self._table("csv", inputs, options)
 

@@ -208,9 +208,7 @@ def _completed(table: Any, columns: list[dict], wanted: list | None, file: str |
     if list(arrays) == table.schema.names and all(table[name].type == arrays[name].type for name in arrays):
         return table if wanted is None else table.select(wanted)
     fields = [
-        table.schema.field(name).with_type(array.type).with_nullable(True)
-        if name in stored
-        else (name, array.type)
+        table.schema.field(name).with_type(array.type).with_nullable(True) if name in stored else (name, array.type)
         for name, array in arrays.items()
     ]
     result = pa.Table.from_arrays(list(arrays.values()), schema=pa.schema(fields, table.schema.metadata))
@@ -401,7 +399,10 @@ def _column(name: str, values: list, wanted: Any, is_declared: bool) -> Any:
     try:
         if wanted is None:
             found = _with_widest_decimals(_infer(values))
-            if _kind(found.type) == "instant" and len({str(each.tzinfo) for each in values if hasattr(each, "tzinfo")}) > 1:
+            if (
+                _kind(found.type) == "instant"
+                and len({str(each.tzinfo) for each in values if hasattr(each, "tzinfo")}) > 1
+            ):
                 return found.cast(_in_utc(found.type))
             return found
         if is_declared and pa.types.is_decimal(wanted):
@@ -973,7 +974,9 @@ def map_batches(
     has_sent_columns = False
     for batch, tables in caller.results(batches(size, are_records, items), sides, as_tables, kind):
         # Only Arrow keeps the sizes of decimals.
-        sizes = {} if form == "arrow" else {each.name: each.type for each in batch.schema if pa.types.is_decimal(each.type)}
+        sizes = (
+            {} if form == "arrow" else {each.name: each.type for each in batch.schema if pa.types.is_decimal(each.type)}
+        )
         for table in (_with_decimals_of(sizes, table) if sizes else table for table in tables):
             rows_of_piece = max(1, _BATCH_BYTES * len(table) // max(1, table.nbytes))  # A record has a limited size.
             yield from (table.slice(start, rows_of_piece) for start in range(0, len(table), rows_of_piece))

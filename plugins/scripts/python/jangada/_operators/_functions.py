@@ -203,7 +203,9 @@ def described_columns(converted: Iterable[str], notices: Iterator[bytes]) -> Ite
     types = None
     for notice in notices:
         if types is None and notice[1:2] == b"T":
-            types = {each["name"]: "" if each["name"] in converted else each["type"] for each in _text.loads(notice[2:])}
+            types = {
+                each["name"]: "" if each["name"] in converted else each["type"] for each in _text.loads(notice[2:])
+            }
             yield types
 
 

@@ -79,7 +79,10 @@ final class DoubleType extends ScalarType<Double> {
         String text = column.toString();
         if (WHOLE.matcher(text).matches()) {
             BigDecimal exact = new BigDecimal(text).stripTrailingZeros();
-            if (new BigDecimal(nearest).round(new MathContext(exact.precision())).compareTo(exact) != 0) {
+            if (new BigDecimal(nearest)
+                            .round(new MathContext(exact.precision()))
+                            .compareTo(exact)
+                    != 0) {
                 throw new IllegalArgumentException("would be rounded in a " + type + " (use a long or a BigDecimal)");
             }
         }

@@ -83,7 +83,11 @@ public final class Endpoints {
                 }
                 JsonView rows = new JsonView(TableOptions.parse(given).from(Caller.PYTHON), true);
                 yield new ScriptInput<>(
-                        rows, row -> row, Optional.of(rows.options()).filter(each -> node.flag("described")), skips, !node.flag("footers"));
+                        rows,
+                        row -> row,
+                        Optional.of(rows.options()).filter(each -> node.flag("described")),
+                        skips,
+                        !node.flag("footers"));
             }
         };
     }
@@ -169,7 +173,10 @@ public final class Endpoints {
                     output);
         } else {
             TableOutput table = switch (format) {
-                case "csv" -> node.flag("spreadsheet") ? Csv.output(separator(node)).forSpreadsheets() : Csv.output(separator(node));
+                case "csv" ->
+                    node.flag("spreadsheet")
+                            ? Csv.output(separator(node)).forSpreadsheets()
+                            : Csv.output(separator(node));
                 case "parquet" -> Parquet.output();
                 case "avro" -> Avro.output();
                 default -> throw new IllegalArgumentException("unknown output format '" + format + "'");

@@ -190,7 +190,8 @@ class TableFilesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"1 -2", "001 012", "1.5 2", "2020-01-01 2020-01-02", "a%2Fb __HIVE_DEFAULT_PARTITION__", "[a] *"})
+            strings = {"1 -2", "001 012", "1.5 2", "2020-01-01 2020-01-02", "a%2Fb __HIVE_DEFAULT_PARTITION__", "[a] *"
+            })
     void directoriesAreColumns(String values) throws Exception {
         for (String value : values.split(" ", -1)) {
             oracle.execute("COPY (SELECT 1 AS n) TO " + literal(file("a=1/k=" + value + "/1.parquet")));
@@ -321,7 +322,8 @@ class TableFilesTest {
                 .containsExactly(List.of("0", "true", "true"));
         assertThat(rows(QueryRun.DEFAULTS, "SELECT name, avg(n) FROM t WHERE name LIKE 'a%' AND n > 1 GROUP BY name"))
                 .isEmpty();
-        assertThat(rows(QueryRun.DEFAULTS, "FROM t a JOIN t b USING (name) ORDER BY a.n")).isEmpty();
+        assertThat(rows(QueryRun.DEFAULTS, "FROM t a JOIN t b USING (name) ORDER BY a.n"))
+                .isEmpty();
     }
 
     @Test

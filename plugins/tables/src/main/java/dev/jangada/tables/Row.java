@@ -85,7 +85,8 @@ public final class Row {
     Optional<Object> find(String column, Shape.Scalar wanted) {
         int index = columns.find(column);
         Object value = index < 0 ? null : present(index);
-        if (value instanceof String && wanted.readsMarkers()
+        if (value instanceof String
+                && wanted.readsMarkers()
                 && columns.field(index).shape().content() instanceof Shape.Scalar stored
                 && stored.form().startsWith(DetectedValues.IN_DOUBT)) {
             throw new JobDefinitionException(stored.form().substring(DetectedValues.IN_DOUBT.length()));

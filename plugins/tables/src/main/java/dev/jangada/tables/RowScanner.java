@@ -10,7 +10,6 @@ import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.describe.DescribedRows;
 import dev.jangada.tables.describe.TableDescription;
 import dev.jangada.tables.describe.TableOptions;
-import dev.jangada.tables.describe.TableSurvey;
 import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.FileFormat;
 import dev.jangada.tables.model.RowProblem;
@@ -127,7 +126,11 @@ final class RowScanner extends RowReader {
     }
 
     static <T> TableReader<T> open(
-            TableOptions table, TableDescription description, Scan scan, TableReader.Mode mode, Function<TableReader<T>, T> result)
+            TableOptions table,
+            TableDescription description,
+            Scan scan,
+            TableReader.Mode mode,
+            Function<TableReader<T>, T> result)
             throws IOException {
         RowScanner rows = new RowScanner(table, description, scan);
         Scan.Options options = rows.wantsHeader ? Scan.Options.DEFAULT : scan.options();

@@ -126,8 +126,11 @@ record TableSource(
             readings.add(file, dialect);
             return dialect;
         };
-        ColumnSurvey columns = new ColumnSurvey(selected, allowsMissing, (file, noting) -> with(all)
-                .open(examiner.examine(file), file, noting, TableReader.Mode.ALL, row -> row.offset()));
+        ColumnSurvey columns = new ColumnSurvey(
+                selected,
+                allowsMissing,
+                (file, noting) -> with(all)
+                        .open(examiner.examine(file), file, noting, TableReader.Mode.ALL, row -> row.offset()));
         return new RecordSurvey(layouts, readings, columns, examiner);
     }
 
@@ -150,7 +153,8 @@ record TableSource(
             throws IOException {
         String notes = range.survey();
         if (notes.isEmpty()) { // A format that wraps this one may not have passed the survey on.
-            ReadFormat.Survey own = survey(List.of(new ListedFile(range.fileName(), Math.max(1, range.fileLength()))), true);
+            ReadFormat.Survey own =
+                    survey(List.of(new ListedFile(range.fileName(), Math.max(1, range.fileLength()))), true);
             own.read(range);
             notes = own.result();
         }

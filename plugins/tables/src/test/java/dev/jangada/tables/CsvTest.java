@@ -178,7 +178,8 @@ class CsvTest {
         record One(Optional<String> a) {}
         List<One> rows = List.of(new One(Optional.empty()), new One(Optional.of("")), new One(Optional.empty()));
 
-        assertThat(TableFiles.read(Csv.of(One.class), "part-r-00000.csv", TableFiles.write(Csv.output(), One.class, rows)))
+        assertThat(TableFiles.read(
+                        Csv.of(One.class), "part-r-00000.csv", TableFiles.write(Csv.output(), One.class, rows)))
                 .isEqualTo(rows);
     }
 
@@ -213,10 +214,10 @@ class CsvTest {
                         "1,a,b,c", "4 fields instead of 3",
                         "1,\"a\\\"b\",c", "backslashEscapes",
                         "1,a\rb,c", "carriage return")
-                .forEach(
-                        (row, message) -> assertThatThrownBy(() -> TableFiles.read(ROWS.doubledQuotes(), "id,name,note\n" + row + "\n"))
-                                .isInstanceOf(BadRecordException.class)
-                                .hasMessageContaining(message));
+                .forEach((row, message) -> assertThatThrownBy(
+                                () -> TableFiles.read(ROWS.doubledQuotes(), "id,name,note\n" + row + "\n"))
+                        .isInstanceOf(BadRecordException.class)
+                        .hasMessageContaining(message));
     }
 
     record Amount(long n) {}

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.api.format.InputRange;
-import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.type.JsonValue;
@@ -20,7 +18,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +65,8 @@ class ReadingsTest {
     }
 
     private static String rows(Csv<Row> format, String file, Class<?> type) throws IOException {
-        return joined(TableFiles.read(format.option("header", "true"), file).stream().map(row -> row.find("n", type)));
+        return joined(
+                TableFiles.read(format.option("header", "true"), file).stream().map(row -> row.find("n", type)));
     }
 
     private static String cat(String file) throws IOException {
@@ -76,7 +74,8 @@ class ReadingsTest {
                 .map(line -> JsonValue.parse(line).members().get("n"))
                 .map(value -> Optional.of(value)
                         .filter(json -> json.kind() != JsonValue.Kind.NULL)
-                        .map(json -> json.kind() == JsonValue.Kind.NUMBER ? new BigDecimal(json.text()) : json.text())));
+                        .map(json ->
+                                json.kind() == JsonValue.Kind.NUMBER ? new BigDecimal(json.text()) : json.text())));
     }
 
     private static TableDescription.Column column(Caller caller, String file) throws IOException {
@@ -156,10 +155,12 @@ class ReadingsTest {
     @Test
     void timesAndTruthValuesHaveTheirCommonSpellings() throws IOException {
         String moments = file(',', "1/31/2026 9:05 PM|2/1/2026 12:00:01 am|2/2/2026");
-        assertThat(joined(TableFiles.read(Csv.of(Moment.class), moments).stream().map(Moment::n)))
+        assertThat(joined(
+                        TableFiles.read(Csv.of(Moment.class), moments).stream().map(Moment::n)))
                 .isEqualTo(rows(Csv.rows(), moments, LocalDateTime.class))
                 .isEqualTo("2026-01-31T21:05|2026-02-01T00:00:01|2026-02-02T00:00");
-        String stamps = file(',', "Sat, 31 Jan 2026 22:30:00 GMT|Sun Feb  1 01:00:00 +0100 2026|1/Feb/2026:03:00:00 +0000");
+        String stamps =
+                file(',', "Sat, 31 Jan 2026 22:30:00 GMT|Sun Feb  1 01:00:00 +0100 2026|1/Feb/2026:03:00:00 +0000");
         assertThat(joined(TableFiles.read(Csv.of(Stamp.class), stamps).stream().map(Stamp::n)))
                 .isEqualTo(rows(Csv.rows(), stamps, Instant.class))
                 .isEqualTo("2026-01-31T22:30:00Z|2026-02-01T00:00:00Z|2026-02-01T03:00:00Z");
@@ -178,7 +179,9 @@ class ReadingsTest {
     void otherColumnsShowTheNotation() throws IOException {
         String german = "city;n;price\na;950;1,50\nb;1.234;2,75\nc;12.501;3,00\n";
         assertThat(cat(german)).isEqualTo("950|1234|12501");
-        assertThat(TableFiles.read(Csv.of(Count.class), german)).extracting(Count::n).containsExactly(950, 1234, 12501);
+        assertThat(TableFiles.read(Csv.of(Count.class), german))
+                .extracting(Count::n)
+                .containsExactly(950, 1234, 12501);
         assertThat(TableFiles.read(Csv.of(Count.class), file(';', "1.234"))).containsExactly(new Count(1234));
         assertThat(cat("city;n;price\na;1.234;1.50\n")).isEqualTo("1.234");
         assertThat(cat("city,n,end\na,01/02/2026,01/31/2026\n")).isEqualTo("2026-01-02");
@@ -243,7 +246,8 @@ class ReadingsTest {
         assertThat(rows(Csv.rows(), file, String.class)).isEqualTo(fields);
         assertThatThrownBy(() -> rows(Csv.rows(), file, Double.class))
                 .hasMessageContainingAll("the column 'n' is ambiguous", message, ".option(\"types\", \"n:string\")");
-        assertThat(rows(Csv.rows().option("types", "n:string"), file, String.class)).isEqualTo(fields);
+        assertThat(rows(Csv.rows().option("types", "n:string"), file, String.class))
+                .isEqualTo(fields);
     }
 
     @Test
@@ -266,13 +270,22 @@ class ReadingsTest {
         String monthly = file(',', "01/12/2025|01/02/2026");
         String points = file(';', "5.000|12.000");
 
-        assertThat(rows(Csv.rows().option("patterns", "M/d/yyyy"), monthly, String.class)).isEqualTo("2025-01-12|2026-01-02");
-        assertThat(rows(Csv.rows().option("decimal_comma", "true"), points, Long.class)).isEqualTo("5000|12000");
-        assertThat(rows(Csv.rows().option("decimal_comma", "false"), points, Long.class)).isEqualTo("5|12");
-        assertThat(TableFiles.read(Csv.of(Count.class).decimalComma("n"), points)).extracting(Count::n).containsExactly(5000, 12000);
-        assertThat(TableFiles.read(Csv.of(Count.class).decimalPoint(), points)).extracting(Count::n).containsExactly(5, 12);
-        assertThat(rows(Csv.rows().option("types", "n:double"), file(',', "12%|9.5%"), Double.class)).isEqualTo("12.0|9.5");
-        assertThat(rows(Csv.rows().option("nulls", "<5"), file(',', "9|100|<5"), Long.class)).isEqualTo("9|100|");
+        assertThat(rows(Csv.rows().option("patterns", "M/d/yyyy"), monthly, String.class))
+                .isEqualTo("2025-01-12|2026-01-02");
+        assertThat(rows(Csv.rows().option("decimal_comma", "true"), points, Long.class))
+                .isEqualTo("5000|12000");
+        assertThat(rows(Csv.rows().option("decimal_comma", "false"), points, Long.class))
+                .isEqualTo("5|12");
+        assertThat(TableFiles.read(Csv.of(Count.class).decimalComma("n"), points))
+                .extracting(Count::n)
+                .containsExactly(5000, 12000);
+        assertThat(TableFiles.read(Csv.of(Count.class).decimalPoint(), points))
+                .extracting(Count::n)
+                .containsExactly(5, 12);
+        assertThat(rows(Csv.rows().option("types", "n:double"), file(',', "12%|9.5%"), Double.class))
+                .isEqualTo("12.0|9.5");
+        assertThat(rows(Csv.rows().option("nulls", "<5"), file(',', "9|100|<5"), Long.class))
+                .isEqualTo("9|100|");
         assertThatThrownBy(() -> TableFiles.read(Csv.of(Amount.class).nullsIn("n"), file(',', "9|NA")))
                 .hasMessageContaining("'NA'");
     }
@@ -329,7 +342,8 @@ class ReadingsTest {
     @CsvSource({"09, 10, long", "9, 09, string", "007, 123, string", "1.1, 1.10, string"})
     void paddedDirectoriesAreNumbersIfTheyStayApart(String one, String other, String type) throws IOException {
         String content = "id,k\n1,1\n";
-        List<Row> rows = table(Csv.rows(), Map.of("t/m=" + one + "/a.csv", content, "t/m=" + other + "/a.csv", content));
+        List<Row> rows =
+                table(Csv.rows(), Map.of("t/m=" + one + "/a.csv", content, "t/m=" + other + "/a.csv", content));
 
         assertThat(rows)
                 .extracting(row -> row.get("m", JsonValue.class).toString())

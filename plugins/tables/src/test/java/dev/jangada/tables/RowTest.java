@@ -301,7 +301,8 @@ class RowTest {
                 "has a missing value",
                         rows -> rows.filter(row -> row.getString("note").isEmpty()),
                 "column 'note' is not a",
-                        rows -> rows.filter(row -> row.find("note", Double.class).isEmpty()),
+                        rows -> rows.filter(
+                                row -> row.find("note", Double.class).isEmpty()),
                 "two columns named 'n'", rows -> rows.map(row -> row.rename("note", "n")),
                 "column 'x' of an output", rows -> rows.map(row -> row.getLong("n") > 1 ? row : row.with("x", 1)),
                 "cannot be a key",

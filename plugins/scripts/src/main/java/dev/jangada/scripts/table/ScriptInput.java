@@ -45,7 +45,11 @@ import org.jspecify.annotations.Nullable;
  * @param readsRecords false if the package wants only the description
  */
 public record ScriptInput<T>(
-        ReadFormat<T> format, Function<T, Utf8> encoding, Optional<TableOptions> table, boolean skips, boolean readsRecords)
+        ReadFormat<T> format,
+        Function<T, Utf8> encoding,
+        Optional<TableOptions> table,
+        boolean skips,
+        boolean readsRecords)
         implements ReadFormat<Utf8> {
 
     public ScriptInput(ReadFormat<T> format, Function<T, Utf8> encoding, Optional<TableOptions> table, boolean skips) {
@@ -124,8 +128,11 @@ public record ScriptInput<T>(
                 out.writeStringField("conflict", column.conflict());
                 out.writeStringField("doubt", column.reading().doubt());
                 if (mayBeComparedWithText(column, values)) {
-                    Optional<Utf8> directory = PartitionPath.parse(range.fileName()).get(column.name());
-                    out.writeStringField("directory", Objects.requireNonNull(directory).orElseThrow().toString());
+                    Optional<Utf8> directory =
+                            PartitionPath.parse(range.fileName()).get(column.name());
+                    out.writeStringField(
+                            "directory",
+                            Objects.requireNonNull(directory).orElseThrow().toString());
                 }
                 if (values.containsKey(column.name())) {
                     out.writeFieldName("value");
@@ -144,7 +151,8 @@ public record ScriptInput<T>(
         Object value = values.getOrDefault(column.name(), Optional.empty()).orElse(null);
         return value instanceof LocalDate
                 || (value instanceof Long
-                        && column.reading().notes().stream().anyMatch(note -> note.kind() == InputNote.Kind.LEADING_ZEROS));
+                        && column.reading().notes().stream()
+                                .anyMatch(note -> note.kind() == InputNote.Kind.LEADING_ZEROS));
     }
 
     @Override

@@ -93,12 +93,15 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
                     .toList();
             throw doubts.isEmpty()
                     ? e
-                    : new FormatException(String.join(". Also, ", doubts) + ".\nAs it is, DuckDB says: " + e.getMessage(), e);
+                    : new FormatException(
+                            String.join(". Also, ", doubts) + ".\nAs it is, DuckDB says: " + e.getMessage(), e);
         }
     }
 
     private static boolean mentions(String text, String column) {
-        return Pattern.compile("(?iU)(?<!\\w)" + Pattern.quote(column) + "(?!\\w)").matcher(text).find();
+        return Pattern.compile("(?iU)(?<!\\w)" + Pattern.quote(column) + "(?!\\w)")
+                .matcher(text)
+                .find();
     }
 
     /** Returns the query, and the body of each macro as another one. */

@@ -346,11 +346,14 @@ final class SyntaxNode implements Iterable<SyntaxNode> {
 
     /** Returns whether this node may rename, compare or compute with columns whose names the query does not have. */
     boolean usesUnnamedColumns() {
-        boolean hasPositions = Stream.concat(get(Part.ORDERS).children().stream().map(key -> key.get(Part.EXPRESSION)),
+        boolean hasPositions = Stream.concat(
+                        get(Part.ORDERS).children().stream().map(key -> key.get(Part.EXPRESSION)),
                         get(Part.GROUP_EXPRESSIONS).children().stream())
                 .anyMatch(key -> key.is(NodeType.VALUE_CONSTANT) || key.isStar());
         boolean passesStar = get(Part.ARGUMENTS).contains(SyntaxNode::isStar)
-                || (text(CLASS).equals("SUBQUERY") && !text("subquery_type").contains("EXISTS") && contains(SyntaxNode::isStar));
+                || (text(CLASS).equals("SUBQUERY")
+                        && !text("subquery_type").contains("EXISTS")
+                        && contains(SyntaxNode::isStar));
         return hasPositions
                 || passesStar
                 || is(NodeType.DISTINCT_MODIFIER)
@@ -360,7 +363,8 @@ final class SyntaxNode implements Iterable<SyntaxNode> {
                 || List.of("PIVOT", "POSITIONAL_REFERENCE").contains(typeName())
                 || text(Part.REF_TYPE.field()).equals("NATURAL")
                 || json.path("columns").asBoolean()
-                || Stream.of(COLUMN_ALIASES, "aliases", "rename_list").anyMatch(list -> !json.path(list).isEmpty());
+                || Stream.of(COLUMN_ALIASES, "aliases", "rename_list")
+                        .anyMatch(list -> !json.path(list).isEmpty());
     }
 
     boolean isWindow() {

@@ -107,9 +107,7 @@ final class ColumnConverter {
 
     /** Returns whether the component is a {@code String}, which can fail only because of its encoding. */
     boolean isString() {
-        return isText
-                && scalar.kind() == Primitive.STRING
-                && !scalar.form().equals(DetectedValues.UNSEEN);
+        return isText && scalar.kind() == Primitive.STRING && !scalar.form().equals(DetectedValues.UNSEEN);
     }
 
     /**

@@ -88,7 +88,9 @@ public final class CsvSample implements FieldSplitter.Fields {
     /** Returns whether a job has marked a field as text, by quotes that it would not need otherwise. */
     public boolean isMarkedAsText(int column) {
         // In a file of one column, an empty field in quotes also stands for a missing number or date.
-        return dialect.has(CsvDialect.Trait.VERBATIM) && quoted.get(column) && (columns().size() > 1 || !text(column).isEmpty());
+        return dialect.has(CsvDialect.Trait.VERBATIM)
+                && quoted.get(column)
+                && (columns().size() > 1 || !text(column).isEmpty());
     }
 
     /** Returns whether a job has written the file. */

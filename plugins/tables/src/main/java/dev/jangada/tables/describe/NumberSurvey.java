@@ -124,8 +124,10 @@ final class NumberSurvey {
             return true;
         }
         withPoint.add(numeral, text);
-        boolean mayBeGrouped =
-                numeral.scale() == 3 && numeral.wholeDigits() >= 1 && numeral.wholeDigits() <= 3 && !numeral.hasExponent();
+        boolean mayBeGrouped = numeral.scale() == 3
+                && numeral.wholeDigits() >= 1
+                && numeral.wholeDigits() <= 3
+                && !numeral.hasExponent();
         addMarked(text, true, mayBeGrouped && add(withComma, text.replace(".", "")));
         if (addedFractions++ < MAX_SPELLINGS) {
             fractions.add(text);

@@ -80,7 +80,8 @@ record ReadingChoice(
         if (!texts.times.given().isEmpty()) {
             TimeSurvey.Given first = texts.times.given().getFirst();
             return withPattern(Shape.Scalar.of(first.kind()), first.pattern());
-        } else if (texts.times.withUnknownEnd() > 0 && areNearlyAll(texts.times.withUnknownEnd() + texts.times.count())) {
+        } else if (texts.times.withUnknownEnd() > 0
+                && areNearlyAll(texts.times.withUnknownEnd() + texts.times.count())) {
             return doubt(
                     quote(texts.times.unknown()) + " is a date with a time in an unknown notation",
                     "times with a pattern such as " + habits.caller().pattern(name, "d/M/yyyy H:mm z"));
@@ -99,7 +100,8 @@ record ReadingChoice(
         long all = texts.count(false);
         int words = texts.words().size();
         return count > 0
-                && (5 * count >= 4 * all || (words < TextSurvey.MAX_EXAMPLES && count >= 2L * words && 4 * count >= all));
+                && (5 * count >= 4 * all
+                        || (words < TextSurvey.MAX_EXAMPLES && count >= 2L * words && 4 * count >= all));
     }
 
     private Choice guessNumbers() {
@@ -117,8 +119,8 @@ record ReadingChoice(
             return doubtAboutRest("numbers", type.get(), texts.times.kinds().values().stream());
         }
         return separator
-                .map(known -> doubtAboutNumbers(known, type.get())
-                        .orElseGet(() -> new Choice(type.get(), ofNumbers(known))))
+                .map(known ->
+                        doubtAboutNumbers(known, type.get()).orElseGet(() -> new Choice(type.get(), ofNumbers(known))))
                 .orElseGet(this::doubtAboutSeparator);
     }
 
@@ -151,8 +153,8 @@ record ReadingChoice(
     private Optional<Boolean> groupsThousands(char mark) {
         NumberSurvey numbers = texts.numbers;
         boolean hasDollars = Stream.of("$", "US$", "\u00a3").anyMatch(numbers.units()::containsKey);
-        Optional<Character> shown = habits.decimalSeparator().or(() -> Optional.of('.')
-                .filter(any -> hasDollars && habits.fieldSeparator() != ';'));
+        Optional<Character> shown = habits.decimalSeparator()
+                .or(() -> Optional.of('.').filter(any -> hasDollars && habits.fieldSeparator() != ';'));
         if (shown.isPresent()) {
             boolean groups = shown.get() != mark;
             // Between commas, a column of lists such as "1,2" is weaker evidence than the format itself.
@@ -178,7 +180,8 @@ record ReadingChoice(
         String unit = numbers.units().keySet().stream().findFirst().orElse("");
         ValueReading reading = ValueReading.of(separator == ',' ? Style.DECIMAL_COMMA : Style.DECIMAL_POINT, unit);
         if (numbers.isPlain() && separator == '.') {
-            boolean isKnown = hasMarks || given.isPresent() || habits.decimalSeparator().isPresent();
+            boolean isKnown =
+                    hasMarks || given.isPresent() || habits.decimalSeparator().isPresent();
             if (habits.isWritten() || declared.isEmpty()) {
                 return ValueReading.of(habits.isWritten() ? Style.WRITTEN : Style.PLAIN, "");
             }
@@ -190,8 +193,7 @@ record ReadingChoice(
         }
         // The summary is no place for the user's values.
         char grouping = numbers.grouping() != 0 ? numbers.grouping() : separator == '.' ? ',' : '.';
-        return reading.noting(
-                InputNote.Kind.NUMBERS, name, ("1" + grouping + "234" + separator + "5 " + unit).strip());
+        return reading.noting(InputNote.Kind.NUMBERS, name, ("1" + grouping + "234" + separator + "5 " + unit).strip());
     }
 
     private Choice doubtAboutSeparator() {
@@ -218,7 +220,8 @@ record ReadingChoice(
         } else if (numbers.units().containsKey("%")) {
             return Optional.of(doubt(
                     quote(units.get(0)) + " may be its number or a hundredth of that",
-                    "the numbers before the percent sign with " + habits.caller().type(name, "double")));
+                    "the numbers before the percent sign with "
+                            + habits.caller().type(name, "double")));
         } else if (habits.isWritten()) {
             return Optional.empty();
         } else if (!numbers.code().isEmpty() || numbers.mayBeLabels()) {
@@ -246,7 +249,8 @@ record ReadingChoice(
         TimeSurvey times = texts.times;
         Map<Primitive, String> kinds = times.kinds();
         boolean lacksSomeTimes = kinds.keySet().equals(Set.of(Primitive.DATE, Primitive.DATE_TIME));
-        Primitive kind = lacksSomeTimes ? Primitive.DATE_TIME : kinds.keySet().iterator().next();
+        Primitive kind =
+                lacksSomeTimes ? Primitive.DATE_TIME : kinds.keySet().iterator().next();
         Shape.Scalar type = Shape.Scalar.of(kind);
         Optional<TimeSurvey.Example> unusual = times.unusual();
         if (!areNearlyAll(times.count()) || times.hasNanoseconds()) {
@@ -256,7 +260,8 @@ record ReadingChoice(
         } else if (kinds.size() > 1 && !lacksSomeTimes) {
             List<String> examples = List.copyOf(kinds.values());
             return doubt(quote(examples.get(0)) + " and " + quote(examples.get(1)) + " have different parts");
-        } else if (kind == Primitive.TIME && unusual.filter(each -> each.text().matches("[0-9]:[0-9]{2}")).isPresent()) {
+        } else if (kind == Primitive.TIME
+                && unusual.filter(each -> each.text().matches("[0-9]:[0-9]{2}")).isPresent()) {
             return doubt(
                     quote(unusual.get().text()) + " may be a time of day, a duration or a ratio",
                     "times of day with " + habits.caller().type(name, "time"));
@@ -266,8 +271,8 @@ record ReadingChoice(
         }
         boolean keepsOffset = kind == Primitive.INSTANT && times.hasOffset() && habits.keepsOffsets();
         return doubtAboutDates()
-                .orElseGet(() -> new Choice(
-                        keepsOffset ? STRING.withForm(DetectedValues.WITH_OFFSET) : type, ofTimes()));
+                .orElseGet(
+                        () -> new Choice(keepsOffset ? STRING.withForm(DetectedValues.WITH_OFFSET) : type, ofTimes()));
     }
 
     private static Order opposite(Order order) {
@@ -284,7 +289,8 @@ record ReadingChoice(
             return habits.order();
         }
         // No country writes the month first with points, but 1.2.10 may be a version.
-        TimeText.Date date = Objects.requireNonNull(times.unordered().orElseThrow().parts().date());
+        TimeText.Date date =
+                Objects.requireNonNull(times.unordered().orElseThrow().parts().date());
         boolean isDayFirst = (pattern.get().startsWith("d.") && (date.isPadded() || !date.hasShortYear()))
                 || !times.onlyIn(Order.DAY_FIRST).isEmpty()
                 || (!times.dependsOnOrder() && habits.isComplete());
@@ -295,8 +301,8 @@ record ReadingChoice(
         TimeSurvey times = texts.times;
         Optional<TimeSurvey.Example> unordered = times.unordered();
         boolean mayHaveYearFirst = unordered.isPresent() && times.mayHaveYearFirst() && order() != Order.MONTH_FIRST;
-        Optional<TimeSurvey.Example> example = times.withoutCentury()
-                .or(() -> unordered.filter(any -> order() == Order.UNKNOWN || mayHaveYearFirst));
+        Optional<TimeSurvey.Example> example =
+                times.withoutCentury().or(() -> unordered.filter(any -> order() == Order.UNKNOWN || mayHaveYearFirst));
         if (example.isEmpty()) {
             return Optional.empty();
         }
@@ -315,7 +321,9 @@ record ReadingChoice(
             String pattern = parts.pattern(Order.DAY_FIRST).replaceFirst("^d(.)M(.)yy", "yy$1M$2d");
             readings.add("the year first with " + habits.caller().pattern(name, pattern));
         }
-        String unknown = date.lacksCentury() ? "its century" : mayHaveYearFirst ? "which number is the year" : "whether the day or the month is first";
+        String unknown = date.lacksCentury()
+                ? "its century"
+                : mayHaveYearFirst ? "which number is the year" : "whether the day or the month is first";
         return Optional.of(doubt(
                 quote(example.get().text()) + " does not show " + unknown
                         + (habits.isComplete() ? "" : " (nor do the other sampled rows)"),
@@ -325,7 +333,8 @@ record ReadingChoice(
     private ValueReading ofTimes() {
         TimeSurvey times = texts.times;
         Order order = order();
-        Style style = order == Order.UNKNOWN ? Style.TIMES : order == Order.DAY_FIRST ? Style.DAY_FIRST : Style.MONTH_FIRST;
+        Style style =
+                order == Order.UNKNOWN ? Style.TIMES : order == Order.DAY_FIRST ? Style.DAY_FIRST : Style.MONTH_FIRST;
         boolean hasClock = times.kinds().containsKey(Primitive.DATE_TIME);
         boolean isPlain = times.kinds().size() == 1
                 && declared.map(Shape.Scalar::kind)
@@ -343,7 +352,8 @@ record ReadingChoice(
         List<String> rest = Stream.concat(texts.words().stream(), others)
                 .filter(text -> !text.isEmpty())
                 .toList();
-        boolean isMarker = rest.size() == 1 && texts.words().size() == 1 && !rest.get(0).contains(",");
+        boolean isMarker =
+                rest.size() == 1 && texts.words().size() == 1 && !rest.get(0).contains(",");
         return doubt(
                 "it has " + sort + ", but also " + quote(rest.get(0)),
                 sort

@@ -90,11 +90,13 @@ public final class RecordReadings {
 
     private boolean hasValues() {
         return columns.all().entrySet().stream()
-                .allMatch(column -> !components.containsKey(column.getKey()) || column.getValue().count(false) > 0);
+                .allMatch(column -> !components.containsKey(column.getKey())
+                        || column.getValue().count(false) > 0);
     }
 
     private boolean isInDoubt() {
-        return readings(false).values().stream().anyMatch(reading -> !reading.doubt().isEmpty());
+        return readings(false).values().stream()
+                .anyMatch(reading -> !reading.doubt().isEmpty());
     }
 
     /** Makes {@link #next} pass over a file. */

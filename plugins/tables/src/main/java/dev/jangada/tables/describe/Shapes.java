@@ -94,9 +94,13 @@ public final class Shapes {
         } else if (one.content() instanceof Shape.Struct first && other.content() instanceof Shape.Struct second) {
             Map<String, Shape> known = new LinkedHashMap<>();
             first.fields().forEach(field -> known.put(field.column(), field.shape()));
-            List<Shape.Field> shared = second.fields().stream().filter(field -> known.containsKey(field.column())).toList();
+            List<Shape.Field> shared = second.fields().stream()
+                    .filter(field -> known.containsKey(field.column()))
+                    .toList();
             return shared.size() < Math.min(known.size(), second.fields().size())
-                    || shared.stream().anyMatch(field -> haveOwnFields(Objects.requireNonNull(known.get(field.column())), field.shape()));
+                    || shared.stream()
+                            .anyMatch(field ->
+                                    haveOwnFields(Objects.requireNonNull(known.get(field.column())), field.shape()));
         }
         return false;
     }
@@ -143,7 +147,9 @@ public final class Shapes {
                     : second.form().contains("nanos") ? second : Shape.Scalar.of(left);
             Shape.Scalar plain = finer.withoutArrow();
             return Optional.of(
-                    first.zone().isEmpty() || !first.zone().equals(second.zone()) ? plain : plain.withArrow(first.zone()));
+                    first.zone().isEmpty() || !first.zone().equals(second.zone())
+                            ? plain
+                            : plain.withArrow(first.zone()));
         } else if (!Conversions.isNumber(left) || !Conversions.isNumber(right)) {
             return Optional.empty();
         } else if (Conversions.isWhole(left) && Conversions.isWhole(right)) {

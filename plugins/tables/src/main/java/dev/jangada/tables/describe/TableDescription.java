@@ -132,8 +132,9 @@ public record TableDescription(CsvLayouts layouts, List<Column> columns, List<In
             throw new UncheckedIOException(e);
         }
         if (bytes.size() > MAX_ENCODED_BYTES) {
-            throw new FormatException(
-                    "the names and types of the table's " + columns.size() + " columns need more than " + (MAX_ENCODED_BYTES >> 10) + " KiB after compression: read it with a record class, or as text");
+            throw new FormatException("the names and types of the table's " + columns.size()
+                    + " columns need more than " + (MAX_ENCODED_BYTES >> 10)
+                    + " KiB after compression: read it with a record class, or as text");
         }
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }

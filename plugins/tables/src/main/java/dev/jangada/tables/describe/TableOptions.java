@@ -102,9 +102,12 @@ public record TableOptions(
         return switch (option) {
             case FORMAT -> withFormat(Optional.of(value.format()));
             case TYPES -> declaring(value.types());
-            case DETECT_TYPES -> with(new Typing(value.flag(), typing.sampleBytes, typing.declared, typing.patterns, typing.caller));
-            case SAMPLE -> with(new Typing(typing.detects, value.sampleBytes(), typing.declared, typing.patterns, typing.caller));
-            case PATTERNS -> with(new Typing(typing.detects, typing.sampleBytes, typing.declared, value.patterns(), typing.caller));
+            case DETECT_TYPES ->
+                with(new Typing(value.flag(), typing.sampleBytes, typing.declared, typing.patterns, typing.caller));
+            case SAMPLE ->
+                with(new Typing(typing.detects, value.sampleBytes(), typing.declared, typing.patterns, typing.caller));
+            case PATTERNS ->
+                with(new Typing(typing.detects, typing.sampleBytes, typing.declared, value.patterns(), typing.caller));
             case PARTITIONS -> with(new Paths(value.flag(), paths.fileColumn));
             case FILE_COLUMN -> with(new Paths(paths.hasPartitions, Optional.of(text)));
             case ALLOW_MISSING_COLUMNS ->
@@ -130,12 +133,15 @@ public record TableOptions(
             case ALLOW_RAGGED_ROWS -> value.flag() ? with(csv.withRaggedRows()) : this;
             case REPEATED_HEADERS ->
                 with(csv.with(CsvDialect.Repeats.valueOf(
-                        value.oneOf("fail", "skip", "keep").toUpperCase(Locale.ROOT))))
+                                value.oneOf("fail", "skip", "keep").toUpperCase(Locale.ROOT))))
                         .deciding(Choice.REPEATS, true);
-            case EMPTY_ROWS -> with(csv.with(Trait.KEEPS_EMPTY_ROWS, value.oneOf("skip", "keep").equals("keep")));
+            case EMPTY_ROWS ->
+                with(csv.with(
+                        Trait.KEEPS_EMPTY_ROWS, value.oneOf("skip", "keep").equals("keep")));
             case TOTAL_ROW -> withTotalRow(value.oneOf("fail", "skip", "keep"));
             case TRIM_SPACES -> with(csv.with(Trait.PADDED, value.flag())).deciding(Choice.PADDING, true);
-            case DECIMAL_COMMA -> with(csv.with(csv.notation().withDecimalSeparator(value.flag() ? ',' : '.', List.of())));
+            case DECIMAL_COMMA ->
+                with(csv.with(csv.notation().withDecimalSeparator(value.flag() ? ',' : '.', List.of())));
             case MAX_RECORD_BYTES -> with(csv.withMaxRecordBytes(value.recordBytes()));
         };
     }
@@ -147,7 +153,8 @@ public record TableOptions(
     }
 
     private TableOptions withTotalRow(String action) {
-        return with(csv.with(Trait.SKIPS_TOTALS, action.equals("skip")).with(Trait.KEEPS_TOTALS, action.equals("keep")));
+        return with(
+                csv.with(Trait.SKIPS_TOTALS, action.equals("skip")).with(Trait.KEEPS_TOTALS, action.equals("keep")));
     }
 
     private TableOptions withHeader(String header) {
@@ -197,7 +204,8 @@ public record TableOptions(
     public TableOptions declaring(Map<String, Shape> shapes) {
         Map<String, Shape> all = new LinkedHashMap<>(typing.declared);
         all.putAll(shapes);
-        return with(new Typing(typing.detects, typing.sampleBytes, Collections.unmodifiableMap(all), typing.patterns, typing.caller));
+        return with(new Typing(
+                typing.detects, typing.sampleBytes, Collections.unmodifiableMap(all), typing.patterns, typing.caller));
     }
 
     /** Returns what reads the files, before a survey has completed the options of CSV. */

@@ -192,7 +192,10 @@ public final class TableSurvey implements ReadFormat.Survey {
      * @throws FormatException if the files are not one table, or do not have a column that the options name
      */
     public TableDescription describe() throws FormatException {
-        int width = headers.keySet().stream().flatMap(Set::stream).collect(Collectors.toSet()).size();
+        int width = headers.keySet().stream()
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet())
+                .size();
         if (width > ColumnNames.MAX_COLUMNS) {
             throw new FormatException("the table has " + width + " columns, and the limit is " + ColumnNames.MAX_COLUMNS
                     + ": read the columns that you need with a record class, or read the files as text");
@@ -228,7 +231,12 @@ public final class TableSurvey implements ReadFormat.Survey {
             if (names.contains(name)) {
                 throw new FormatException("the table has a column '" + name + "' already: choose another file_column");
             }
-            columns.add(new Column(name, new Shape.Maybe(Shape.Scalar.of(Primitive.STRING)), Origin.FILE_NAME, ValueReading.PLAIN, ""));
+            columns.add(new Column(
+                    name,
+                    new Shape.Maybe(Shape.Scalar.of(Primitive.STRING)),
+                    Origin.FILE_NAME,
+                    ValueReading.PLAIN,
+                    ""));
         }
         return new TableDescription(text.layouts(), List.copyOf(columns), text.notes());
     }
@@ -240,8 +248,7 @@ public final class TableSurvey implements ReadFormat.Survey {
         files.addAll(json.members());
         for (String name : files.stream().flatMap(Set::stream).distinct().toList()) {
             String other = known.putIfAbsent(name, name);
-            if (other != null
-                    && files.stream().noneMatch(each -> each.contains(name) && each.contains(other))) {
+            if (other != null && files.stream().noneMatch(each -> each.contains(name) && each.contains(other))) {
                 String conflict = "some files have the column " + PrintableText.quoted(other) + ", and others "
                         + PrintableText.quoted(name) + ": read them as separate tables, and rename one of the columns";
                 conflicts.putIfAbsent(name, conflict);

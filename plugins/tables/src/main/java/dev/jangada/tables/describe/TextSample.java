@@ -16,7 +16,6 @@ import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.ValueReading;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -148,8 +147,10 @@ public final class TextSample {
 
     /** Returns the members of JSON rows that the writer has recorded, and that the sample lacks. */
     private List<String> laterMembers() {
-        boolean mayLackSome =
-                !isComplete && !proposes && fields.all().isEmpty() && !objects.names().isEmpty();
+        boolean mayLackSome = !isComplete
+                && !proposes
+                && fields.all().isEmpty()
+                && !objects.names().isEmpty();
         return mayLackSome
                 ? written.columns().stream()
                         .filter(name -> !objects.names().contains(name))
@@ -169,9 +170,11 @@ public final class TextSample {
         }
         Caller caller = options.typing().caller();
         // Only SQL cannot parse a string when it needs to, and only the files of another format say what it means.
-        boolean keepsStrings = caller != Caller.SQL && !hasStoredTypes && fields.all().isEmpty();
+        boolean keepsStrings =
+                caller != Caller.SQL && !hasStoredTypes && fields.all().isEmpty();
         Map<String, Shape> members = new LinkedHashMap<>();
-        objects.fields("", new ArrayList<>()).forEach(field -> members.put(field.column(), Shapes.asGuess(field.shape())));
+        objects.fields("", new ArrayList<>())
+                .forEach(field -> members.put(field.column(), Shapes.asGuess(field.shape())));
         laterMembers().forEach(name -> members.put(name, new Shape.Maybe(Shape.Scalar.of(Primitive.JSON))));
         members.forEach((name, guess) -> {
             Shape shape = written.has(name) || !keepsStrings ? written.apply(name, guess) : Shapes.withoutTimes(guess);
@@ -186,7 +189,9 @@ public final class TextSample {
     private Shape csvShape(String name, @Nullable Shape declared) {
         Shape text = new Shape.Maybe(Shape.Scalar.of(Primitive.STRING));
         if (declared != null && declared.content() instanceof Shape.Scalar type) {
-            readings.put(name, fields.choose(List.of(name), Optional.of(type), isComplete).reading());
+            readings.put(
+                    name,
+                    fields.choose(List.of(name), Optional.of(type), isComplete).reading());
             return text;
         } else if (!options.typing().detects()) {
             return text;

@@ -10,7 +10,6 @@ import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.formats.InputWindow;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvDialect.Trait;
-import dev.jangada.tables.csv.CsvGuess;
 import dev.jangada.tables.csv.CsvSniffer.Choice;
 import dev.jangada.tables.csv.SuggestedEncoding;
 import dev.jangada.tables.describe.CsvColumns;
@@ -265,7 +264,9 @@ public final class RecordSuggester {
                 + (given.contains(Choice.NO_HEADER) ? ".columns()" : "")
                 + (given.contains(Choice.PADDING) ? ".trimSpaces(" + csv.has(Trait.PADDED) + ")" : "")
                 + (csv.has(Trait.KEEPS_EMPTY_ROWS) ? ".keepEmptyRows()" : "")
-                + (csv.has(Trait.SKIPS_TOTALS) ? ".skipTotalRow()" : csv.has(Trait.KEEPS_TOTALS) ? ".keepTotalRow()" : "")
+                + (csv.has(Trait.SKIPS_TOTALS)
+                        ? ".skipTotalRow()"
+                        : csv.has(Trait.KEEPS_TOTALS) ? ".keepTotalRow()" : "")
                 + (layout.comment() == 0 ? "" : ".comments(" + character(layout.comment()) + ")")
                 + (csv.columns().isEmpty() ? "" : ".columns(" + literals(csv.columns()) + ")")
                 + switch (layout.repeats()) {

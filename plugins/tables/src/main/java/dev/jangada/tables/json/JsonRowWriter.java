@@ -32,7 +32,8 @@ public final class JsonRowWriter implements RowWriter {
 
     public JsonRowWriter(OutputStream part, Shape.Struct shape) throws IOException {
         this.shape = shape;
-        this.out = JsonFormat.FACTORY.createGenerator(part).disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS.mappedFeature());
+        this.out =
+                JsonFormat.FACTORY.createGenerator(part).disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS.mappedFeature());
     }
 
     @Override
@@ -167,7 +168,8 @@ public final class JsonRowWriter implements RowWriter {
             case FLOAT -> false;
             default -> isNumber;
         };
-        if (out instanceof Typed typed && (Times.isDuration(shape) || !shape.zone().isEmpty())) {
+        if (out instanceof Typed typed
+                && (Times.isDuration(shape) || !shape.zone().isEmpty())) {
             typed.writeWithUnit(shape, text);
         } else if (!isPlain && out instanceof Typed typed) {
             typed.open((shape.kind() == Primitive.STRING ? Primitive.INSTANT : shape.kind()).name());

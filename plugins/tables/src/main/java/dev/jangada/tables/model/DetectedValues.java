@@ -120,7 +120,8 @@ public final class DetectedValues {
         return !value.isEmpty()
                 && ("-+(.0123456789".indexOf(value.charAt(0)) >= 0
                         || Character.getType(value.charAt(0)) == Character.CURRENCY_SYMBOL
-                        || isBoolean(value) || isNotFinite(value));
+                        || isBoolean(value)
+                        || isNotFinite(value));
     }
 
     /** Returns whether a time has more digits than Parquet, Avro, Python and DuckDB keep. */

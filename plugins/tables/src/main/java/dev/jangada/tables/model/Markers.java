@@ -51,7 +51,9 @@ public final class Markers {
     }
 
     static boolean isSpace(char next) {
-        return next == ' ' || next == '\t' || (next > 0x7f ? Character.isSpaceChar(next) : next == '\r' || next == '\n');
+        return next == ' '
+                || next == '\t'
+                || (next > 0x7f ? Character.isSpaceChar(next) : next == '\r' || next == '\n');
     }
 
     static boolean isDigit(int next) {

@@ -84,7 +84,9 @@ public sealed interface Shape {
         }
 
         public Scalar withoutArrow() {
-            return form.startsWith(ARROW) ? withForm(form.substring(form.lastIndexOf(ARROW_END) + ARROW_END.length())) : this;
+            return form.startsWith(ARROW)
+                    ? withForm(form.substring(form.lastIndexOf(ARROW_END) + ARROW_END.length()))
+                    : this;
         }
 
         /** Returns the time zone in which pyarrow shows these instants, or an empty string for UTC. */

@@ -25,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param offset the offset from UTC, if there is one
  * @param timePattern a pattern of {@link DateTimeFormatter} for all that follows the date
  */
-public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable ZoneOffset offset, String timePattern) {
+public record TimeText(
+        @Nullable Date date,
+        @Nullable LocalTime time,
+        @Nullable ZoneOffset offset,
+        String timePattern) {
     private static final int MAX_LENGTH = 64;
 
     /** Years of two digits from here up to {@link #FIRST_OLD_YEAR} could well be in either century. */
@@ -38,8 +42,7 @@ public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable 
     private static final String BETWEEN = "( de | of |[-/., \u5e74\u6708]{0,3}+)";
 
     private static final Pattern DATE = Pattern.compile(
-            WEEKDAY + FIELD + BETWEEN + FIELD + BETWEEN + "([0-9]{1,4}+)[.\u65e5]?",
-            Pattern.CASE_INSENSITIVE);
+            WEEKDAY + FIELD + BETWEEN + FIELD + BETWEEN + "([0-9]{1,4}+)[.\u65e5]?", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern TIME = Pattern.compile(
             "(^|T|,? at |,? ++|[:_])([0-9]{1,2}):([0-9]{2})(?::([0-9]{2})(?:([.,])([0-9]{1,9}))?)?(\\h?[ap]\\.?m\\.?)?"
@@ -81,7 +84,14 @@ public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable 
      * @param isPadded whether the first two numbers have two digits each
      * @param layout a pattern in which {@code 1} and {@code 2} stand for the first two numbers if it needs an order
      */
-    public record Date(int first, int second, int year, boolean hasShortYear, boolean needsOrder, boolean isPadded, String layout) {
+    public record Date(
+            int first,
+            int second,
+            int year,
+            boolean hasShortYear,
+            boolean needsOrder,
+            boolean isPadded,
+            String layout) {
         /** Returns whether the century is anyone's guess. */
         public boolean lacksCentury() {
             return hasShortYear && year >= FIRST_UNCLEAR_YEAR && year < FIRST_OLD_YEAR;
@@ -93,7 +103,8 @@ public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable 
             int day = isSwapped ? second : first;
             int month = isSwapped ? first : second;
             int fullYear = !hasShortYear ? year : year + (year < FIRST_OLD_YEAR ? 2000 : 1900);
-            boolean exists = month >= 1 && month <= 12 && YearMonth.of(fullYear, month).isValidDay(day);
+            boolean exists =
+                    month >= 1 && month <= 12 && YearMonth.of(fullYear, month).isValidDay(day);
             return exists && (!needsOrder || order != Order.UNKNOWN) ? LocalDate.of(fullYear, month, day) : null;
         }
     }
@@ -160,8 +171,7 @@ public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable 
         boolean hasShortYear = yearText.length() == 2;
         boolean isCommon = hasName
                 || gap.equals("\u5e74")
-                || (gap.equals(parts.group(4))
-                        && List.of("/", "-", ".", ". ").contains(gap));
+                || (gap.equals(parts.group(4)) && List.of("/", "-", ".", ". ").contains(gap));
         if (!isCommon
                 || dayText.length() > 2
                 || (!hasName && monthText.length() > 2)
@@ -186,7 +196,9 @@ public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable 
     /** Databases write the years 1 and 9999 for an open end. Any other far year belongs to a code. */
     private static boolean isYear(String digits) {
         return digits.length() == 4
-                && (digits.charAt(0) == '1' || digits.charAt(0) == '2' || List.of("0001", "9999").contains(digits));
+                && (digits.charAt(0) == '1'
+                        || digits.charAt(0) == '2'
+                        || List.of("0001", "9999").contains(digits));
     }
 
     private static int month(String name) {
@@ -217,7 +229,8 @@ public record TimeText(@Nullable Date date, @Nullable LocalTime time, @Nullable 
                 + (fraction == null ? "" : parts.group(5) + "S".repeat(fraction.length()))
                 + (half == null ? "" : Character.isLetter(half.charAt(0)) ? "a" : " a")
                 + (zone == null ? "" : (zone.startsWith(" ") ? " " : "") + "[XXX][X][z]");
-        ZoneOffset offset = zone == null ? null : parts.group(9) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(9));
+        ZoneOffset offset =
+                zone == null ? null : parts.group(9) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(9));
         return new TimeText(date, time, offset, pattern);
     }
 
