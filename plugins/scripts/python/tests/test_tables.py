@@ -162,8 +162,8 @@ class TablesTest(unittest.TestCase):
         rows.write_csv("known")
         self.assertEqual([part.read_text() for part in pathlib.Path("known").glob("part-*")], ["id,name\n"])
         for kind in ("parquet", "csv", "json"):
-            getattr(rows.map(lambda row: {"n": row["id"]}), f"write_{kind}")(kind)
-            self.assertEqual(list(pathlib.Path(kind).glob("part-*")), [])
+            getattr(rows.map(lambda row: {"n": row["id"]}), f"write_{kind}")(f"{kind}/day=1")
+            self.assertEqual(list(pathlib.Path(kind).rglob("part-*")), [])
             self.assertEqual(getattr(self.session, f"read_{kind}")(kind).collect(), [])
 
     def test_every_reader_gives_the_time_zones_and_durations_of_pyarrow(self):

@@ -819,7 +819,7 @@ class DataSet(_Elements, Generic[T]):
         return _arrow.table_of(self.collect())
 
     def to_pandas(self, columns: Sequence[str] | None = None) -> Any:
-        """Like `collect`, but returns a ``pandas.DataFrame``. The rows of `read_parquet` get the index that pandas wrote.
+        """Like `collect`, but returns a ``pandas.DataFrame``, with the index that pandas has stored in Parquet.
 
         Args:
             columns: The names of the columns, for records that are tuples or single values.

@@ -894,7 +894,7 @@ def as_table(batch: Any) -> Any:
         try:
             table = pa.Table.from_pandas(named, preserve_index=False, nthreads=1)
             columns = [
-                _with_widest_decimals(column) if kind == object else column
+                _with_widest_decimals(column) if str(kind) == "object" else column
                 for column, kind in zip(table.columns, named.dtypes)
             ]
             return pa.Table.from_arrays(columns, table.schema.names)

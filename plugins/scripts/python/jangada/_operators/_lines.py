@@ -76,7 +76,7 @@ def positions(records: Iterator[Any]) -> Iterator[dict]:
 
 
 def columns_of(found: list) -> dict[str, int]:
-    """Returns the contents of the columns of all tasks, in an order that does not depend on the division of the rows."""
+    """Returns the contents of the columns of all tasks, in an order that is the same however rows are divided."""
     known: dict[str, tuple] = {}
     for each in found:
         _add_columns(known, _values.unpack(each).items())

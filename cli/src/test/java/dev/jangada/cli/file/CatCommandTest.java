@@ -14,9 +14,7 @@ class CatCommandTest {
     private final TestTerminal terminal = new TestTerminal();
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
                     t.json | {"line":"%s"}
                     t.txt  | %s
                     """)

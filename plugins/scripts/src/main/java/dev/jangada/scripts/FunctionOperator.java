@@ -237,7 +237,9 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
 
     @Override
     public void finish() throws InterruptedException {
-        boolean startsNow = running == null && call.runsEmpty() && call.sideInputs().getFirst().get().isEmpty();
+        boolean startsNow = running == null
+                && call.runsEmpty()
+                && call.sideInputs().getFirst().get().isEmpty();
         RunningCommand process = startsNow ? start() : running;
         if (process == null) {
             return;

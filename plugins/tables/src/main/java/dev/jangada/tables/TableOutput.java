@@ -242,8 +242,7 @@ public final class TableOutput implements WriteFormat<Object> {
     @Override
     public Optional<WriteFormat<Object>> withCodec(Codec wanted) {
         return kind == Kind.PARQUET || kind == Kind.AVRO
-                ? Optional.of(
-                        new TableOutput(kind, style, Optional.of(wanted), partitions, decimals, columns, shapes))
+                ? Optional.of(new TableOutput(kind, style, Optional.of(wanted), partitions, decimals, columns, shapes))
                 : Optional.empty();
     }
 

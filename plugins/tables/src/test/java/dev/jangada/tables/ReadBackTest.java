@@ -22,7 +22,8 @@ class ReadBackTest {
     @Test
     void nulIsRefusedInCsvAndInADirectory() {
         for (TableOutput output : List.of(Csv.output(), Parquet.output().partitionedBy("text"))) {
-            assertThatThrownBy(LocalRun.of(job -> job.of(List.of(new Note("a\0", 1))).write(output))::run)
+            assertThatThrownBy(LocalRun.of(
+                            job -> job.of(List.of(new Note("a\0", 1))).write(output))::run)
                     .hasMessageContainingAll("column 'text'", "NUL");
         }
     }
@@ -31,7 +32,8 @@ class ReadBackTest {
     void onlyCsvForSpreadsheetsChangesAFormula() throws IOException {
         assertThat(text(Csv.output(), new Note("=1+1", -5))).isEqualTo("text,n\n=1+1,-5\n");
         for (String formula : List.of("=1+1", "+49 30", "-1+1", "@SUM(A1)", " =1", "\t=1", "\uff1d1")) {
-            assertThat(text(Csv.output().forSpreadsheets(), new Note(formula, -5)).replace("\"", ""))
+            assertThat(text(Csv.output().forSpreadsheets(), new Note(formula, -5))
+                            .replace("\"", ""))
                     .isEqualTo("\ufefftext,n\n'" + formula + ",-5\n");
         }
         assertThat(text(Csv.output().forSpreadsheets(), new Note("a;=1", 1))).endsWith("\"a;=1\",1\n");
@@ -55,7 +57,8 @@ class ReadBackTest {
         Point point = new Point(Double.NaN, Float.NEGATIVE_INFINITY);
 
         assertThat(text(Json.output(), point)).isEqualTo("{\"x\":NaN,\"y\":-Infinity}\n");
-        assertThat(TableFiles.read(Json.of(Point.class), text(Json.output(), point))).containsExactly(point);
+        assertThat(TableFiles.read(Json.of(Point.class), text(Json.output(), point)))
+                .containsExactly(point);
     }
 
     @Test

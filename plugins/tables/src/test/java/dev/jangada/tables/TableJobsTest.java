@@ -137,7 +137,11 @@ class TableJobsTest {
             JobDefinition job = plan -> plan.read(format.rejects("_rejects")).write(Json.output());
             assertThatThrownBy(LocalRun.of(job).file("a.csv", "n,m\nx,1\n").file("b.csv", "n,m\n1,y\n2,z\n")::run)
                     .hasMessageContainingAll("every row of the table is bad", "in 2 of 3", "b.csv", "column 'm'");
-            assertThat(LocalRun.of(job).file("a.csv", "n,m\nx,1\n").file("b.csv", "n,m\n1,y\n2,3\n").run().counters())
+            assertThat(LocalRun.of(job)
+                            .file("a.csv", "n,m\nx,1\n")
+                            .file("b.csv", "n,m\n1,y\n2,3\n")
+                            .run()
+                            .counters())
                     .containsEntry("rejected._rejects", 2L);
         }
     }

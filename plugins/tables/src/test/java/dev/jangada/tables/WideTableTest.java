@@ -34,7 +34,8 @@ class WideTableTest {
         record Last(int c20001) {}
         byte[] file = csv(ColumnNames.MAX_COLUMNS + 1);
 
-        assertThatThrownBy(() -> TableFiles.cat("t.csv", file)).hasMessageContaining("20001 columns, and the limit is 20000");
+        assertThatThrownBy(() -> TableFiles.cat("t.csv", file))
+                .hasMessageContaining("20001 columns, and the limit is 20000");
         assertThat(TableFiles.read(Csv.of(Last.class), "t.csv", file)).containsExactly(new Last(20_001));
     }
 }

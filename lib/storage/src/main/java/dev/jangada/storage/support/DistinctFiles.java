@@ -11,9 +11,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Collects the files of a job's committed parts, and detects paths that several parts use. Owned by one thread. */
 public final class DistinctFiles {
+
+    /** The end of the path of an output that is a partition of a larger table. */
+    private static final Pattern PARTITION = Pattern.compile("[^/]=[^/]*/*$");
 
     private record Entry(String part, PartSummary file) {
 
@@ -72,7 +76,7 @@ public final class DistinctFiles {
     /**
      * Returns the manifest to publish, which lists the files in place of the committed parts. It omits the files of a
      * table that have no rows, because other programs infer the column types from the first file. An empty table keeps
-     * one file, unless that has no bytes. It would have no columns, and they would refuse any table that includes it.
+     * one file, if that is of any use.
      */
     public Manifest manifest(Manifest committed) {
         Set<String> filled = new HashSet<>();
@@ -89,12 +93,27 @@ public final class DistinctFiles {
                 committed.definition(),
                 files.values().stream()
                         .filter(entry -> !entry.isEmptyTable()
-                                || (entry.file().bytes() > 0
-                                        && filled.add(PartNames.output(entry.file().name()))))
+                                || (isUseful(entry.file())
+                                        && filled.add(
+                                                PartNames.output(entry.file().name()))))
                         .map(Entry::file)
                         .sorted(PartSummary.BY_OUTPUT)
                         .toList(),
                 committed.tables());
+    }
+
+    /**
+     * A file without bytes has no columns, so other programs refuse a table that includes it. As text, it still makes a
+     * named output exist. As the only file of a JSON table, it gives DuckDB something to read.
+     */
+    private boolean isUseful(PartSummary file) {
+        if (file.bytes() > 0) {
+            return true;
+        }
+        boolean isNamed = !PartNames.output(file.name()).isEmpty();
+        return file.name().endsWith(".json")
+                ? isNamed || !PARTITION.matcher(displayAs).find()
+                : isNamed && file.name().endsWith(".csv");
     }
 
     private StorageException conflict(String name, String problem) {

@@ -71,7 +71,8 @@ public final class SqlJob implements JobDefinition, StatedCode {
         SortedMap<String, String> options = new TreeMap<>(arguments.asMap());
         options.keySet().forEach(arguments::string);
         SortedMap<String, String> writing = Query.below(WRITE, options);
-        String text = arguments.string("query") + String.join("", Query.below(MORE, options).values());
+        String text = arguments.string("query")
+                + String.join("", Query.below(MORE, options).values());
         options.keySet().removeAll(List.of("query", "tables", "format", "max-rows", "partition-by"));
         options.keySet().removeIf(name -> name.startsWith(WRITE) || name.startsWith(MORE));
         SortedMap<String, String> inputs = new TreeMap<>();
@@ -131,7 +132,8 @@ public final class SqlJob implements JobDefinition, StatedCode {
     private static void writePartitions(JobBuilder job, Query query, Arguments arguments, Map<String, String> writing) {
         TableOutput output = switch (arguments.string("format", "parquet")) {
             case "csv" -> {
-                TableOutput csv = Csv.output(writing.getOrDefault("delimiter", ",").charAt(0));
+                TableOutput csv =
+                        Csv.output(writing.getOrDefault("delimiter", ",").charAt(0));
                 yield writing.containsKey(FileResult.SPREADSHEET) ? csv.forSpreadsheets() : csv;
             }
             case "json" -> Json.output();

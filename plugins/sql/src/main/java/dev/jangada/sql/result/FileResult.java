@@ -61,8 +61,9 @@ public record FileResult(String id, SortedMap<String, String> options) implement
                     file,
                     "COMPRESSION " + options.getOrDefault("compression", "zstd"));
         }
-        String rows = "SELECT " + SqlText.list(columns, column -> field(column, columns.size() == 1) + " AS " + name(column))
-                + " FROM (" + query + ")";
+        String rows =
+                "SELECT " + SqlText.list(columns, column -> field(column, columns.size() == 1) + " AS " + name(column))
+                        + " FROM (" + query + ")";
         SortedMap<String, String> all = new TreeMap<>(options);
         if (all.remove(SPREADSHEET) != null) {
             all.put("force_quote", "*"); // A spreadsheet may split a field at another separator.
@@ -107,7 +108,8 @@ public record FileResult(String id, SortedMap<String, String> options) implement
         String text = "CAST(" + value + " AS VARCHAR)";
         if (isForSpreadsheet() && !kind.isNumber() && !kind.isDateOrTime()) {
             return "CASE WHEN regexp_matches(%1$s, %2$s) AND NOT regexp_full_match(%1$s, %3$s) THEN '''' || %1$s ELSE %1$s END"
-                    .formatted(text, SqlText.literal(SpreadsheetText.FORMULA), SqlText.literal(SpreadsheetText.NEGATIVE));
+                    .formatted(
+                            text, SqlText.literal(SpreadsheetText.FORMULA), SqlText.literal(SpreadsheetText.NEGATIVE));
         }
         // A missing value would be a blank line, which most readers skip. DuckDB writes an empty text in quotes.
         boolean avoidsBlankLine = id.equals("csv")

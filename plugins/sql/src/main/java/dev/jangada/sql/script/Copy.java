@@ -97,11 +97,14 @@ public record Copy(
                 || (partitions.isEmpty() && !given.containsKey("per_thread_output"));
         // With this option, DuckDB keeps the other partitions. A job cannot, so it must not replace the output.
         given.remove("overwrite_or_ignore");
-        boolean isForSpreadsheet = take(given, "spreadsheet").filter(value -> !value.is(0, "false", "0")).isPresent();
+        boolean isForSpreadsheet = take(given, "spreadsheet")
+                .filter(value -> !value.is(0, "false", "0"))
+                .isPresent();
         if (isForSpreadsheet && !format.equals("csv")) {
             throw Script.refusal("SPREADSHEET is an option of CSV: remove it", statement.slice(to, statement.size()));
         }
-        SortedMap<String, String> options = writerOptions(given, path, !partitions.isEmpty(), statement.slice(to, statement.size()));
+        SortedMap<String, String> options =
+                writerOptions(given, path, !partitions.isEmpty(), statement.slice(to, statement.size()));
         if (!List.of("csv", "json", "parquet").contains(format)) {
             throw Script.refusal("COPY writes csv, json or parquet", statement.slice(to, statement.size()));
         }

@@ -53,7 +53,8 @@ final class ConvertedSplit implements SplitCopy {
         Set<String> read = new LinkedHashSet<>();
         ColumnNames positions = new ColumnNames(stored);
         for (String name : scan.columns().keySet()) {
-            TableDescription.Column column = description.columns().get(positions.matches(name).getFirst());
+            TableDescription.Column column =
+                    description.columns().get(positions.matches(name).getFirst());
             read.add(column.name());
             written.add(Shape.Field.of("c" + written.size(), storable(column.shape())));
         }

@@ -165,12 +165,12 @@ final class ParquetSplit implements SplitCopy {
         Map<String, Column> byName = new HashMap<>();
         present.forEach(column -> byName.put(column.name(), column));
         Map<Column, String> values = new LinkedHashMap<>();
-        PathColumns paths =
-                new PathColumns(duck, description, alike.stream().map(Copy::original).toList());
+        PathColumns paths = new PathColumns(
+                duck, description, alike.stream().map(Copy::original).toList());
         for (var column : scan.columns().entrySet()) {
             Column wanted = column.getValue();
-            Optional<String> stored = Optional.ofNullable(byName.get(column.getKey()))
-                    .map(read -> converted(read, wanted));
+            Optional<String> stored =
+                    Optional.ofNullable(byName.get(column.getKey())).map(read -> converted(read, wanted));
             if (table.comesFromPath(column.getKey())) {
                 String named = paths.lookUp(column.getKey(), wanted);
                 values.put(

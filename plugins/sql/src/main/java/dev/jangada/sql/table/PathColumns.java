@@ -50,14 +50,16 @@ public final class PathColumns {
                 .orElseThrow();
         List<Optional<String>> texts = values.stream()
                 .map(file -> file.getOrDefault(column.name(), Optional.empty())
-                        .map(value -> TextValues.format((Shape.Scalar) column.shape().content(), value)))
+                        .map(value ->
+                                TextValues.format((Shape.Scalar) column.shape().content(), value)))
                 .toList();
         Path file = duck.newFile();
         try (OutputStream out = Files.newOutputStream(file);
                 ParquetRowWriter writer = new ParquetRowWriter(out, TEXTS, BlockCodec.NONE, Map.of())) {
             writer.write(new Object[] {texts});
         }
-        String list = duck.variable("SELECT CAST(texts AS " + wanted.type() + "[]) FROM " + Table.reader(List.of(file), ""));
+        String list =
+                duck.variable("SELECT CAST(texts AS " + wanted.type() + "[]) FROM " + Table.reader(List.of(file), ""));
         return list + "[CAST(file_index AS BIGINT) + 1]";
     }
 

@@ -48,7 +48,9 @@ final class Header {
             if (!scanner.next(Long.MAX_VALUE)) {
                 return new Header(List.of(), List.of());
             }
-        } while (dialect.has(Trait.VERBATIM) ? scanner.record().isEmpty() : RowFilter.isEmpty(scanner.record(), dialect));
+        } while (dialect.has(Trait.VERBATIM)
+                ? scanner.record().isEmpty()
+                : RowFilter.isEmpty(scanner.record(), dialect));
         if (scanner.syntaxError() != null) {
             throw new FormatException(
                     "file " + scanner.fileName() + " has an invalid header: " + scanner.syntaxError());
@@ -72,7 +74,9 @@ final class Header {
             String name = text.toString(UTF_8);
             names.add(isQuoted || dialect.has(Trait.VERBATIM) ? name : name.strip());
         });
-        while (dialect.has(Trait.TRAILING_SEPARATORS) && names.size() > 1 && names.getLast().isEmpty()) {
+        while (dialect.has(Trait.TRAILING_SEPARATORS)
+                && names.size() > 1
+                && names.getLast().isEmpty()) {
             names.removeLast();
         }
         return names;

@@ -31,7 +31,9 @@ public final class ColumnNames {
         this.names = names;
         for (int i = 0; i < names.size(); i++) {
             exact.computeIfAbsent(names.get(i), absent -> new ArrayList<>(1)).add(i);
-            normalized.computeIfAbsent(normalize(names.get(i)), absent -> new ArrayList<>(1)).add(i);
+            normalized
+                    .computeIfAbsent(normalize(names.get(i)), absent -> new ArrayList<>(1))
+                    .add(i);
         }
     }
 
@@ -77,7 +79,9 @@ public final class ColumnNames {
     List<Integer> similar(Shape.Field field, ColumnNames fields) {
         return field.isExact()
                 ? List.of()
-                : alike(field.column()).stream().filter(i -> !fields.contains(names.get(i))).toList();
+                : alike(field.column()).stream()
+                        .filter(i -> !fields.contains(names.get(i)))
+                        .toList();
     }
 
     /** Lists the first names for a message. */

@@ -115,8 +115,11 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
         }
         wanted.forEach((column, each) -> {
             // A name such as _id is another column wherever it is.
-            each.namesInFile().removeIf(name -> name.startsWith("_") && !name.equals(each.field().column()));
-            if (!each.namesInFile().isEmpty() && !each.namesInFile().contains(each.field().column())) {
+            each.namesInFile()
+                    .removeIf(name ->
+                            name.startsWith("_") && !name.equals(each.field().column()));
+            if (!each.namesInFile().isEmpty()
+                    && !each.namesInFile().contains(each.field().column())) {
                 respelled.add(column);
             }
             each.namesInFile().clear();
@@ -140,7 +143,8 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
                 // A header with two names shows that they are two columns. So does a name such as _id anywhere.
                 seen.stream()
                         .filter(other -> !other.equals(field.column()) && seen.contains(field.column()))
-                        .filter(other -> other.startsWith("_") || (columns.contains(other) && columns.contains(field.column())))
+                        .filter(other ->
+                                other.startsWith("_") || (columns.contains(other) && columns.contains(field.column())))
                         .forEach(other -> notes.add(OTHER + ColumnNames.child(path, other)));
                 if (seen.contains(field.column())) {
                     notes.remove(PREFIXED + ColumnNames.child(path, field.column()));
@@ -161,7 +165,8 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
         if (isInDirectory) {
             headers.putIfAbsent(field.column(), new TreeSet<>());
         }
-        wanted.putIfAbsent(ColumnNames.child(path, field.column()), new Wanted(path, field, new TreeSet<>(), new TreeSet<>()));
+        wanted.putIfAbsent(
+                ColumnNames.child(path, field.column()), new Wanted(path, field, new TreeSet<>(), new TreeSet<>()));
     }
 
     @Override

@@ -108,10 +108,13 @@ public final class GoodRowSearch implements ReadFormat.Survey {
         if (isOver || causes.isEmpty()) {
             return surveyed();
         }
-        Cause commonest = causes.values().stream().max(Comparator.comparingLong(Cause::rows)).orElseThrow();
+        Cause commonest = causes.values().stream()
+                .max(Comparator.comparingLong(Cause::rows))
+                .orElseThrow();
         long rows = causes.values().stream().mapToLong(Cause::rows).sum();
-        throw new FormatException((isComplete ? "every row of the table" : "every row that was examined, up to "
-                                + MAX_ROWS_OF_FILE + " at the start of each file,")
+        throw new FormatException((isComplete
+                        ? "every row of the table"
+                        : "every row that was examined, up to " + MAX_ROWS_OF_FILE + " at the start of each file,")
                 + " is bad, so skipping bad rows would leave none. The commonest cause, in " + commonest.rows() + " of "
                 + rows + ": " + commonest.example() + ". Correct the types or the options of the reader");
     }

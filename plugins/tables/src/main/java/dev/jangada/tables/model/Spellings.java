@@ -58,7 +58,8 @@ public sealed class Spellings permits ColumnSurvey {
         if ((hasExact && isPrefixed)
                 || columns.similar(field, fields).stream()
                         .map(columns::get)
-                        .anyMatch(name -> !isOther(path, name) && (hasExact || (name.startsWith("_") && !isPrefixed)))) {
+                        .anyMatch(
+                                name -> !isOther(path, name) && (hasExact || (name.startsWith("_") && !isPrefixed)))) {
             throw scan.failure("shows that the input has different columns that match " + PrintableText.quoted(column)
                     + "; its columns are " + columns + ": name the column to read with @Column");
         }
@@ -73,7 +74,8 @@ public sealed class Spellings permits ColumnSurvey {
      * @param names the columns of the fields
      * @throws FormatException if the survey would have decided otherwise, had it seen this member
      */
-    public int member(Scan scan, String path, List<Shape.Field> fields, ColumnNames names, String name) throws FormatException {
+    public int member(Scan scan, String path, List<Shape.Field> fields, ColumnNames names, String name)
+            throws FormatException {
         int index = field(fields, names, name);
         if (index == ColumnNames.MISSING || notes.contains(CHOSEN + ColumnNames.child(path, name))) {
             return index;

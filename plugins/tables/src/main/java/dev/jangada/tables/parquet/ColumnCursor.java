@@ -286,7 +286,9 @@ final class ColumnCursor {
     /** The bytes of a time or a number would mean nothing as text. */
     private Object shown(Object value) {
         Object stored = value instanceof Utf8 bytes ? bytes.toByteArray() : value;
-        return stored instanceof byte[] bytes && !column.shape().isText() && column.shape().kind() != Primitive.JSON
+        return stored instanceof byte[] bytes
+                        && !column.shape().isText()
+                        && column.shape().kind() != Primitive.JSON
                 ? "0x" + HexFormat.of().formatHex(bytes)
                 : value;
     }

@@ -272,7 +272,8 @@ final class JacksonRowReader extends RowReader {
             String name = parser.currentName();
             Member member = known.get(name);
             if (member == null) {
-                member = new Member(name, scan.options().spellings().member(scan, path, fields, ColumnNames.of(fields), name));
+                member = new Member(
+                        name, scan.options().spellings().member(scan, path, fields, ColumnNames.of(fields), name));
                 if (known.size() == MAX_CACHED_NAMES || !UTF_8.newEncoder().canEncode(name)) {
                     return member;
                 }
