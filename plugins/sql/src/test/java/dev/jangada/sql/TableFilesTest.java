@@ -342,6 +342,19 @@ class TableFilesTest {
                 QueryRun.hashing(900), "SELECT count(*) FROM t", "1.csv", "line 1002", "Smith, Jo", "on_error");
     }
 
+    @Test
+    void columnWithoutValuesHasAnyType() throws Exception {
+        oracle.execute("CREATE TABLE t (id VARCHAR, n BIGINT, day DATE)");
+        oracle.tables().put("t", directory.resolve("t"));
+        Files.writeString(file("1.csv"), "id,n,day\n");
+        oracle.check(QueryRun.DEFAULTS, "SELECT count(*), sum(n) FROM t", true);
+        oracle.check(QueryRun.DEFAULTS, "SELECT id, avg(n) FROM t WHERE day > DATE '2026-01-01' GROUP BY id", true);
+
+        oracle.execute("INSERT INTO t VALUES ('a', NULL, NULL)");
+        Files.writeString(file("1.csv"), "id,n,day\na,,\n");
+        oracle.check(QueryRun.DEFAULTS, "SELECT id, count(*), sum(n), max(day) FROM t GROUP BY id", true);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"b;e\n2;x\n", "1,2\n3,4\n", "a,renamed\n1,x\n"})
     void csvFileWithOtherColumnsIsRefused(String other) throws Exception {

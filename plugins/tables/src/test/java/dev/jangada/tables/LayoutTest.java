@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.tables.describe.Caller;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.inspect.JsonView;
 import java.io.IOException;
@@ -185,7 +186,7 @@ class LayoutTest {
         assertRefused("f.tsv", quote, "spans 3 lines", "no_quotes=true", "no_quotes=false");
         assertThat(rows("f.tsv", quote, "no_quotes", "true").split("}")).hasSize(4);
         assertThat(rows("f.tsv", quote, "no_quotes", "false").split("}")).hasSize(2);
-        assertRefused("f.csv", "a,b;c\nd,e;f\n", "separator=','", "separator=';'");
+        assertRefused("f.csv", "a,b;c\nd,e;f\n", "--read separator=,", "--read 'separator=;'");
         assertRefused("f.csv", "tags\na;b\nc;d\n", "title or a header", "skip_lines=1", "separator=");
         assertRefused("f.csv", "k,v\na,1\nb,2\n\nx,y,z\n1,2,3\n4,5,6\n7,8,9\n", "skip_lines=4", "skip_lines=0");
         assertRefused("f.csv", "land,2024\nBR,5\n", "header=true", "header=false");
@@ -194,10 +195,22 @@ class LayoutTest {
     }
 
     @Test
+    void optionIsSpelledInTheLanguageOfTheCaller() {
+        String file = "city,n\nRecife,9\nPorto,100\nTotal,109\n";
+        Map.of(
+                        Csv.of(Sale.class), ".skipTotalRow()",
+                        Csv.rows(), ".option(\"total_row\", \"skip\")",
+                        new JsonView(TableOptions.DEFAULT.from(Caller.PYTHON), false), "total_row=\"skip\"",
+                        new JsonView(TableOptions.DEFAULT.from(Caller.SQL), false), "total_row = 'skip'")
+                .forEach((format, option) -> assertThatThrownBy(() -> TableFiles.read(format, "f.csv", file.getBytes(UTF_8)))
+                        .hasMessageContaining(option));
+    }
+
+    @Test
     void lastRowWithTheSumsOfTheOthersNeedsADecision() throws IOException {
         String sales = "city,n\nRecife,9\nPorto,100\n";
         for (String last : List.of("Total,109\n", ",109", "Gesamt,109\n,\n\nSource: X,\n", "Natal,1\nAll,110\n")) {
-            assertRefused("f.csv", sales + last, "totals", "total_row='skip'", "total_row='keep'");
+            assertRefused("f.csv", sales + last, "totals", "total_row=skip", "total_row=keep");
             assertThat(rows("f.csv", sales + last, "total_row", "skip")).contains("Porto").doesNotContain(":109", "All");
             assertThat(rows("f.csv", sales + last, "total_row", "keep")).containsAnyOf(":109", "All");
         }

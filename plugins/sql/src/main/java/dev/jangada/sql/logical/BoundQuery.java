@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +49,7 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
     public static BoundQuery of(Duck duck, String text, List<Macro> macros, Map<Table, Map<String, Long>> tables)
             throws IOException {
         Path stubs = Files.createDirectory(duck.newFile());
+        List<String> untypedViews = new ArrayList<>();
         int number = 0;
         for (var each : tables.entrySet()) {
             Table table = each.getKey();
@@ -56,16 +58,27 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
                     stubs.resolve(STUB + number++),
                     Math.max(2, table.size().rows())));
             String distinct = list(
-                    each.getValue().entrySet(),
+                    each.getValue().entrySet().stream().filter(column -> column.getValue() > 0).toList(),
                     column -> literal(identifier(column.getKey())) + ": MAP {'distinct_count': '" + column.getValue()
                             + "'}");
-            duck.rows("CREATE TEMP VIEW " + identifier(table.name()) + " AS FROM read_parquet(" + stub
+            String rows = "FROM read_parquet(" + stub
                     + ", hive_partitioning = false, bound_schema = " + Column.schema(table.columns())
-                    + (distinct.isEmpty() ? "" : ", column_statistics = MAP {" + distinct + "}") + ")");
+                    + (distinct.isEmpty() ? "" : ", column_statistics = MAP {" + distinct + "}") + ")";
+            String view = "CREATE OR REPLACE TEMP VIEW " + identifier(table.name()) + " AS ";
+            duck.rows(view + rows);
+            String nulls = list(
+                    each.getValue().entrySet().stream()
+                            .filter(column -> column.getValue() == 0 && mentions(text, column.getKey()))
+                            .toList(),
+                    column -> "NULL AS " + identifier(column.getKey()));
+            if (!nulls.isEmpty()) {
+                untypedViews.add(view + "SELECT * REPLACE (" + nulls + ") " + rows);
+            }
         }
         for (Macro macro : macros) {
             macro.create(duck);
         }
+        useIfNeeded(untypedViews, duck, text);
         check(duck, text, tables.keySet());
         List<Column> result = duck.describe("FROM query(" + literal(text) + ")");
         String exported;
@@ -78,6 +91,22 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
             exported = "";
         }
         return new BoundQuery(text, macros, exported, List.copyOf(tables.keySet()), result);
+    }
+
+    /**
+     * A column without values is text. If the query takes it for something else, as {@code sum(n)} does, these views
+     * make it a NULL without a type.
+     */
+    private static void useIfNeeded(List<String> untypedViews, Duck duck, String text) throws IOException {
+        try {
+            if (!untypedViews.isEmpty()) {
+                duck.check(text);
+            }
+        } catch (FormatException e) {
+            for (String view : untypedViews) {
+                duck.rows(view);
+            }
+        }
     }
 
     /** A column with several readings is text, which may be why DuckDB finds no function or comparison for it. */

@@ -55,6 +55,7 @@ public final class TablePlanner {
     private final TableOptions options;
     private final List<ListedFile> files;
     private final List<Path> footers = new ArrayList<>();
+    private final List<String> emptyColumns = new ArrayList<>();
     private Size sampled = Size.ZERO;
 
     /** Prepares the survey of an input, with the user's options for it. */
@@ -112,6 +113,10 @@ public final class TablePlanner {
                     .toList();
         } else {
             stored = columnsOf(all);
+            IntStream.range(0, all.size())
+                    .filter(i -> survey.hasNoValue(all.get(i)))
+                    .mapToObj(stored::get)
+                    .forEach(column -> emptyColumns.add(column.name()));
             sampled = new Size(survey.text().rows(), survey.text().bytes());
         }
         long bytes = files.stream().mapToLong(ListedFile::length).sum();
@@ -191,6 +196,7 @@ public final class TablePlanner {
 
     /**
      * Estimates the distinct values of integer columns from the sampled footers. They guide only the order of joins.
+     * The number is 0 only for a column that is known to have no value, and therefore has no type of its own.
      */
     public Map<String, Long> distinctValues(Table table) throws IOException {
         Map<String, Long> distinct = new TreeMap<>();
@@ -207,6 +213,7 @@ public final class TablePlanner {
                         .filter(column -> column.type().kind().isInteger())
                         .map(Column::name)
                         .toList());
+        emptyColumns.forEach(column -> distinct.put(column, 0L));
         return distinct;
     }
 }

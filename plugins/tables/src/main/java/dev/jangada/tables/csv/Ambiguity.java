@@ -11,13 +11,13 @@ final class Ambiguity {
      *
      * @param meaning what holds in it, as a clause
      * @param name the option of Python, SQL and the command line
-     * @param value its value, as Python and SQL write it
+     * @param value its value
      * @param method the call that does the same in Java
      */
     record Option(String meaning, String name, String value, String method) {
         static Option separator(String meaning, char separator) {
             String literal = separator == '\t' ? "'\\t'" : "'" + separator + "'";
-            return new Option(meaning, "separator", literal, "separator(" + literal + ")");
+            return new Option(meaning, "separator", separator == '\t' ? "tab" : "" + separator, "separator(" + literal + ")");
         }
 
         static Option skipLines(String meaning, int lines) {
@@ -34,21 +34,20 @@ final class Ambiguity {
         }
 
         static Option totalRow(String meaning, String action) {
-            return new Option(meaning, "total_row", "'" + action + "'", action + "TotalRow()");
+            return new Option(meaning, "total_row", action, action + "TotalRow()");
         }
 
-        @Override
-        public String toString() {
-            return "with the option " + name + "=" + value + " (in Java, " + method + "), " + meaning;
+        private String in(CsvDialect dialect) {
+            return meaning + " with " + dialect.spelling().spell(name, value, method);
         }
     }
 
     /** Returns the exception for a file. {@code problem} continues the sentence "file NAME ...". */
-    static FormatException in(String fileName, String problem, Option one, Option other) {
-        return new FormatException(describe("file " + fileName + " " + problem, one, other));
+    static FormatException in(CsvDialect dialect, String fileName, String problem, Option one, Option other) {
+        return new FormatException(describe(dialect, "file " + fileName + " " + problem, one, other));
     }
 
-    static String describe(String problem, Option one, Option other) {
-        return problem + ": " + one + "; " + other;
+    static String describe(CsvDialect dialect, String problem, Option one, Option other) {
+        return problem + ". Choose a reading: " + one.in(dialect) + "; or " + other.in(dialect);
     }
 }

@@ -28,9 +28,10 @@ import java.util.Set;
  * @param notation how values are written
  * @param charset UTF-8, or another encoding in which the syntax is ASCII
  * @param maxRecordBytes the limit on the length of a record
+ * @param spelling writes the options in messages
  */
 public record CsvDialect(
-        char separator, Quoting quoting, Layout layout, Notation notation, Charset charset, int maxRecordBytes)
+        char separator, Quoting quoting, Layout layout, Notation notation, Charset charset, int maxRecordBytes, OptionSpelling spelling)
         implements FileFormat {
 
     /** In these encodings, the second byte of a character is a digit or at least 0x40. */
@@ -52,7 +53,8 @@ public record CsvDialect(
             new Layout(0, '\0', List.of(), Repeats.FAIL, Set.of()),
             Notation.DEFAULT,
             UTF_8,
-            1 << 20);
+            1 << 20,
+            OptionSpelling.Default.INSTANCE);
 
     /** How a field contains a quote. */
     public enum Quoting {
@@ -179,19 +181,23 @@ public record CsvDialect(
     }
 
     public CsvDialect withSeparator(char other) {
-        return new CsvDialect(other, quoting, layout, notation, charset, maxRecordBytes);
+        return new CsvDialect(other, quoting, layout, notation, charset, maxRecordBytes, spelling);
     }
 
     public CsvDialect with(Quoting other) {
-        return new CsvDialect(separator, other, layout, notation, charset, maxRecordBytes);
+        return new CsvDialect(separator, other, layout, notation, charset, maxRecordBytes, spelling);
+    }
+
+    public CsvDialect with(OptionSpelling other) {
+        return new CsvDialect(separator, quoting, layout, notation, charset, maxRecordBytes, other);
     }
 
     public CsvDialect with(Notation other) {
-        return new CsvDialect(separator, quoting, layout, other, charset, maxRecordBytes);
+        return new CsvDialect(separator, quoting, layout, other, charset, maxRecordBytes, spelling);
     }
 
     private CsvDialect with(Layout other) {
-        return new CsvDialect(separator, quoting, other, notation, charset, maxRecordBytes);
+        return new CsvDialect(separator, quoting, other, notation, charset, maxRecordBytes, spelling);
     }
 
     public CsvDialect with(Repeats other) {
@@ -236,11 +242,11 @@ public record CsvDialect(
     }
 
     public CsvDialect withCharset(Charset other) {
-        return new CsvDialect(separator, quoting, layout, notation, other, maxRecordBytes);
+        return new CsvDialect(separator, quoting, layout, notation, other, maxRecordBytes, spelling);
     }
 
     public CsvDialect withMaxRecordBytes(int bytes) {
-        return new CsvDialect(separator, quoting, layout, notation, charset, bytes);
+        return new CsvDialect(separator, quoting, layout, notation, charset, bytes, spelling);
     }
 
     @Override

@@ -225,6 +225,7 @@ public final class CsvSniffer {
         readings.sort(order);
         if (readings.size() > 1 && order.compare(readings.get(0), readings.get(1)) == 0) {
             throw Ambiguity.in(
+known.options(),
                     head.fileName(),
                     "has two possible separators",
                     bySeparator(readings.get(0)),
@@ -329,6 +330,7 @@ public final class CsvSniffer {
         }
         String top = PrintableText.quoted(reading.top().text());
         throw Ambiguity.in(
+known.options(),
                 head.fileName(),
                 "starts with " + top + ", which may be a title or a header",
                 Ambiguity.Option.skipLines(
@@ -357,6 +359,7 @@ public final class CsvSniffer {
             return false;
         } else if (role == Role.UNCLEAR) {
             throw Ambiguity.in(
+known.options(),
                     head.fileName(),
                     "has a first line that may be a header or a row, because "
                             + reading.firstRow().doubt(),

@@ -1,6 +1,7 @@
 package dev.jangada.tables.describe;
 
 import dev.jangada.api.type.JsonValue;
+import dev.jangada.tables.csv.OptionSpelling;
 import dev.jangada.tables.model.TextValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The language in which a user reads a table. A message spells an option as that user would write it. */
-public enum Caller {
+public enum Caller implements OptionSpelling {
     /** Java with a record class. */
     RECORD,
     /** Java with rows. */
@@ -33,6 +34,11 @@ public enum Caller {
             case SQL -> option.id() + " = " + (isBare ? value : literal(value));
             case COMMAND -> "--read " + word(option.id() + "=" + value);
         };
+    }
+
+    @Override
+    public String spell(String name, String value, String method) {
+        return this == RECORD ? "." + method : option(TableOption.named(name), value);
     }
 
     /** Returns what declares the type of a column. */

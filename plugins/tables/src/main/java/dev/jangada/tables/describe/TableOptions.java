@@ -48,7 +48,7 @@ public record TableOptions(
 
     public static final TableOptions DEFAULT = new TableOptions(
             Optional.empty(),
-            CsvDialect.DEFAULT,
+            CsvDialect.DEFAULT.with(Caller.COMMAND),
             Set.of(),
             new Typing(true, SAMPLE_BYTES, Map.of(), List.of(), Caller.COMMAND),
             new Paths(true, Optional.empty()),
@@ -197,7 +197,7 @@ public record TableOptions(
 
     /** Returns these options for a language. */
     public TableOptions from(Caller caller) {
-        return with(new Typing(typing.detects, typing.sampleBytes, typing.declared, typing.patterns, caller));
+        return with(csv.with(caller)).with(new Typing(typing.detects, typing.sampleBytes, typing.declared, typing.patterns, caller));
     }
 
     /** Returns these options with the shapes of more columns. */

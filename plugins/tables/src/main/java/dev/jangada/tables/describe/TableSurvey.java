@@ -348,6 +348,19 @@ public final class TableSurvey implements ReadFormat.Survey {
         return headers.size() > 1;
     }
 
+    /** Returns whether a column has no declared type, and no value in any row of a table of CSV files. */
+    public boolean hasNoValue(Column column) {
+        TextSurvey values = text.csvColumns().all().get(column.name());
+        return values != null
+                && values.count(true) == 0
+                && column.origin() == Origin.STORED
+                && text.isComplete()
+                && damage == null
+                && formats.equals(Set.of(CsvDialect.DEFAULT))
+                && options.typing().detects()
+                && ColumnNames.matches(column.name(), List.copyOf(options.typing().declared().keySet())).isEmpty();
+    }
+
     /** Returns the number of files that were examined. */
     public int files() {
         return opened;
