@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
@@ -156,7 +157,7 @@ class DialectsSimTest {
             return TableFiles.read(format, "f.csv", file, size).stream()
                     .map(toSale)
                     .toList();
-        } catch (FormatException | BadRecordException e) {
+        } catch (FormatException | BadRecordException | JobDefinitionException e) {
             return String.valueOf(e.getMessage());
         }
     }

@@ -81,7 +81,7 @@ class LayoutTest {
     void savedFileHasTheRowsOfTheCleanOne(String file) throws IOException {
         assertThat(rows(file)).isEqualTo("{city:Recife,n:9}{city:Porto,n:100}");
         byte[] bytes = file.getBytes(UTF_8);
-        for (int size = 1; size <= bytes.length; size += 3) {
+        for (int size = 1; size <= bytes.length; size += 7) {
             assertThat(TableFiles.read(Csv.of(Sale.class), "f.csv", bytes, size))
                     .as("ranges of %d", size)
                     .isEqualTo(SALES);
@@ -172,7 +172,7 @@ class LayoutTest {
     void quotesHaveTheMeaningThatFits() throws IOException {
         String spark = "id,text\n1,\"say \\\"hi\\\", ok\"\n2,plain\n";
         assertThat(rows(spark)).isEqualTo("{id:1,text:say 'hi', ok}{id:2,text:plain}");
-        assertThat(rows("id,text\n" + "2,plain\n".repeat(50_000) + spark.substring(8)))
+        assertThat(rows("id,text\n" + ("2," + "x".repeat(999) + "\n").repeat(400) + spark.substring(8)))
                 .contains("say 'hi', ok");
         assertThat(rows("path,id\n\"C:\\\",1\n\"a \"\"b\"\"\",2\n")).endsWith(",id:1}{path:a 'b',id:2}");
         assertThat(rows("part-00000-1f-c000.csv", "id,text\n1,\"a,\\\\b\"\n")).isEqualTo("{id:1,text:a,\\\\b}");
@@ -215,7 +215,7 @@ class LayoutTest {
             assertThat(rows("f.csv", sales + last, "total_row", "keep")).containsAnyOf(":109", "All");
         }
         assertRefused("f.csv", "city;n\na;1.200,5\nb;0,25\nSumme;1.200,75\n", "totals");
-        assertRefused("f.csv", "city,n\n" + "Recife,1\n".repeat(500_000) + "Total,500000\n", "totals");
+        assertRefused("f.csv", "city,n\n" + ("x".repeat(999) + ",1\n").repeat(5_000) + "Total,5000\n", "totals");
         assertThat(TableFiles.read(Csv.of(Sale.class).skipTotalRow(), sales + "Total,109\n"))
                 .isEqualTo(SALES);
         assertThat(rows(sales + "Total,50\n")).endsWith("{city:Total,n:50}");

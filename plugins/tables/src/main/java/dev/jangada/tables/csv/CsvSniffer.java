@@ -104,7 +104,7 @@ public final class CsvSniffer {
                 && hash(lines.get(0)) == other.headerHash()
                 && lines.get(0).width() > 1
                 && lines.stream().allMatch(line -> line.width() == lines.get(0).width())
-                && isPadded(lines) == dialect.has(Trait.PADDED)
+                && isPadded(lines, dialect.separator()) == dialect.has(Trait.PADDED)
                 && !lines.get(1).text().contains("--");
     }
 
@@ -144,22 +144,21 @@ public final class CsvSniffer {
     private Optional<Reading> read(CsvDialect options) throws IOException {
         CsvDialect dialect = withQuoting(options, false);
         List<Line> lines = head.firstLines(dialect);
-        if (!isGiven(Choice.PADDING) && !isVerbatim() && (dialect.separator() == ' ' ? isAligned(lines) : isPadded(lines))) {
-            dialect = withQuoting(options.with(Trait.PADDED, true), false);
+        char separator = dialect.separator();
+        if (!isGiven(Choice.PADDING)
+                && !isVerbatim()
+                && (separator == ' ' ? isAligned(lines) : isPadded(lines, separator))) {
+            CsvDialect padded = withQuoting(options.with(Trait.PADDED, true), false);
+            Optional<Reading> trimmed = reading(padded, head.firstLines(padded));
+            if (trimmed.filter(reading -> reading.first().width() > 1).isPresent()) {
+                return trimmed;
+            }
         }
-        Reading.Titles titles = titles();
-        if (lines.isEmpty()) {
-            return Optional.empty();
-        } else if (dialect.has(Trait.PADDED)) {
-            List<Line> trimmed = head.firstLines(dialect);
-            // Without the spaces, a line with phrases would pass for a row with several fields.
-            Reading plain = new Reading(options, lines, known.wanted(), titles);
-            return Optional.of(
-                    trimmed.isEmpty() || (plain.first().width() == 1 && !options.has(Trait.PADDED))
-                            ? plain
-                            : new Reading(dialect, trimmed, known.wanted(), titles));
-        }
-        return Optional.of(new Reading(dialect, lines, known.wanted(), titles));
+        return reading(dialect, lines);
+    }
+
+    private Optional<Reading> reading(CsvDialect dialect, List<Line> lines) {
+        return lines.isEmpty() ? Optional.empty() : Optional.of(new Reading(dialect, lines, known.wanted(), titles()));
     }
 
     private Reading.Titles titles() {
@@ -181,15 +180,25 @@ public final class CsvSniffer {
         return Quotes.choose(head, dialect, likely, readsAll);
     }
 
-    /** Returns whether a space follows nearly every separator, in at least two lines unless there is only one. */
-    private static boolean isPadded(List<Line> lines) {
+    /** Returns whether a space stands between nearly every separator and the text after it. */
+    private static boolean isPadded(List<Line> lines, char separator) {
         int padded = 0;
         int all = 0;
         for (Line line : lines) {
-            for (int i = 1; i < line.width(); i++) {
-                boolean counts = !line.isQuoted(i) && !line.field(i).isEmpty();
-                all += counts ? 1 : 0;
-                padded += counts && line.isIndented(i) ? 1 : 0;
+            // A quote after a space has opened no field in these lines, so their fields cannot be trusted.
+            String text = line.text().replace("\\\"", "");
+            boolean isQuoted = false;
+            for (int i = 0; i < text.length(); i++) {
+                isQuoted ^= text.charAt(i) == '"';
+                if (!isQuoted && text.charAt(i) == separator) {
+                    int next = i + 1;
+                    while (next < text.length() && text.charAt(next) == ' ') {
+                        next++;
+                    }
+                    boolean hasText = next < text.length() && text.charAt(next) != separator;
+                    padded += hasText && next > i + 1 ? 1 : 0;
+                    all += hasText && (next > i + 1 || text.charAt(next) != '"') ? 1 : 0;
+                }
             }
         }
         return padded > 0 && 10 * padded >= 9 * all;

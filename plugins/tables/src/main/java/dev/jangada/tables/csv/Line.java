@@ -15,7 +15,6 @@ final class Line implements FieldSplitter.Fields {
     private final boolean followsEmptyRow;
     private final List<String> fields = new ArrayList<>();
     private final BitSet quoted = new BitSet();
-    private final BitSet indented = new BitSet();
     private final BitSet filled = new BitSet();
     private final @Nullable FieldKind[] kinds;
 
@@ -37,7 +36,6 @@ final class Line implements FieldSplitter.Fields {
         String stripped = field.toString(UTF_8).strip();
         fields.add(stripped);
         quoted.set(index, isQuoted);
-        indented.set(index, !field.isEmpty() && field.byteAt(0) == ' ');
         filled.set(index, !stripped.isEmpty());
     }
 
@@ -79,10 +77,6 @@ final class Line implements FieldSplitter.Fields {
 
     boolean isQuoted(int index) {
         return quoted.get(index);
-    }
-
-    boolean isIndented(int index) {
-        return indented.get(index);
     }
 
     FieldKind kind(int index) {

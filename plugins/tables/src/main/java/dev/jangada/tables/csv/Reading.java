@@ -165,9 +165,12 @@ final class Reading {
                 .allMatch(line -> line.width() == 1
                         || (line.width() == 2 && isNumberWithComma(line.text()))
                         || line.text().matches("-?[0-9]{1,3}(,[0-9]{3})++(\\.[0-9]++)?")
-                        || (line.text().contains(", ")
-                                && !line.text().replace(", ", "").contains(",")
-                                && IntStream.range(1, line.width()).allMatch(line::isIndented)));
+                        || isPhrase(line));
+    }
+
+    private static boolean isPhrase(Line line) {
+        return line.text().split(", ", -1).length == line.width()
+                && IntStream.range(0, line.width()).allMatch(i -> line.kind(i) == FieldKind.TEXT && !line.isQuoted(i));
     }
 
     private static boolean isNumberWithComma(String text) {
