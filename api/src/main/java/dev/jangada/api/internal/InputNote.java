@@ -35,6 +35,7 @@ public record InputNote(Kind kind, String subject, String detail) {
         PADDING("the spaces around fields are left out"),
         TITLES("the lines above the table are titles or comments, and are left out"),
         TEXT_HEADER("the first row is taken for the header, although no column has numbers or dates below it"),
+        UNITS("the row below the header has units, and is left out"),
         NO_HEADER("the first row is no header"),
         ROW_NAMES("the first column has no name in the header"),
         EMPTY_ROWS("empty rows are left out"),

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.tables.describe.Caller;
 import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.inspect.FileView;
 import dev.jangada.tables.inspect.JsonView;
 import java.io.IOException;
 import java.util.HashMap;
@@ -72,6 +73,7 @@ class LayoutTest {
                 "city ,n \nRecife,9\nPorto,100\n",
                 "city, n\n\"Recife\" , 9\n \"Porto\", 100\n",
                 "city,n\nRecife,9\ncity,n\nPorto,100\n",
+                "city,n\n,kg\nRecife,9\nPorto,100\n",
                 "```csv\ncity,n\nRecife,9\nPorto,100\n```\n",
                 "city|n\nRecife|9\nPorto|100\n(2 rows)\n",
                 "  city  |  n  \n--------+-----\n Recife |   9\n Porto  | 100\n(2 rows)\n\n",
@@ -220,6 +222,13 @@ class LayoutTest {
                 .isEqualTo(SALES);
         assertThat(rows(sales + "Total,50\n")).endsWith("{city:Total,n:50}");
         assertThat(rows("k,n\na,100\nb,200\nc,300\n")).endsWith("{k:c,n:300}");
+    }
+
+    @Test
+    void catPrintsLinesOfTextWithoutTheirLineBreaks() throws IOException {
+        assertThat(TableFiles.read(new FileView(TableFiles.VIEW), "f.txt", "a\r\nb\n".getBytes(UTF_8)))
+                .map(Object::toString)
+                .containsExactly("{\"line\":\"a\"}", "{\"line\":\"b\"}");
     }
 
     @Test

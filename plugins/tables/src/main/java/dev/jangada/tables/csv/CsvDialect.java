@@ -85,6 +85,8 @@ public record CsvDialect(
         ROW_NAMES,
         /** A line of dashes follows the header. */
         RULE,
+        /** A row of units follows the header. */
+        UNITS,
         /** A program wrote the file, so each line is a row, and each name is exact. */
         VERBATIM,
         /** Nobody has said that quotes have a meaning, and many files like this one have none. */

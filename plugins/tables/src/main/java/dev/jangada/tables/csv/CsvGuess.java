@@ -52,6 +52,7 @@ public record CsvGuess(
                         when(quoting != options.quoting() && quoting == Quoting.NONE, Kind.NO_QUOTES),
                         when(traits.contains(Trait.TITLES), Kind.TITLES),
                         when(traits.contains(Trait.TEXT_HEADER), Kind.TEXT_HEADER),
+                        when(traits.contains(Trait.UNITS), Kind.UNITS),
                         when(traits.contains(Trait.NO_HEADER), Kind.NO_HEADER),
                         when(traits.contains(Trait.ROW_NAMES), Kind.ROW_NAMES),
                         when(traits.contains(Trait.PADDED) && !options.has(Trait.PADDED), Kind.PADDING))

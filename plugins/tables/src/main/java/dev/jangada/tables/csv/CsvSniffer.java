@@ -95,6 +95,7 @@ public final class CsvSniffer {
                 || dialect.has(Trait.VERBATIM) != isVerbatim()
                 || dialect.has(Trait.TRAILING_SEPARATORS)
                 || dialect.has(Trait.RULE)
+                || dialect.has(Trait.UNITS)
                 || head.hasBackslashBeforeQuote()
                 || ((other.separator() == '\t' || other.quoting() != Quoting.DOUBLED) && head.has('"'))) {
             return false;
@@ -105,7 +106,7 @@ public final class CsvSniffer {
                 && lines.get(0).width() > 1
                 && lines.stream().allMatch(line -> line.width() == lines.get(0).width())
                 && isPadded(lines, dialect.separator()) == dialect.has(Trait.PADDED)
-                && !lines.get(1).text().contains("--");
+                && !new Reading(dialect, lines, known.wanted(), Reading.Titles.NONE).hasSecondLine();
     }
 
     private boolean hasSiblingsHeader(Reading reading) {
@@ -314,6 +315,7 @@ known.options(),
         }
         boolean showsHeader = reading.firstRow().role() == Role.HEADER;
         dialect = dialect.with(Trait.RULE, reading.hasRule() && !isVerbatim())
+                .with(Trait.UNITS, titles() == Reading.Titles.ANY && reading.hasUnits())
                 .with(Trait.TEXT_HEADER, isGuessed && !showsHeader && reading.matches() == 0)
                 .with(Trait.NAMES_ARE_NO_ROW, showsHeader && hasName(first) && !isGiven(Choice.REPEATS));
         return CsvGuess.of(dialect, 0, hash(first));

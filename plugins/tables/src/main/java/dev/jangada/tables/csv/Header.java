@@ -61,8 +61,9 @@ final class Header {
                 && !dialect.has(Trait.VERBATIM)
                 && !fields.stream().allMatch(String::isEmpty);
         List<String> names = names(scanner.record(), dialect, splitter);
-        if (dialect.has(Trait.RULE)) {
-            scanner.next(Long.MAX_VALUE);
+        boolean hasSecondLine = dialect.has(Trait.RULE) || dialect.has(Trait.UNITS);
+        while (hasSecondLine && scanner.next(Long.MAX_VALUE)) {
+            hasSecondLine = RowFilter.isEmpty(scanner.record(), dialect);
         }
         return new Header(isChecked ? fields : List.of(), unique(names));
     }

@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
  */
 final class Reading {
     private static final int MAX_TITLE_LINES = 200;
+    private static final int MIN_ROWS_WITH_UNITS = 3;
+    private static final int MAX_UNIT_LENGTH = 12;
 
     /** A line that sqlcmd, psql and Markdown put below a header. */
     private static final Pattern RULE = Pattern.compile("[-=+|:;, \t]*+");
@@ -227,6 +229,29 @@ final class Reading {
 
     boolean hasRule() {
         return hasRuleBelow(start);
+    }
+
+    /** Returns whether the row below the header has short texts above numbers, such as {@code kg}, and nothing else. */
+    boolean hasUnits() {
+        if (rows.size() < MIN_ROWS_WITH_UNITS || first().width() < 2 || hasRule()) {
+            return false;
+        }
+        Line units = rows.get(0);
+        List<Line> others = rows.subList(1, rows.size());
+        int[] filled = IntStream.range(0, units.width())
+                .filter(i -> units.kind(i) != FieldKind.MISSING)
+                .toArray();
+        return filled.length > 0
+                && units.width() == first().width()
+                && IntStream.of(filled)
+                        .allMatch(i -> units.kind(i) == FieldKind.TEXT
+                                && units.field(i).length() <= MAX_UNIT_LENGTH
+                                && others.stream().anyMatch(row -> row.kind(i).isValue())
+                                && others.stream().noneMatch(row -> row.kind(i) == FieldKind.TEXT));
+    }
+
+    boolean hasSecondLine() {
+        return hasRule() || hasUnits();
     }
 
     Doubt doubt() {

@@ -91,7 +91,12 @@ public record JsonView(TableOptions options, boolean isTyped) implements ReadFor
     public static Reader<Utf8> openText(InputRange range) throws IOException {
         Shape.Struct shape = Shape.Struct.ofArrays(List.of(Shape.Field.of("line", Shape.Scalar.of(Primitive.TEXT))));
         return new Lines<>(
-                TextFormat.LINES.open(range), (line, out) -> JsonRowWriter.write(out, shape, "", new Object[] {line}));
+                TextFormat.LINES.open(range), (line, out) -> JsonRowWriter.write(out, shape, "", new Object[] {withoutReturn(line)}));
+    }
+
+    private static Utf8 withoutReturn(Utf8 line) {
+        int last = line.length() - 1;
+        return last >= 0 && line.byteAt(last) == '\r' ? line.slice(0, last) : line;
     }
 
     private interface Renderer<T> {
