@@ -20,6 +20,7 @@ import jangada
 import pandas
 import pyarrow as pa
 import pyarrow.parquet as pq
+from jangada._records._table_values import base_of
 from jangada.testing import run_local
 
 ROWS = "".join(f"{n},name\n" for n in range(1000))
@@ -43,6 +44,8 @@ TEXTS = {
     "numbers.csv": "n,x,zip,big,nan\n9,1.50,007,12345678901234567890,NaN\n100,2,10115,1,-inf\n",
     "empty-fields.csv": 'a,b,c\n,"",1\nx,y,\n',
     "markers.csv": "n,flag\n1,true\nNA,False\n",
+    "notations.csv": "n;price;day\n950;9,50 \u20ac;31.01.2026\n1.200;-;5. Feb 2026\n",
+    "several-readings.csv": "day,rate\n01/02/2026,12%\n",
     "times.csv": "d,t,l,i,e\n2026-01-02,10:00:00,2026-01-02 10:00:00.5,2026-01-02T10:00:00+02:00,31/01/2026\n",
     "semicolons.csv": "\ufeffa;b\r\n1;x,y\r\n",
     "no-header.tsv": "1\t2.5\n3\t4\n",
@@ -137,10 +140,10 @@ def is_same(value, stored):
     if isinstance(value, datetime.datetime):
         return isinstance(stored, str) and pandas.Timestamp(stored) == value
     if isinstance(value, (datetime.date, datetime.time)):
-        return isinstance(stored, str) and type(value).fromisoformat(stored) == value
+        return isinstance(stored, str) and base_of(value).fromisoformat(stored) == value
     if isinstance(value, (bytes, uuid.UUID)):
         return stored == (base64.b64encode(value).decode() if isinstance(value, bytes) else str(value))
-    return value == stored and (type(value) is type(stored) or isinstance(value, decimal.Decimal))
+    return value == stored and (base_of(value) is type(stored) or isinstance(value, decimal.Decimal))
 
 
 def readers(session, path):

@@ -177,7 +177,7 @@ class BadDataTest(SessionTest):
         path = self.file("in/year=2026/kind=01/a.csv", "n,price\n1,9.50\n2\n3,x\n")
         rows = session.read_csv(self.root / "in", types={"price": Decimal}, on_error="skip", file_column="file")
         self.assertEqual(
-            rows.collect(), [{"n": 1, "price": Decimal("9.50"), "year": 2026, "kind": "01", "file": str(path)}]
+            rows.collect(), [{"n": 1, "price": Decimal("9.50"), "year": 2026, "kind": 1, "file": str(path)}]
         )
 
     def test_paid_calls_are_not_repeated_after_a_bug(self):

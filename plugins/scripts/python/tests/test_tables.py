@@ -56,6 +56,7 @@ class TablesTest(unittest.TestCase):
         for kind in ("csv", "json", "parquet"):
             getattr(rows.filter(lambda row: row["n"] == 2), f"write_{kind}")(kind)
             self.assertEqual(self.session.read_table(kind).collect(), [{"day": "01/02/2026", "code": "276.50", "n": 2}])
+        self.assertEqual(rows.first(), {"day": "01/12/2025", "code": "276.5", "n": 1})
         with self.assertRaisesRegex(jangada.JobFailed, '2025-12-01 with patterns="d/M/yyyy"'):
             rows.filter(lambda row: row["day"] >= "2026-01-01").collect()
         with self.assertRaisesRegex(jangada.JobFailed, 'one number.*types={"code": "string"}'):

@@ -24,10 +24,11 @@ class Ambiguous(str):
     __sub__ = __rsub__ = __mul__ = __rmul__ = __truediv__ = __rtruediv__ = refuse
 
     def __eq__(self, other: object) -> bool:
-        """Only a copy of the field and a missing value compare alike in all readings."""
-        if other is not None and type(other) is not Ambiguous and other != "":
+        """Only the same text and a missing value compare alike in all readings."""
+        is_same = str.__eq__(self, other) is True
+        if not is_same and other is not None and type(other) is not Ambiguous and other != "":
             self.refuse()
-        return str.__eq__(self, other) is True
+        return is_same
 
     def __ne__(self, other: object) -> bool:
         return not self == other

@@ -160,8 +160,9 @@ final class NumberSurvey {
             code = code.isEmpty() ? text : code;
             wholeCodes += isWhole ? 1 : 0;
         }
-        for (char separator : " '\u2019\u00a0\u202f".toCharArray()) {
-            grouping = number.digits().indexOf(separator) >= 0 ? separator : grouping;
+        for (int i = 0; i < number.digits().length(); i++) {
+            char next = number.digits().charAt(i);
+            grouping = next == ' ' || next == '\'' || next > 0x7f ? next : grouping;
         }
         if (!isWhole) {
             addMarked(text, add(withPoint, point), add(withComma, comma));
