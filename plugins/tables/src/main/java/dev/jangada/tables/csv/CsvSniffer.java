@@ -245,7 +245,8 @@ known.options(),
     }
 
     private void addReadings(CsvDialect options, String separators, List<Reading> readings) throws IOException {
-        for (char separator : separators.toCharArray()) {
+        for (int i = 0; i < separators.length(); i++) {
+            char separator = separators.charAt(i);
             if (separator != options.separator() && options.allowsSeparator(separator) && head.has(separator)) {
                 read(options.withSeparator(separator))
                         .filter(reading -> reading.isDivided() || reading.hasRowNames())
