@@ -143,8 +143,9 @@ class TablesTest(unittest.TestCase):
             getattr(rows, f"write_{kind}")(kind)
             self.assertEqual(repr(self.session.read_table(kind).collect()), repr(rows.collect()))
         rows = [{"name": "10:00:00", "k": "a"}, {"name": math.nan, "k": math.nan}]
-        self.session.of(rows).write_csv("out", partition_by=["k"])
-        self.assertCountEqual(self.session.read_table("out").collect(), [rows[0], dict.fromkeys(rows[1])])
+        for kind in ("csv", "json"):
+            getattr(self.session.of(rows), f"write_{kind}")("out", partition_by=["k"], overwrite=True)
+            self.assertCountEqual(self.session.read_table("out").collect(), [rows[0], dict.fromkeys(rows[1])])
 
     def test_copy_has_one_schema_with_small_values_and_without_rows(self):
         types = {"id": "int", "price": "decimal(18,2)"}
@@ -166,6 +167,10 @@ class TablesTest(unittest.TestCase):
             getattr(rows.map(lambda row: {"n": row["id"]}), f"write_{kind}")(f"{kind}/day=1")
             self.assertEqual(list(pathlib.Path(kind).rglob("part-*")), [])
             self.assertEqual(getattr(self.session, f"read_{kind}")(kind).collect(), [])
+
+    def test_empty_json_output_has_its_recorded_columns(self):
+        subprocess.run(["jangada", "sql", "COPY (SELECT 1.5::DECIMAL(18,2) AS p LIMIT 0) TO 'out.json'"], check=True)
+        self.assertEqual(self.session.sql("FROM 'out.json'").schema(), {"p": "decimal(18,2)"})
 
     def test_every_reader_gives_the_time_zones_and_durations_of_pyarrow(self):
         columns = {

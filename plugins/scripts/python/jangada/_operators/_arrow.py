@@ -7,6 +7,7 @@ first.
 from __future__ import annotations
 
 import collections
+import bisect
 import contextlib
 import datetime
 import decimal
@@ -62,8 +63,25 @@ class _SentBytes:
     closed = False
 
     def __init__(self) -> None:
-        self.pieces: dict[int, memoryview] = {}
+        self._pieces: dict[int, memoryview] = {}
+        #: The sorted starts of the pieces that no other one contains, or None after a change.
+        self._starts: list[int] | None = None
         self._position = 0
+
+    def add(self, start: int, piece: memoryview) -> None:
+        self._pieces[start], self._starts = piece, None
+
+    def clear(self) -> None:
+        self._pieces, self._starts = {}, None
+
+    def _sorted_starts(self) -> list[int]:
+        if self._starts is None:
+            self._starts, end = [], 0
+            for start in sorted(self._pieces):  # Pieces may overlap.
+                if start + len(self._pieces[start]) > end:
+                    self._starts.append(start)
+                    end = start + len(self._pieces[start])
+        return self._starts
 
     def seek(self, position: int, whence: int = 0) -> None:
         self._position = position if whence == 0 else sys.maxsize
@@ -72,11 +90,13 @@ class _SentBytes:
         return self._position
 
     def read(self, count: int) -> bytes:
-        parts, end = [], self._position + count
-        for start, piece in sorted(self.pieces.items(), key=lambda each: each[0]):  # Pieces may overlap.
-            if start <= self._position < min(end, start + len(piece)):
-                parts.append(piece[self._position - start : end - start])
-                self._position += len(parts[-1])
+        parts, end, starts = [], self._position + count, self._sorted_starts()
+        for index in range(max(0, bisect.bisect_right(starts, self._position) - 1), len(starts)):
+            start, piece = starts[index], self._pieces[starts[index]]
+            if not start <= self._position < min(end, start + len(piece)):
+                break
+            parts.append(piece[self._position - start : end - start])
+            self._position += len(parts[-1])
         return b"".join(parts)
 
 
@@ -235,7 +255,7 @@ def read(columns: list | None, rejects: Any, footers: bool, pieces: Iterator[byt
             if letter == b"\n":
                 notices.take(piece)
             elif letter == b"D":
-                sent.pieces[int.from_bytes(piece[1:9], "big")] = memoryview(piece)[9:]
+                sent.add(int.from_bytes(piece[1:9], "big"), memoryview(piece)[9:])
             elif letter == b"F":
                 metadata = pq.read_metadata(pa.BufferReader(b"PAR1" + piece[1:]))
                 file = pq.ParquetFile(
@@ -263,7 +283,7 @@ def read(columns: list | None, rejects: Any, footers: bool, pieces: Iterator[byt
             elif notices.reject:
                 notices.reject(error, None, _task.Place(task.file))
         if letter == b"G":
-            sent.pieces.clear()
+            sent.clear()
 
 
 def _row_group(file: Any, names: list | None, index: int, start: int, end: int) -> Iterator[tuple]:

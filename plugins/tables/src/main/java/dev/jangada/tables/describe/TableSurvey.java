@@ -103,7 +103,7 @@ public final class TableSurvey implements ReadFormat.Survey {
                 .mapToObj(i -> filled.get((int) ((filled.size() - 1L) * i / Math.max(1, count - 1))))
                 .toList();
         this.chosenBytes = chosen.stream().mapToLong(ListedFile::length).sum();
-        this.text = new TextSample(options, filled, proposes, count == filled.size());
+        this.text = new TextSample(options, filled.isEmpty() ? files : filled, proposes, count == filled.size());
     }
 
     /** Reads all files that this survey needs, and returns it. */

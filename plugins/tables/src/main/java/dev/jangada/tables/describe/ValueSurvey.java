@@ -101,7 +101,7 @@ final class ValueSurvey {
             String text = parser.getText();
             scalars.add(text);
             numbers += token.isNumeric() ? 1 : 0;
-            // Our own output has these numbers in quotes.
+            // Some programs put these numbers in quotes.
             if (!text.equals("NaN") && !text.equals("Infinity") && !text.equals("-Infinity")) {
                 kinds.add(
                         token.isNumeric()

@@ -123,9 +123,18 @@ final class JsonRowReader extends RowReader {
     /** Returns a reader of values in the form of a shape. */
     private ValueReader reader(Shape shape, String column, int cacheSize) throws FormatException {
         ValueReader present = presentReader(shape.content(), column, cacheSize);
+        // Python writes NaN for a missing text of pandas.
+        int missing = shape.content() instanceof Shape.Scalar scalar
+                        && DetectedValues.isGuess(scalar)
+                        && !Conversions.isNumber(scalar.kind())
+                ? 'N'
+                : 'n';
         return isJson(shape)
                 ? present
-                : (start, end) -> store(shape, column, scanner.peek(start) == 'n' ? null : present.read(start, end));
+                : (start, end) -> {
+                    int first = scanner.peek(start);
+                    return store(shape, column, first == 'n' || first == missing ? null : present.read(start, end));
+                };
     }
 
     private static boolean isJson(Shape shape) {
