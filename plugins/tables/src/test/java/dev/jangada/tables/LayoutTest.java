@@ -101,7 +101,7 @@ class LayoutTest {
 
     @Test
     void firstRowThatIsLikeTheOthersIsARow() throws IOException {
-        assertThat(rows("0,1\n0,2\n1,2\n2,3\n").split("}")).hasSize(4);
+        assertThat(rows("0,1\n0,2\n1,2\n2,3\n").split("}", 0)).hasSize(4);
         assertThat(rows("  0.5  10 \n 12.0   2 \n")).isEqualTo("{column0:0.5,column1:10}{column0:12.0,column1:2}");
         assertThat(rows("0 1\n0 2\n1 2\n")).startsWith("{column0:0,column1:1}");
         assertThat(rows("# Nodes: 3\n# From\tTo\n0\t1\n0\t2\n")).endsWith("2}").contains(":0,", ":1}");
@@ -186,8 +186,8 @@ class LayoutTest {
     void eachReadingOfAnAmbiguousFileHasItsOption() throws IOException {
         String quote = "id\ttext\n1\t\"Best raft ever\n2\tfine\n3\tthe sail is 12\"\n4\tok\n";
         assertRefused("f.tsv", quote, "spans 3 lines", "no_quotes=true", "no_quotes=false");
-        assertThat(rows("f.tsv", quote, "no_quotes", "true").split("}")).hasSize(4);
-        assertThat(rows("f.tsv", quote, "no_quotes", "false").split("}")).hasSize(2);
+        assertThat(rows("f.tsv", quote, "no_quotes", "true").split("}", 0)).hasSize(4);
+        assertThat(rows("f.tsv", quote, "no_quotes", "false").split("}", 0)).hasSize(2);
         assertRefused("f.csv", "a,b;c\nd,e;f\n", "--read separator=,", "--read 'separator=;'");
         assertRefused("f.csv", "tags\na;b\nc;d\n", "title or a header", "skip_lines=1", "separator=");
         assertRefused("f.csv", "k,v\na,1\nb,2\n\nx,y,z\n1,2,3\n4,5,6\n7,8,9\n", "skip_lines=4", "skip_lines=0");

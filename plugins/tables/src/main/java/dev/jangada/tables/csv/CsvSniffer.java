@@ -37,7 +37,7 @@ public final class CsvSniffer {
     private static final Pattern SPARK_PART = Pattern.compile("(^|/)part-[0-9]+[-.]([^/]*[-.])?c[0-9]{3}\\.[^/]*$");
 
     /** A file has the layout of another if this many lines agree. */
-    private static final int COMPARED_LINES = 8;
+    private static final int COMPARED_LINES = 4;
 
     private final CsvHead head;
     private final Known known;

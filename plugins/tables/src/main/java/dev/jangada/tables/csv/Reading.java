@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The head of a file as one separator reads it: where its table starts, and how well the rows fit. Owned by one thread.
@@ -30,7 +31,7 @@ final class Reading {
     private final int start;
     private final Doubt doubt;
     private final List<Line> rows;
-    private final FirstRow firstRow;
+    private @Nullable FirstRow firstRow;
 
     /** Which lines above a table may be left out. */
     enum Titles {
@@ -79,7 +80,6 @@ final class Reading {
         this.start = found;
         this.doubt = foundDoubt;
         this.rows = rowsBelow(start);
-        this.firstRow = FirstRow.of(first(), rows);
     }
 
     /** A line that starts with # and is as wide as the table may be its header, or have a color or a tag. */
@@ -220,6 +220,9 @@ final class Reading {
     }
 
     FirstRow firstRow() {
+        if (firstRow == null) {
+            firstRow = FirstRow.of(first(), rows);
+        }
         return firstRow;
     }
 
@@ -237,6 +240,9 @@ final class Reading {
             return false;
         }
         Line units = rows.get(0);
+        if (!hasOnlyNames(units)) {
+            return false;
+        }
         List<Line> others = rows.subList(1, rows.size());
         int[] filled = IntStream.range(0, units.width())
                 .filter(i -> units.kind(i) != FieldKind.MISSING)
