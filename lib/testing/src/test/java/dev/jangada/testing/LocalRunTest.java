@@ -227,7 +227,7 @@ class LocalRunTest {
                 .isThrownBy(() -> LocalRun.of(job -> job.read(Text.utf8())
                                 .map(line -> new Remark(line.toString()))
                                 .writeText())
-                        .input("a\r")
+                        .input("a\r\n")
                         .run())
                 .withMessageContaining("'a\\r' ends with a CR");
     }
