@@ -6,8 +6,8 @@ first.
 
 from __future__ import annotations
 
-import collections
 import bisect
+import collections
 import contextlib
 import datetime
 import decimal
