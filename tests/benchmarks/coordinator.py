@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures the coordinator, and prints its section of the performance page. It needs Linux, and an idle machine."""
+"""Measures the tasks per second of a real cluster, and the CPU time of each. It needs Linux, and an idle machine."""
 
 import concurrent.futures
 import contextlib
@@ -10,7 +10,6 @@ import time
 from pathlib import Path
 
 HOME = Path(__file__).resolve().parent.parent.parent
-HEADING = "## The coordinator"
 WARM_UP_TASKS = 10_000
 TASKS = 20_000
 SAMPLE_SECONDS = 0.2
@@ -78,28 +77,7 @@ def throughput(clone, work, tasks=TASKS):
     }
 
 
-def _output_of(*command):
-    return subprocess.run(list(map(str, command)), check=True, text=True, stdout=subprocess.PIPE).stdout.strip()
-
-
-def section():
-    """Measures this clone, and returns the section of the performance page."""
-    run = HOME / "tests/benchmarks/run"
-    lines = _output_of(run, "latency", "--jobs", 40).splitlines()[1:]
-    with tempfile.TemporaryDirectory(prefix="jangada-coordinator") as work:
-        lines += [f"{name}: {value:,.2f}" for name, value in throughput(HOME, Path(work)).items()]
-    return "\n\n".join(
-        [
-            HEADING,
-            "These figures are from a real cluster on this machine:",
-            "```text\n" + "\n".join(lines) + "\n```",
-            "These are from a sort of 100 TB with real masters and simulated workers:",
-            "```text\n" + _output_of(run, "scale") + "\n```",
-            "These are from the leader's scheduler alone, with simulated workers on a virtual clock:",
-            "```text\n" + _output_of(run, "scheduler") + "\n```",
-        ]
-    )
-
-
 if __name__ == "__main__":
-    print(section())
+    with tempfile.TemporaryDirectory(prefix="jangada-coordinator") as directory:
+        for name, value in throughput(HOME, Path(directory)).items():
+            print(f"{name}: {value:,.2f}")

@@ -41,6 +41,7 @@
   </dependencies>
 
   <build>
+    <testSourceDirectory>${project.basedir}</testSourceDirectory>
     <plugins>
       <plugin>
         <groupId>org.pastalab.fray.maven</groupId>

@@ -1,5 +1,3 @@
-package dev.jangada.threads;
-
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.jangada.engine.task.TaskCancelledException;
