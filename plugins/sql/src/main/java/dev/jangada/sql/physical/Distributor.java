@@ -140,7 +140,11 @@ public final class Distributor {
         Table table = read.table();
         List<Column> own = table.columns();
         Map<Column, Column> sources = new LinkedHashMap<>();
-        wanted.forEach(column -> sources.put(column, own.get(read.columns().indexOf(column))));
+        Map<Column, Column> stored = new HashMap<>();
+        for (int i = 0; i < read.columns().size(); i++) {
+            stored.putIfAbsent(read.columns().get(i), own.get(i));
+        }
+        wanted.forEach(column -> sources.put(column, requireNonNull(stored.get(column))));
         Function<Column, Column> source = column -> requireNonNull(sources.get(column));
         Size size = new Size(table.size().rows(), table.size().rows() * Column.width(wanted));
         if (table.kind() == Table.Kind.DATA_SET) {

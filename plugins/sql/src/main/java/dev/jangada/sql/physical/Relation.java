@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -70,8 +71,8 @@ record Relation(List<Branch> branches, List<Column> columns, List<Set<Column>> k
         List<Branch> changed = branches.stream()
                 .map(each -> each.with("SELECT " + list + " FROM (" + each.sql() + ") " + clauses, each.ordered()))
                 .toList();
-        boolean onlyRenames =
-                clauses.isEmpty() && columns.stream().map(Column::sql).toList().containsAll(values.values());
+        Set<String> names = columns.stream().map(Column::sql).collect(Collectors.toSet());
+        boolean onlyRenames = clauses.isEmpty() && names.containsAll(values.values());
         long bytes = (long) ((double) size.bytes() * Column.width(result) / Column.width(columns));
         // Dropping columns must not make a measured side look small: a broadcast would still move all of them.
         return new Relation(
