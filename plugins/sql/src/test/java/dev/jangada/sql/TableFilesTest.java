@@ -316,17 +316,6 @@ class TableFilesTest {
     }
 
     @Test
-    void columnsOfATableWithoutRowsHaveAnyType() throws Exception {
-        Files.writeString(file("1.csv"), "name,n\n");
-        assertThat(rows(QueryRun.DEFAULTS, "SELECT count(*), sum(n) IS NULL, max(upper(name)) IS NULL FROM t"))
-                .containsExactly(List.of("0", "true", "true"));
-        assertThat(rows(QueryRun.DEFAULTS, "SELECT name, avg(n) FROM t WHERE name LIKE 'a%' AND n > 1 GROUP BY name"))
-                .isEmpty();
-        assertThat(rows(QueryRun.DEFAULTS, "FROM t a JOIN t b USING (name) ORDER BY a.n"))
-                .isEmpty();
-    }
-
-    @Test
     void jsonNumbersAmongStringsAreNotSortedAsText() throws Exception {
         Files.writeString(file("1.json"), "{\"n\": 9}\n{\"n\": 100}\n{\"n\": \"NA\"}\n");
         assertThat(rows(QueryRun.DEFAULTS.with("t.types", "n:json"), "SELECT max(TRY_CAST(n AS INT)) FROM t"))

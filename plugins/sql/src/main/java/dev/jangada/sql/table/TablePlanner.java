@@ -84,13 +84,7 @@ public final class TablePlanner {
         TableDescription description = survey.describe();
         List<TableDescription.Column> all = description.columns();
         if (all.stream().noneMatch(column -> column.origin() == TableDescription.Origin.STORED)) {
-            survey.checkFiles();
-            for (TextSample.BadRow row : survey.text().firstBadRow().stream().toList()) {
-                throw new FormatException("the table " + name + " has no good row; in file " + row.file() + ", "
-                        + row.problem().message() + ": set the option format, or correct the file");
-            }
-            throw new FormatException("the table " + name + " has no columns: check its path, name its columns with"
-                    + " the option types, or write it as Parquet if it is a result that may be empty");
+            throw withoutColumns(survey);
         }
         List<TableDescription.Column> ofPaths = all.stream()
                 .filter(column -> column.origin() != TableDescription.Origin.STORED)
@@ -132,6 +126,17 @@ public final class TablePlanner {
                 files.size(),
                 given,
                 description.encode());
+    }
+
+    /** Returns why a table has no columns, unless a file is damaged. */
+    private FormatException withoutColumns(TableSurvey survey) throws FormatException {
+        survey.checkFiles();
+        for (TextSample.BadRow row : survey.text().firstBadRow().stream().toList()) {
+            return new FormatException("the table " + name + " has no good row; in file " + row.file() + ", "
+                    + row.problem().message() + ": set the option format, or correct the file");
+        }
+        return new FormatException("the table " + name + " has no columns: check its path, name its columns with"
+                + " the option types, or write it as Parquet if it is a result that may be empty");
     }
 
     /** DuckDB takes Parquet's INT96 for a local time. Our readers take it for an instant, as Spark writes it. */

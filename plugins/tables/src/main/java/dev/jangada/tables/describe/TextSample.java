@@ -192,9 +192,6 @@ public final class TextSample {
             return text;
         } else if (!options.typing().detects()) {
             return text;
-        } else if (isComplete && rows + badRows == 0 && options.typing().caller() == Caller.SQL && !written.has(name)) {
-            // A query may add the values of such a column as well as join them as text.
-            return new Shape.Maybe(Shape.Scalar.of(Primitive.STRING).withForm("null"));
         }
         CsvColumns.Choice choice = fields.choose(List.of(name), Optional.empty(), isComplete);
         Shape.Scalar type = choice.type();
