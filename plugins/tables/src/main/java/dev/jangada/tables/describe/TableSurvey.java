@@ -358,7 +358,9 @@ public final class TableSurvey implements ReadFormat.Survey {
                 && damage == null
                 && formats.equals(Set.of(CsvDialect.DEFAULT))
                 && options.typing().detects()
-                && options.typing().declared().keySet().stream().map(ColumnNames::normalize).noneMatch(ColumnNames.normalize(column.name())::equals);
+                && options.typing().declared().keySet().stream()
+                        .map(ColumnNames::normalize)
+                        .noneMatch(ColumnNames.normalize(column.name())::equals);
     }
 
     /** Returns the number of files that were examined. */
