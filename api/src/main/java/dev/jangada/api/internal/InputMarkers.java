@@ -144,8 +144,8 @@ public final class InputMarkers {
     /** Returns the first names that were left out for their underscore, although some files have their extension. */
     public List<String> skipped(Collection<String> files) {
         return underscored.entrySet().stream()
-                .filter(names -> !names.getKey().isEmpty()
-                        && files.stream().anyMatch(file -> file.endsWith(names.getKey())))
+                .filter(names ->
+                        !names.getKey().isEmpty() && files.stream().anyMatch(file -> file.endsWith(names.getKey())))
                 .flatMap(names -> names.getValue().stream())
                 .limit(MAX_SKIPPED)
                 .toList();

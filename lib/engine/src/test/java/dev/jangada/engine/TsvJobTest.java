@@ -148,7 +148,7 @@ class TsvJobTest {
 
     @Test
     void aMalformedLineIsNamedAndMayBeSkipped() throws Exception {
-        storage.with("in", "zoe\t5\nbob\tabc\n\neve\t7\n");
+        storage.with("in", "zoe\t5\nbob\tabc\nana\neve\t7\n");
         JobDefinition job = define -> define.read(Tsv.of(Seen.class)).writeText();
 
         UserCodeException failure = catchThrowableOfType(UserCodeException.class, () -> run(job));

@@ -44,11 +44,13 @@ final class TsvHeader {
                 .filter(i -> rows.size() > 1
                         && !Set.of("na", "n/a", "nan", "null", "none", "inf", "infinity")
                                 .contains(letters(fields.get(i)))
-                        && rows.stream().allMatch(row -> VALUE.matcher(row.get(i)).matches()))
+                        && rows.stream()
+                                .allMatch(row -> VALUE.matcher(row.get(i)).matches()))
                 .mapToObj(i -> PrintableText.quoted(fields.get(i)) + " stands above numbers, dates or addresses")
                 .findFirst()
                 .or(() -> Optional.of("its fields are names of columns")
-                        .filter(reason -> isNaming(fields, names) && rows.stream().noneMatch(row -> isNaming(row, names))));
+                        .filter(reason ->
+                                isNaming(fields, names) && rows.stream().noneMatch(row -> isNaming(row, names))));
     }
 
     private static boolean isNaming(List<String> fields, List<String> components) {

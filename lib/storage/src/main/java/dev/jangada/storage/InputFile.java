@@ -52,7 +52,13 @@ public record InputFile(
         all.set(
                 0,
                 new InputFile(
-                        first.path, first.displayName, first.length, first.version, first.identity, first.types, names));
+                        first.path,
+                        first.displayName,
+                        first.length,
+                        first.version,
+                        first.identity,
+                        first.types,
+                        names));
         return List.copyOf(all);
     }
 

@@ -28,7 +28,15 @@ class DialectsSimTest {
     private static final int ROUNDS = Integer.getInteger("dialects.rounds", 300);
 
     private static final List<String> TEXTS = List.of(
-            "Recife", "S\u00e3o Paulo", "Porto, Norte", "a;b", "x|y", "say \"hi\", ok", "12\" disk", "two\nlines", "C:\\dir");
+            "Recife",
+            "S\u00e3o Paulo",
+            "Porto, Norte",
+            "a;b",
+            "x|y",
+            "say \"hi\", ok",
+            "12\" disk",
+            "two\nlines",
+            "C:\\dir");
 
     record Sale(String city, Optional<Long> n, Optional<Double> price, LocalDate day) {}
 
@@ -61,7 +69,8 @@ class DialectsSimTest {
         }
 
         private String field(String text) {
-            boolean needsQuotes = text.contains(separator.substring(0, 1)) || text.contains("\"") || text.contains("\n");
+            boolean needsQuotes =
+                    text.contains(separator.substring(0, 1)) || text.contains("\"") || text.contains("\n");
             if (text.equals(marker) || !(quotesAll || needsQuotes)) {
                 return text;
             }
@@ -147,8 +156,8 @@ class DialectsSimTest {
         return dialect.datePattern().matches("(dd/MM|M/d)/uuuu")
                 && sales.stream().allMatch(sale -> sale.day().getDayOfMonth() <= 12)
                 && sales.stream()
-                        .anyMatch(sale ->
-                                sale.day().getDayOfMonth() != sale.day().getMonthValue());
+                        .anyMatch(
+                                sale -> sale.day().getDayOfMonth() != sale.day().getMonthValue());
     }
 
     private static <R> Object outcome(ReadFormat<R> format, byte[] file, int size, Function<R, Sale> toSale)

@@ -93,7 +93,8 @@ class JsonTest {
                         "[][" + String.join("]\n[", objects) + "][ ]")) {
                     byte[] bytes = file.getBytes(UTF_8);
                     for (int size = count < 10 ? 1 : 70_001; size < 2 * bytes.length; size += count < 10 ? 1 : size) {
-                        assertThat(TableFiles.read(ROWS.allowMissingColumns(), "in", bytes, size)).isEqualTo(rows);
+                        assertThat(TableFiles.read(ROWS.allowMissingColumns(), "in", bytes, size))
+                                .isEqualTo(rows);
                     }
                 }
             }

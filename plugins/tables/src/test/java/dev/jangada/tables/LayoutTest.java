@@ -178,7 +178,8 @@ class LayoutTest {
                 .contains("say 'hi', ok");
         assertThat(rows("path,id\n\"C:\\\",1\n\"a \"\"b\"\"\",2\n")).endsWith(",id:1}{path:a 'b',id:2}");
         assertThat(rows("part-00000-1f-c000.csv", "id,text\n1,\"a,\\\\b\"\n")).isEqualTo("{id:1,text:a,\\\\b}");
-        assertThat(rows("f.tsv", "id\ttext\n1\t\"Best\" raft\n2\t\"ok\n")).isEqualTo("{id:1,text:'Best' raft}{id:2,text:'ok}");
+        assertThat(rows("f.tsv", "id\ttext\n1\t\"Best\" raft\n2\t\"ok\n"))
+                .isEqualTo("{id:1,text:'Best' raft}{id:2,text:'ok}");
         assertThat(rows("f.tsv", "id\ttext\n1\t\"two\nlines\"\n")).isEqualTo("{id:1,text:two\\nlines}");
     }
 
@@ -200,11 +201,16 @@ class LayoutTest {
     void optionIsSpelledInTheLanguageOfTheCaller() {
         String file = "city,n\nRecife,9\nPorto,100\nTotal,109\n";
         Map.of(
-                        Csv.of(Sale.class), ".skipTotalRow()",
-                        Csv.rows(), ".option(\"total_row\", \"skip\")",
-                        new JsonView(TableOptions.DEFAULT.from(Caller.PYTHON), false), "total_row=\"skip\"",
-                        new JsonView(TableOptions.DEFAULT.from(Caller.SQL), false), "total_row = 'skip'")
-                .forEach((format, option) -> assertThatThrownBy(() -> TableFiles.read(format, "f.csv", file.getBytes(UTF_8)))
+                        Csv.of(Sale.class),
+                        ".skipTotalRow()",
+                        Csv.rows(),
+                        ".option(\"total_row\", \"skip\")",
+                        new JsonView(TableOptions.DEFAULT.from(Caller.PYTHON), false),
+                        "total_row=\"skip\"",
+                        new JsonView(TableOptions.DEFAULT.from(Caller.SQL), false),
+                        "total_row = 'skip'")
+                .forEach((format, option) -> assertThatThrownBy(
+                                () -> TableFiles.read(format, "f.csv", file.getBytes(UTF_8)))
                         .hasMessageContaining(option));
     }
 
@@ -213,7 +219,9 @@ class LayoutTest {
         String sales = "city,n\nRecife,9\nPorto,100\n";
         for (String last : List.of("Total,109\n", ",109", "Gesamt,109\n,\n\nSource: X,\n", "Natal,1\nAll,110\n")) {
             assertRefused("f.csv", sales + last, "totals", "total_row=skip", "total_row=keep");
-            assertThat(rows("f.csv", sales + last, "total_row", "skip")).contains("Porto").doesNotContain(":109", "All");
+            assertThat(rows("f.csv", sales + last, "total_row", "skip"))
+                    .contains("Porto")
+                    .doesNotContain(":109", "All");
             assertThat(rows("f.csv", sales + last, "total_row", "keep")).containsAnyOf(":109", "All");
         }
         assertRefused("f.csv", "city;n\na;1.200,5\nb;0,25\nSumme;1.200,75\n", "totals");
@@ -234,9 +242,11 @@ class LayoutTest {
     @Test
     void jsonLinesMayEndWithAnyLineBreak() throws IOException {
         for (String end : List.of("\r", "\r\n", "\r\r\n", "\r\r")) {
-            byte[] file = ("{\"city\":\"Recife\",\"n\":9}" + end + "{\"city\":\"Porto\",\"n\":100}" + end).getBytes(UTF_8);
+            byte[] file =
+                    ("{\"city\":\"Recife\",\"n\":9}" + end + "{\"city\":\"Porto\",\"n\":100}" + end).getBytes(UTF_8);
             for (int size = 1; size <= file.length; size += 5) {
-                assertThat(TableFiles.read(Json.of(Sale.class), "f.jsonl", file, size)).isEqualTo(SALES);
+                assertThat(TableFiles.read(Json.of(Sale.class), "f.jsonl", file, size))
+                        .isEqualTo(SALES);
             }
         }
     }
@@ -254,7 +264,9 @@ class LayoutTest {
             int shift = first;
             Map<String, byte[]> all = IntStream.range(10, 40)
                     .boxed()
-                    .collect(Collectors.toMap(i -> i + ".csv", i -> files.get((i + shift) % files.size()).getBytes(UTF_8)));
+                    .collect(Collectors.toMap(
+                            i -> i + ".csv",
+                            i -> files.get((i + shift) % files.size()).getBytes(UTF_8)));
             assertThat(TableFiles.read(Csv.of(Sale.class), all)).hasSize(30).containsOnly(new Sale("a \"b\"", 1));
             assertThat(TableFiles.read(Csv.rows(), all))
                     .hasSize(30)

@@ -95,11 +95,11 @@ public final class UploadedFiles extends ForwardingStorage {
         }
         return entries.stream()
                 .map(entry -> new InputFile(
-                        entry.path(),
-                        entry.displayName(),
-                        entry.length(),
-                        VERSION,
-                        InputUpload.PREFIX + entry.number())
+                                entry.path(),
+                                entry.displayName(),
+                                entry.length(),
+                                VERSION,
+                                InputUpload.PREFIX + entry.number())
                         .withTypes(entry.types()))
                 .toList();
     }

@@ -120,7 +120,8 @@ class LocalListingTest {
                     .extracting(InputNote::sentence)
                     .containsExactly("the file '_b.csv' is not read, because its name starts with an underscore");
         }
-        assertThat(InputFile.notes(LocalStorage.INSTANCE.list(directory + "/in/a*"))).isEmpty();
+        assertThat(InputFile.notes(LocalStorage.INSTANCE.list(directory + "/in/a*")))
+                .isEmpty();
     }
 
     @Test

@@ -58,7 +58,9 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
                     stubs.resolve(STUB + number++),
                     Math.max(2, table.size().rows())));
             String distinct = list(
-                    each.getValue().entrySet().stream().filter(column -> column.getValue() > 0).toList(),
+                    each.getValue().entrySet().stream()
+                            .filter(column -> column.getValue() > 0)
+                            .toList(),
                     column -> literal(identifier(column.getKey())) + ": MAP {'distinct_count': '" + column.getValue()
                             + "'}");
             String rows = "FROM read_parquet(" + stub

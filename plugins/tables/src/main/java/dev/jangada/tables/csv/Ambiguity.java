@@ -17,7 +17,8 @@ final class Ambiguity {
     record Option(String meaning, String name, String value, String method) {
         static Option separator(String meaning, char separator) {
             String literal = separator == '\t' ? "'\\t'" : "'" + separator + "'";
-            return new Option(meaning, "separator", separator == '\t' ? "tab" : "" + separator, "separator(" + literal + ")");
+            return new Option(
+                    meaning, "separator", separator == '\t' ? "tab" : "" + separator, "separator(" + literal + ")");
         }
 
         static Option skipLines(String meaning, int lines) {

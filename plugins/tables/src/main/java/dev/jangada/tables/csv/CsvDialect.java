@@ -31,7 +31,13 @@ import java.util.Set;
  * @param spelling writes the options in messages
  */
 public record CsvDialect(
-        char separator, Quoting quoting, Layout layout, Notation notation, Charset charset, int maxRecordBytes, OptionSpelling spelling)
+        char separator,
+        Quoting quoting,
+        Layout layout,
+        Notation notation,
+        Charset charset,
+        int maxRecordBytes,
+        OptionSpelling spelling)
         implements FileFormat {
 
     /** In these encodings, the second byte of a character is a digit or at least 0x40. */

@@ -128,9 +128,8 @@ public final class CsvSniffer {
         Matcher declaration = DECLARATION.matcher(head.start());
         if (!isVerbatim() && declaration.lookingAt()) {
             char declared = declaration.group(1).charAt(0);
-            options = isSeparatorKnown || !options.allowsSeparator(declared)
-                    ? options
-                    : options.withSeparator(declared);
+            options =
+                    isSeparatorKnown || !options.allowsSeparator(declared) ? options : options.withSeparator(declared);
             options = isGiven(Choice.PREAMBLE) && options.layout().comment() == 0
                     ? options
                     : options.withSkippedLines(options.layout().skippedLines() + 1);
@@ -167,7 +166,8 @@ public final class CsvSniffer {
         if (isGiven(Choice.PREAMBLE) || isVerbatim() || options.layout().skippedLines() > 0) {
             return Reading.Titles.NONE;
         }
-        boolean isHeadless = isGiven(Choice.NO_HEADER) || (isGiven(Choice.HEADER) && !options.columns().isEmpty());
+        boolean isHeadless = isGiven(Choice.NO_HEADER)
+                || (isGiven(Choice.HEADER) && !options.columns().isEmpty());
         return isHeadless ? Reading.Titles.COMMENTS : Reading.Titles.ANY;
     }
 
@@ -212,10 +212,12 @@ public final class CsvSniffer {
     }
 
     private Optional<Reading> best(CsvDialect options, Optional<Reading> implied) throws IOException {
-        if (implied.filter(reading -> reading.first().width() > 1 && hasSiblingsHeader(reading)).isPresent()) {
+        if (implied.filter(reading -> reading.first().width() > 1 && hasSiblingsHeader(reading))
+                .isPresent()) {
             return implied;
         }
-        List<Reading> readings = new ArrayList<>(implied.filter(Reading::isDivided).stream().toList());
+        List<Reading> readings =
+                new ArrayList<>(implied.filter(Reading::isDivided).stream().toList());
         addReadings(options, SEPARATORS, readings);
         if (readings.isEmpty()) {
             addReadings(options, RARE_SEPARATORS, readings);
@@ -235,7 +237,7 @@ public final class CsvSniffer {
         readings.sort(order);
         if (readings.size() > 1 && order.compare(readings.get(0), readings.get(1)) == 0) {
             throw Ambiguity.in(
-known.options(),
+                    known.options(),
                     head.fileName(),
                     "has two possible separators",
                     bySeparator(readings.get(0)),
@@ -262,7 +264,8 @@ known.options(),
         } else if (reading.dialect.separator() == '\u0001' || first.isQuoted(0) || reading.matches() > 1) {
             return first.width() > 1 || reading.hasRowNames();
         } else if (reading.dialect.separator() != ' ') {
-            return reading.firstRow().role() == Role.HEADER || reading.firstRow().role() == Role.ROW;
+            return reading.firstRow().role() == Role.HEADER
+                    || reading.firstRow().role() == Role.ROW;
         }
         // A space also groups the digits of a number, and stands between the words of a name.
         return !reading.rows().isEmpty()
@@ -300,7 +303,8 @@ known.options(),
         dialect = dialect.with(
                 Trait.ASSUMED_QUOTES, dialect.separator() == '\t' && !isGiven(Choice.QUOTING) && !isKnownOutput());
         boolean hasHeader = hasHeader(reading);
-        int width = dialect.columns().isEmpty() ? first.width() : dialect.columns().size();
+        int width =
+                dialect.columns().isEmpty() ? first.width() : dialect.columns().size();
         if (hasHeader && reading.hasRowNames()) {
             dialect = dialect.with(Trait.ROW_NAMES, true);
         } else if (!isKnownOutput() && !dialect.has(Trait.ONE_COLUMN)) {
@@ -310,7 +314,8 @@ known.options(),
         }
         boolean isGuessed = !isGiven(Choice.HEADER) && !isGiven(Choice.NO_HEADER);
         if (!hasHeader) {
-            return CsvGuess.of(dialect.with(Trait.NO_HEADER, isGuessed), dialect.columns().isEmpty() ? width : 0, 0);
+            return CsvGuess.of(
+                    dialect.with(Trait.NO_HEADER, isGuessed), dialect.columns().isEmpty() ? width : 0, 0);
         } else if (!dialect.columns().isEmpty()) {
             return CsvGuess.of(dialect.withSkippedLines(head.linesBefore(first.offset()) + 1), 0, 0);
         }
@@ -327,11 +332,17 @@ known.options(),
     }
 
     private static boolean hasName(Line header) {
-        return header.width() > 1 && IntStream.range(0, header.width()).allMatch(i -> !header.kind(i).isValue());
+        return header.width() > 1
+                && IntStream.range(0, header.width())
+                        .allMatch(i -> !header.kind(i).isValue());
     }
 
     private char absentSeparator() {
-        return (char) ";\t|".chars().filter(each -> !head.has((char) each)).findFirst().orElse('\u001f');
+        return (char) ";\t|"
+                .chars()
+                .filter(each -> !head.has((char) each))
+                .findFirst()
+                .orElse('\u001f');
     }
 
     private void checkTitles(Reading reading, boolean isSeparatorKnown) throws FormatException {
@@ -342,11 +353,12 @@ known.options(),
         }
         String top = PrintableText.quoted(reading.top().text());
         throw Ambiguity.in(
-known.options(),
+                known.options(),
                 head.fileName(),
                 "starts with " + top + ", which may be a title or a header",
                 Ambiguity.Option.skipLines(
-                        "the table starts at " + PrintableText.quoted(reading.first().text()),
+                        "the table starts at "
+                                + PrintableText.quoted(reading.first().text()),
                         head.linesBefore(reading.first().offset())),
                 reading.doubt() == Reading.Doubt.ONE_COLUMN
                         ? Ambiguity.Option.separator("the table has the one column " + top, absentSeparator())
@@ -371,7 +383,7 @@ known.options(),
             return false;
         } else if (role == Role.UNCLEAR) {
             throw Ambiguity.in(
-known.options(),
+                    known.options(),
                     head.fileName(),
                     "has a first line that may be a header or a row, because "
                             + reading.firstRow().doubt(),

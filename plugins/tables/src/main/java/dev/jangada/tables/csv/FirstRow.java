@@ -82,7 +82,8 @@ record FirstRow(Role role, String doubt) {
         List<Line> below = rows.stream()
                 .filter(row -> row.kind(column) != FieldKind.MISSING)
                 .toList();
-        List<Line> values = below.stream().filter(row -> row.kind(column).isValue()).toList();
+        List<Line> values =
+                below.stream().filter(row -> row.kind(column).isValue()).toList();
         FieldKind kind = first.kind(column);
         String field = first.field(column);
         boolean isYear = kind == FieldKind.NUMBER && YEAR.matcher(field).matches();
@@ -109,15 +110,16 @@ record FirstRow(Role role, String doubt) {
         String form = DIGITS.matcher(field).replaceAll("#");
         return !form.equals(field)
                 && below.stream()
-                        .allMatch(row ->
-                                DIGITS.matcher(row.field(column)).replaceAll("#").equals(form));
+                        .allMatch(row -> DIGITS.matcher(row.field(column))
+                                .replaceAll("#")
+                                .equals(form));
     }
 
     /** Returns whether numbers rise or fall throughout, as the years or the classes that name columns do. */
     private static boolean isOrdered(List<String> numbers) {
         int[] steps = IntStream.range(1, numbers.size())
-                .map(i -> Double.compare(
-                        TotalRow.number(numbers.get(i), '.'), TotalRow.number(numbers.get(i - 1), '.')))
+                .map(i ->
+                        Double.compare(TotalRow.number(numbers.get(i), '.'), TotalRow.number(numbers.get(i - 1), '.')))
                 .distinct()
                 .toArray();
         return steps.length == 1 && steps[0] != 0;

@@ -69,8 +69,8 @@ final class Reading {
             Line line = lines.get(index);
             boolean isComment = isComment(above, line);
             mostFilled = Math.max(mostFilled, isComment ? 0 : above.filled());
-            boolean mayStart = mostFilled == 0
-                    || (titles == Titles.ANY && (line.filled() > mostFilled || line.followsEmptyRow()));
+            boolean mayStart =
+                    mostFilled == 0 || (titles == Titles.ANY && (line.filled() > mostFilled || line.followsEmptyRow()));
             Doubt next = mayStart ? doubtAboutTitles(index) : Doubt.CERTAIN;
             if (next != Doubt.CERTAIN) {
                 found = index;

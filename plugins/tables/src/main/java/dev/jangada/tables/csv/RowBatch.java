@@ -114,8 +114,7 @@ final class RowBatch {
 
     private boolean isEmpty(int from, int to) {
         byte first = bytes[from];
-        return (first <= ' ' || first == separator)
-                && RowFilter.isEmpty(Utf8.wrap(bytes, from, to - from), dialect);
+        return (first <= ' ' || first == separator) && RowFilter.isEmpty(Utf8.wrap(bytes, from, to - from), dialect);
     }
 
     private boolean hasEscape(int from, int to) {

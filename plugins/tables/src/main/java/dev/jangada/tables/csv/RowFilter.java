@@ -132,7 +132,7 @@ final class RowFilter {
             return true;
         }
         problem = RowProblem.of(Ambiguity.describe(
-dialect,
+                dialect,
                 "the last row, " + TextValues.quote(text) + ", looks like the totals of the others",
                 Ambiguity.Option.totalRow("it is left out", "skip"),
                 Ambiguity.Option.totalRow("it is a row", "keep")));
@@ -161,7 +161,7 @@ dialect,
                                         .count()
                                 == width - 1)) {
             throw Ambiguity.in(
-dialect,
+                    dialect,
                     range.fileName(),
                     "has a quoted field that spans " + lines.size() + " lines at byte offset " + scanner.offset()
                             + ", from " + TextValues.quote(lines.get(0)),

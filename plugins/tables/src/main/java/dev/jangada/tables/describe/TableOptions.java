@@ -197,7 +197,8 @@ public record TableOptions(
 
     /** Returns these options for a language. */
     public TableOptions from(Caller caller) {
-        return with(csv.with(caller)).with(new Typing(typing.detects, typing.sampleBytes, typing.declared, typing.patterns, caller));
+        return with(csv.with(caller))
+                .with(new Typing(typing.detects, typing.sampleBytes, typing.declared, typing.patterns, caller));
     }
 
     /** Returns these options with the shapes of more columns. */

@@ -91,7 +91,8 @@ public record JsonView(TableOptions options, boolean isTyped) implements ReadFor
     public static Reader<Utf8> openText(InputRange range) throws IOException {
         Shape.Struct shape = Shape.Struct.ofArrays(List.of(Shape.Field.of("line", Shape.Scalar.of(Primitive.TEXT))));
         return new Lines<>(
-                TextFormat.LINES.open(range), (line, out) -> JsonRowWriter.write(out, shape, "", new Object[] {withoutReturn(line)}));
+                TextFormat.LINES.open(range),
+                (line, out) -> JsonRowWriter.write(out, shape, "", new Object[] {withoutReturn(line)}));
     }
 
     private static Utf8 withoutReturn(Utf8 line) {

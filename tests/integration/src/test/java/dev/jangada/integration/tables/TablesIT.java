@@ -175,9 +175,7 @@ class TablesIT {
                 .toString();
 
         assertThat(succeed("schema", file, "--nulls", "void", "--name", "Sale").out())
-                .contains(
-                        "job.read(Csv.of(Sale.class).nulls(\"void\"))",
-                        "Optional<BigDecimal> x");
+                .contains("job.read(Csv.of(Sale.class).nulls(\"void\"))", "Optional<BigDecimal> x");
         assertThat(succeed("cat", file, "--format", "csv", "--separator", ";", "--comments", "#", "--nulls", "void")
                         .out())
                 .contains("{\"n\":2,\"x\":null}");
