@@ -76,6 +76,17 @@ class TableFilesDisagreeTest {
     }
 
     @Test
+    void rowsOfOneFileThatSpellAMemberInTwoCasesAreRefusedUnlessOneHasBoth() {
+        record Sale(Optional<Long> amount) {}
+
+        for (ReadFormat<?> format : List.of(Json.rows(), Json.of(Sale.class))) {
+            assertThatThrownBy(() -> readJson(format, "{'id':1,'amount':5} {'id':2,'Amount':7}"))
+                    .hasMessageContainingAll("'amount'", "'Amount'");
+            assertThat(readJson(format, "{'amount':5} {'amount':6,'Amount':7}")).hasSize(2);
+        }
+    }
+
+    @Test
     void optionalMembersAreNoDisagreement() {
         assertThat(readJson(Json.rows(), "{'id':1,'a':1} {'id':2}", "{'id':3,'b':1} {'id':4,'b':2}"))
                 .hasSize(4);

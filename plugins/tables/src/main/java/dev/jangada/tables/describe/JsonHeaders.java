@@ -11,6 +11,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Finds what stands for the header of each JSON file, so that files disagree by the same rule in all formats. It is the
@@ -29,11 +32,16 @@ final class JsonHeaders {
     private final Map<Set<String>, String> documents = new LinkedHashMap<>();
     private final Set<String> optional = new HashSet<>();
 
+    /** The pairs of names that differ only in case, and that some row has both of. */
+    private final Set<Set<String>> together = new HashSet<>();
+
     /** Counts the rows of a file that have each member. */
     static final class Members {
         private final String file;
         private final Map<String, Long> counts = new LinkedHashMap<>();
         private final List<String> row = new ArrayList<>();
+        private final Set<String> folded = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        private final Set<Set<String>> together = new HashSet<>();
         private long rows;
 
         private Members(String file) {
@@ -55,7 +63,22 @@ final class JsonHeaders {
             rows++;
             for (String name : row) {
                 if (counts.size() < ColumnNames.MAX_COLUMNS || counts.containsKey(name)) {
-                    counts.merge(name, 1L, Long::sum);
+                    if (counts.merge(name, 1L, Long::sum) == 1) {
+                        folded.add(name);
+                    }
+                }
+            }
+            if (folded.size() < counts.size()) {
+                findOtherCases();
+            }
+        }
+
+        private void findOtherCases() {
+            Map<String, String> first = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+            for (String name : row) {
+                String other = first.putIfAbsent(name, name);
+                if (other != null && !other.equals(name) && together.size() < ColumnNames.MAX_COLUMNS) {
+                    together.add(Set.of(name, other));
                 }
             }
         }
@@ -75,6 +98,7 @@ final class JsonHeaders {
     }
 
     private void add(Members members) {
+        together.addAll(members.together);
         members.counts.forEach((name, count) -> {
             if (count < members.rows) {
                 optional.add(name);
@@ -88,11 +112,14 @@ final class JsonHeaders {
         outputs.clear();
     }
 
-    /** Returns each set of members that a file has. Call it after the last file. */
+    /** Returns each member by itself, and the members that one row has in several cases. Call it after the last file. */
     List<Set<String>> members() {
         addOutputs();
-        List<Set<String>> all = new ArrayList<>(tables.keySet());
-        all.addAll(documents.keySet());
+        List<Set<String>> all = new ArrayList<>(together);
+        Stream.concat(tables.keySet().stream(), documents.keySet().stream())
+                .flatMap(Set::stream)
+                .distinct()
+                .forEach(name -> all.add(Set.of(name)));
         return all;
     }
 

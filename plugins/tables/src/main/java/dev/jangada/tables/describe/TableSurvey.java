@@ -241,7 +241,7 @@ public final class TableSurvey implements ReadFormat.Survey {
         return new TableDescription(text.layouts(), List.copyOf(columns), text.notes());
     }
 
-    /** Other systems take {@code id} in one file and {@code ID} in another for one column, and we would find two. */
+    /** Other systems take {@code id} in some rows and {@code ID} in others for one column, and we would find two. */
     private void findOtherCases() {
         Map<String, String> known = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         List<Set<String>> files = new ArrayList<>(headers.keySet());
@@ -249,7 +249,7 @@ public final class TableSurvey implements ReadFormat.Survey {
         for (String name : files.stream().flatMap(Set::stream).distinct().toList()) {
             String other = known.putIfAbsent(name, name);
             if (other != null && files.stream().noneMatch(each -> each.contains(name) && each.contains(other))) {
-                String conflict = "some files have the column " + PrintableText.quoted(other) + ", and others "
+                String conflict = "some rows have the column " + PrintableText.quoted(other) + ", and others "
                         + PrintableText.quoted(name) + ": read them as separate tables, and rename one of the columns";
                 conflicts.putIfAbsent(name, conflict);
                 conflicts.putIfAbsent(other, conflict);

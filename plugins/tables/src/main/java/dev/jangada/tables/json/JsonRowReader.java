@@ -1,5 +1,6 @@
 package dev.jangada.tables.json;
 
+import dev.jangada.api.internal.text.PrintableText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
@@ -275,6 +276,9 @@ final class JsonRowReader extends RowReader {
 
         private byte @Nullable [] gap;
 
+        /** For a member that sets no field: the field whose name differs only in case, if there is one. */
+        private int twin = ColumnNames.MISSING;
+
         Member(String name, int index) {
             this.name = name;
             this.index = index;
@@ -301,6 +305,9 @@ final class JsonRowReader extends RowReader {
          * range.
          */
         private final Member[] found;
+
+        /** The members of the current object that have a twin. */
+        private final List<Member> twins = new ArrayList<>();
 
         private final int[] ranges;
         private int count;
@@ -335,6 +342,7 @@ final class JsonRowReader extends RowReader {
         int locate(int start) throws FormatException {
             Arrays.fill(occurrences, 0);
             count = 0;
+            twins.clear();
             if (rest != null) {
                 rest.clear();
             }
@@ -365,6 +373,8 @@ final class JsonRowReader extends RowReader {
                     found[count++] = member;
                 } else if (member.index == ColumnNames.MISSING && rest != null) {
                     rest.add(new int[] {before, at});
+                } else if (member.twin != ColumnNames.MISSING && twins.size() < fields.size()) {
+                    twins.add(member);
                 }
             }
             return scanner.unusual();
@@ -374,6 +384,7 @@ final class JsonRowReader extends RowReader {
             Member member = known.get(name);
             if (member == null) {
                 member = new Member(name, scan.options().spellings().member(scan, path, fields, columns, name));
+                member.twin = member.index == ColumnNames.MISSING ? twinOf(name) : ColumnNames.MISSING;
                 if (known.size() == fields.size() + MAX_CACHED_NAMES) {
                     return member;
                 }
@@ -382,6 +393,15 @@ final class JsonRowReader extends RowReader {
             previous.successor = member;
             previous.gap = JsonScanner.padded(gap);
             return member;
+        }
+
+        private int twinOf(String name) {
+            for (int index : columns.matches(name)) {
+                if (!fields.get(index).isExact() && fields.get(index).column().equalsIgnoreCase(name)) {
+                    return index;
+                }
+            }
+            return ColumnNames.MISSING;
         }
 
         /** Converts some fields of the object that was located last. */
@@ -398,6 +418,13 @@ final class JsonRowReader extends RowReader {
                 if (occurrences[i] == 0 && wanted.get(i) && !inDirectories.contains(i)) {
                     Shape shape = fields.get(i).shape();
                     values[i] = shape.isOptional() ? Optional.empty() : store(shape, column(i), null);
+                }
+            }
+            for (int i = 0; i < twins.size(); i++) {
+                Member other = twins.get(i);
+                if (occurrences[other.twin] == 0 && wanted.get(other.twin)) {
+                    throw scan.failure("has rows that spell the member " + PrintableText.quoted(column(other.twin))
+                            + " as " + PrintableText.quoted(other.name) + ": name the member to read with @Column");
                 }
             }
             if (rest != null && !rest.isEmpty()) {
