@@ -113,7 +113,9 @@ class DoubleParserTest {
                 BigInteger digits = BigInteger.ONE.shiftLeft(bits).add(BigInteger.valueOf(offset));
                 for (int scale = 0; scale <= 25; scale++) {
                     String text = new BigDecimal(digits, scale).toPlainString();
-                    assertThat(column(text)).as(text).isEqualTo(Double.parseDouble(text));
+                    // A whole number that a double would round is refused, unless it has an exponent.
+                    assertThat(column(scale == 0 ? text + "e0" : text)).as(text).isEqualTo(Double.parseDouble(text));
+                    assertThat(read(text)).as(text).isIn(Double.NaN, Double.parseDouble(text));
                     assertThat(Schema.Primitive.DECIMAL.parseValue(Utf8.of(text)))
                             .isEqualTo(new BigDecimal(text));
                 }
