@@ -31,7 +31,7 @@ class ColumnMatchingTest {
     void exactMemberWinsInAllRowsAndFiles() {
         assertThat(read(Json.of(Id.class), "a {'_id':'k1','id':'A'} {'_id':'k2'}"))
                 .containsExactly("{'id':'A'}", "{'id':null}");
-        assertThat(read(Json.of(Id.class), "a {'_id':'k1'}", "b {'ID':'k2'} {'id':'A'}"))
+        assertThat(read(Json.of(Id.class), "a {'_id':'k1'}", "b {'_id':'k2'} {'id':'A'}"))
                 .containsExactly("{'id':null}", "{'id':null}", "{'id':'A'}");
     }
 

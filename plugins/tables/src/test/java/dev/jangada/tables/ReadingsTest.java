@@ -294,7 +294,7 @@ class ReadingsTest {
     void summaryNamesWhatWasUnusual() throws IOException {
         assertThat(Stream.of("9|NA", "9,50|1,5", "$9.39", "31/01/2026", "1|2.5").map(fields -> file(';', fields)))
                 .flatMap(file -> column(Caller.JAVA, file).reading().notes())
-                .extracting(note -> (note).sentence())
+                .extracting(InputNote::sentence)
                 .containsExactly(
                         "'NA' is a missing value in 'n'",
                         "the numbers in 'n' are written like '1.234,5'",

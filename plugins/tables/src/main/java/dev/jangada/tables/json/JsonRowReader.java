@@ -276,7 +276,7 @@ final class JsonRowReader extends RowReader {
 
         private byte @Nullable [] gap;
 
-        /** For a member that sets no field: the field whose name differs only in case, if there is one. */
+        /** For a member that sets no field: the field that it spells in another way, if there is one. */
         private int twin = ColumnNames.MISSING;
 
         Member(String name, int index) {
@@ -395,9 +395,10 @@ final class JsonRowReader extends RowReader {
             return member;
         }
 
+        /** A name such as {@code _id} is another member wherever it is. */
         private int twinOf(String name) {
             for (int index : columns.matches(name)) {
-                if (!fields.get(index).isExact() && fields.get(index).column().equalsIgnoreCase(name)) {
+                if (!fields.get(index).isExact() && !name.startsWith("_")) {
                     return index;
                 }
             }
