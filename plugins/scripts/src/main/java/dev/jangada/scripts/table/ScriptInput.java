@@ -114,7 +114,7 @@ public record ScriptInput<T>(
         return table.<Survey>map(options -> new TableSurvey(options, files)).or(() -> format.survey(files));
     }
 
-    /** Returns the types of the columns, their conflicts and doubts, and the values that the path of a file gives to them. */
+    /** Returns the types of the columns, their conflicts and doubts, and the values that the path of a file gives. */
     private static String describe(TableOptions options, InputRange range) throws IOException {
         TableDescription description = TableSurvey.descriptionOf(options, range);
         Map<String, Optional<?>> values = description.pathValues(range.fileName(), Optional.empty());

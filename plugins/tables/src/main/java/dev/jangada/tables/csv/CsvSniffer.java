@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 
 /**
  * Finds the dialect of a file. It {@linkplain Reading reads} the head with each separator, and keeps the reading that
- * fits best. If two fit equally well and give different rows, it refuses the file. Every reader in every language relies
- * on it. Owned by one thread.
+ * fits best. If two fit equally well and give different rows, it refuses the file. Every reader in every language
+ * relies on it. Owned by one thread.
  */
 public final class CsvSniffer {
 

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a scanner past the lines that are no rows: empty rows, comments, and the notes and totals at the end of a file.
- * What it decides about a line does not depend on earlier lines, so it is the same wherever a file is split. Surveys and
- * readers share it. Owned by one thread.
+ * What it decides about a line does not depend on earlier lines, so it is the same wherever a file is split. Surveys
+ * and readers share it. Owned by one thread.
  */
 final class RowFilter {
     /** DOS ends a file with this character. */

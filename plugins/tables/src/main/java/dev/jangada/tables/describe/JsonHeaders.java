@@ -112,7 +112,7 @@ final class JsonHeaders {
         outputs.clear();
     }
 
-    /** Returns each member by itself, and the members that one row has in several cases. Call it after the last file. */
+    /** Returns each member alone, and those that one row has in several cases. Call it after the last file. */
     List<Set<String>> members() {
         addOutputs();
         List<Set<String>> all = new ArrayList<>(together);

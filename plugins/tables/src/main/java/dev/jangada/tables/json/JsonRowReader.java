@@ -1,6 +1,5 @@
 package dev.jangada.tables.json;
 
-import dev.jangada.api.internal.text.PrintableText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.text.ByteScan;
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Schema.Primitive;

@@ -228,7 +228,7 @@ public record TimeText(
                 + (parts.group(4) == null ? "" : ":ss")
                 + (fraction == null ? "" : parts.group(5) + "S".repeat(fraction.length()))
                 + (half == null ? "" : Character.isLetter(half.charAt(0)) ? "a" : " a")
-                + (zone == null ? "" : (zone.startsWith(" ") ? " " : "") + "[XXX][X][z]");
+                + (zone == null ? "" : (zone.startsWith(" ") ? " " : "") + "[" + "X".repeat(3) + "][X][z]");
         ZoneOffset offset =
                 zone == null ? null : parts.group(9) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(9));
         return new TimeText(date, time, offset, pattern);

@@ -88,7 +88,6 @@ public final class PlanAttempt {
 
     public AttemptOutcome run(JobGraph graph, TaskEnvironment environment, BroadcastReader shared)
             throws TaskException, IOException {
-
         StepDescription step = job.description().getStep();
         JobInputs.Listing wholeInput = null;
         PlanCursor position = PlanCursor.decode(PlannerStates.plan(step.getFrom()));
@@ -96,8 +95,7 @@ public final class PlanAttempt {
             JobCache.of(job.request()).ifPresent(cache -> notes.putAll(cache.check(identity(graph))));
             JobInputs.Listing listing = begin(graph, environment.storage());
             wholeInput = listing.distinct();
-            SortedMap<String, Long> skipped = new TreeMap<>();
-            InputFile.notes(listing.files()).forEach(note -> skipped.put(note.counter(), 1L));
+            SortedMap<String, Long> skipped = skippedFiles(listing);
             notes.putAll(skipped);
             long bytes = listing.bytes();
             PlanCursor start = listing.start(reduces(graph, job.request(), bytes, slots), graph)
@@ -147,6 +145,12 @@ public final class PlanAttempt {
         Counters counters = Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops())
                 .plus(new Counters(notes, new TreeMap<>()));
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());
+    }
+
+    private static SortedMap<String, Long> skippedFiles(JobInputs.Listing listing) {
+        SortedMap<String, Long> counters = new TreeMap<>();
+        InputFile.notes(listing.files()).forEach(note -> counters.put(note.counter(), 1L));
+        return counters;
     }
 
     private PlanIdentity identity(JobGraph graph) {
