@@ -62,6 +62,29 @@ class TablesTest(unittest.TestCase):
         with self.assertRaisesRegex(jangada.JobFailed, 'one number.*types={"code": "string"}'):
             rows.map(lambda row: row["code"]).distinct().collect()
 
+    def test_column_with_several_readings_is_guarded_in_batches(self):
+        rows = self.session.read_csv(self.write("a.csv", "day,n\n,0\n01/12/2025,1\n01/02/2026,2\n"))
+        doubt = '2025-12-01 with patterns="d/M/yyyy"'
+        kept = rows.map_batches(lambda frame: frame[frame.n > 0], format="pandas")
+        kept.write_parquet("copy")
+        self.assertEqual(self.session.read_parquet("copy").to_arrow()["day"].to_pylist(), ["01/12/2025", "01/02/2026"])
+        for failing in (
+            kept.map_batches(lambda frame: frame[frame.day >= "2026"], format="pandas"),
+            kept.filter(lambda row: row["day"] >= "2026"),
+            kept.map_batches(lambda table: table, format="arrow"),
+            rows.map_batches(lambda arrays: arrays, format="numpy"),
+        ):
+            with self.assertRaisesRegex(jangada.JobFailed, doubt):
+                failing.collect()
+        for source in (rows, kept, rows.filter(lambda row: row["n"])):
+            frame = source.to_pandas()
+            self.assertEqual(frame.n.sum(), 3)
+            self.assertIn("01/12/2025", repr(frame))
+            with self.assertRaisesRegex(jangada.DefinitionError, doubt):
+                frame.day.sum()
+        with self.assertRaisesRegex(jangada.DefinitionError, f"{doubt}.*string.*leave the column out"):
+            rows.to_arrow()
+
     def test_copy_keeps_strings_and_offsets(self):
         line = '{"length":"03:45","at":"2026-01-31T22:30:00-03:00"}\n'
         self.session.read_json(self.write("a.jsonl", line)).write_json("json")

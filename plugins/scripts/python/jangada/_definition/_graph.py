@@ -27,7 +27,7 @@ from typing import (
 )
 
 from .._errors import DefinitionError, describe
-from .._operators import _calls, _checks, _functions, _lines, _task
+from .._operators import _calls, _checks, _doubts, _functions, _lines, _task
 from .._operators._calls import Needs, Options, finished
 from .._operators._functions import Function, Stage, as_dict, check, check_condition
 from .._operators._task import Counter
@@ -809,6 +809,9 @@ class DataSet(_Elements, Generic[T]):
 
     def to_arrow(self) -> Any:
         """Like `collect`, but returns a ``pyarrow.Table``. The records must be dicts, dataclasses or named tuples."""
+        return _doubts.checked(self._as_table())
+
+    def _as_table(self) -> Any:
         _tables.uses_pyarrow(True)
         from .._operators import _arrow
 
@@ -829,11 +832,14 @@ class DataSet(_Elements, Generic[T]):
         if (self._batches or self._origin.is_unchanged) and columns is None:
             from .._operators import _arrow
 
-            return _arrow.to_indexed_pandas(self.to_arrow(), self._batches is not None)
+            return _arrow.to_indexed_pandas(self._as_table(), self._batches is not None)
         rows = [_columns.as_row(record) for record in self.collect()]
         frame, exact = pandas.DataFrame(rows, columns=columns), pandas.DataFrame(rows, columns=columns, dtype=object)
+        doubts = _doubts.of_values(exact.items())
         for index, kind in enumerate(frame.dtypes):  # Floats would round large integers beside a missing value.
-            if kind == "float64" and pandas.api.types.infer_dtype(exact.iloc[:, index], skipna=True) == "integer":
+            if str(frame.columns[index]) in doubts:
+                frame.isetitem(index, exact.iloc[:, index])
+            elif kind == "float64" and pandas.api.types.infer_dtype(exact.iloc[:, index], skipna=True) == "integer":
                 frame.isetitem(index, exact.iloc[:, index].astype("Int64"))
         return frame
 

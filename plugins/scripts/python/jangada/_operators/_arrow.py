@@ -23,7 +23,7 @@ import pyarrow.parquet as pq  # type: ignore
 from .. import _versions
 from .._errors import DefinitionError, advise, describe
 from .._records import _columns, _paths, _table_values, _values
-from . import _calls, _functions, _task
+from . import _calls, _doubts, _functions, _task
 
 _versions.check(pa, DefinitionError)
 
@@ -313,11 +313,14 @@ def rows(is_located: bool, tables: Iterator[Any]) -> Iterator[dict]:
             raise DefinitionError(
                 f"a row cannot be a dict, because two columns have the same name: {describe(table.schema.names)}"
             )
+        guards = {name: _table_values.guard(doubt) for name, doubt in _doubts.of_tables(table).items()}
         for start in range(0, len(table), _ROWS_AT_ONCE):
             offsets = range(task.first_row + start, task.first_row + len(table)) if is_located else ()
             records = table.slice(start, _ROWS_AT_ONCE).to_pylist()
             for record in records if task.wrappers and is_located else ():
                 _table_values.wrapped(record, task.wrappers)
+            for record in records if guards else ():
+                _table_values.wrapped(record, guards)
             yield from task.follow(records, offsets)
 
 
@@ -487,12 +490,14 @@ def _by_column(records: list) -> dict[str, list]:
 def table_of(records: list) -> Any:
     """A column without values, or of decimals, gets the type that it has in the table that the task reads."""
     hints = _task.current().column_types if _task.is_running() else {}
-    columns = {name: _column(name, values, None, False) for name, values in _by_column(records).items()}
+    lists = _by_column(records)
+    columns = {name: _column(name, values, None, False) for name, values in lists.items()}
     for name, column in columns.items():
         if pa.types.is_null(column.type) and name in hints:
             columns[name] = pa.nulls(len(column), named_type(hints[name]) or pa.null())
     sizes = {name: named_type(kind) for name, kind in hints.items() if kind.startswith("decimal(")}
-    return _with_decimals_of(sizes, pa.table(columns)) if sizes else pa.table(columns)
+    table = _doubts.marked(pa.table(columns), _doubts.of_values(lists.items()))
+    return _with_decimals_of(sizes, table) if sizes else table
 
 
 def _keeps(name: str, values: list, wanted: Any) -> bool:
@@ -613,10 +618,11 @@ def conform(are_records: bool, is_declared: bool, schema: Any, items: Iterator[A
         for row in all_rows:
             if row.keys() != names and (is_declared or not row.keys() <= names):
                 raise ValueError(f"{describe(row)} does not have exactly the columns {schema.names}")
-        columns = [_column(field.name, [row.get(field.name) for row in all_rows], field.type, True) for field in schema]
+        lists = {name: [row.get(name) for row in all_rows] for name in schema.names}
+        columns = [_column(field.name, lists[field.name], field.type, True) for field in schema]
         if not columns:
             raise DefinitionError("the records have no columns, so they cannot be written as a table")
-        yield pa.Table.from_arrays(columns, schema=schema)
+        yield _doubts.marked(pa.Table.from_arrays(columns, schema=schema), _doubts.of_values(lists.items()))
 
 
 def conform_to_side(are_records: bool, items: Iterator[Any], schema: Any, stored: Sequence[Any] = ()) -> Iterator[Any]:
@@ -703,7 +709,7 @@ def write(compression: str, tables: Iterator[Any], directory: str = "") -> Itera
     # Other programs refuse a table in which a file has no columns.
     tables = (table for table in tables if table.num_columns)
     for group in iter(lambda: _gather(tables), []):
-        table = pa.concat_tables(group)
+        table = _doubts.unmarked(pa.concat_tables(group))
         if writer is None:
             sink = pa.PythonFile(
                 types.SimpleNamespace(
@@ -842,7 +848,7 @@ def batches(size: int, are_records: bool, items: Iterator[Any]) -> Iterator[Any]
         if rest is not None and len(rest) and not rest.schema.equals(table.schema):
             yield rest
         elif rest is not None and len(rest):
-            table = pa.concat_tables([rest, table])
+            table = _doubts.marked(pa.concat_tables([rest, table]), _doubts.of_tables(table))
         whole = len(table) - len(table) % size
         yield from (table.slice(start, size) for start in range(0, whole, size))
         rest = table.slice(whole)
@@ -917,7 +923,7 @@ def as_table(batch: Any) -> Any:
                 _with_widest_decimals(column) if str(kind) == "object" else column
                 for column, kind in zip(table.columns, named.dtypes)
             ]
-            return pa.Table.from_arrays(columns, table.schema.names)
+            return _doubts.marked(pa.Table.from_arrays(columns, table.schema.names), _doubts.of_values(named.items()))
         except pa.ArrowException as error:
             advise(
                 error,
@@ -925,7 +931,8 @@ def as_table(batch: Any) -> Any:
             )
             raise
     if isinstance(batch, Mapping):
-        return pa.table({name: _from_column(name, values) for name, values in batch.items()})
+        table = pa.table({name: _from_column(name, values) for name, values in batch.items()})
+        return _doubts.marked(table, _doubts.of_values(batch.items()))
     if isinstance(batch, list):
         return table_of(batch)
     if type(batch).__name__ == "DataFrame" and hasattr(batch, "to_arrow"):
@@ -947,8 +954,13 @@ def to_pandas(table: Any) -> Any:
 
     _versions.check(pd, DefinitionError)
     frame = table.to_pandas(integer_object_nulls=True, ignore_metadata=True, use_threads=False)
-    for index, column in enumerate(table.columns):
-        if column.null_count and pa.types.is_integer(column.type):
+    doubts = _doubts.of_tables(table)
+    for index, (name, column) in enumerate(zip(table.schema.names, table.columns)):
+        if name in doubts:
+            guard = _table_values.guard(doubts[name])
+            values = [None if text is None else guard(text) for text in column.to_pylist()]
+            frame.isetitem(index, pd.Series(values, dtype=object))
+        elif column.null_count and pa.types.is_integer(column.type):
             frame.isetitem(
                 index, pd.array(column.to_pylist(), str(column.type).replace("ui", "UI").replace("in", "In"))
             )
@@ -973,6 +985,7 @@ def to_indexed_pandas(table: Any, is_in_order: bool) -> Any:
 class Tables(_calls.Lists):
     """Describes batches that are Arrow tables."""
 
+    arguments: Any = staticmethod(lambda table: (_doubts.checked(table),))
     record: Any = staticmethod(lambda table: table.to_pylist()[0])
     describe: Any = staticmethod(
         lambda table: f"a batch of {len(table):,} rows that starts with {describe(table[:1].to_pylist()[0])}"
@@ -984,7 +997,9 @@ class Frames(Tables):
 
 
 class Arrays(Tables):
-    arguments = staticmethod(lambda table: ({name: _to_numpy(table[name]) for name in table.schema.names},))
+    arguments = staticmethod(
+        lambda table: ({name: _to_numpy(table[name]) for name in _doubts.checked(table).schema.names},)
+    )
 
 
 def map_batches(
@@ -1009,4 +1024,5 @@ def concatenate(tables: list) -> Any:
     filled = [table for table in tables if len(table)] or tables
     is_uniform = all(table.schema.equals(filled[0].schema) for table in filled)
     schema = filled[0].schema if filled and is_uniform else _common_schema(list(column_types(iter(filled))))
-    return pa.concat_tables([_cast(table, schema, False) for table in filled]) if filled else pa.table({})
+    whole = pa.concat_tables([_cast(table, schema, False) for table in filled]) if filled else pa.table({})
+    return _doubts.marked(whole, _doubts.of_tables(*filled))

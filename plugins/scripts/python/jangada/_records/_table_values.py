@@ -49,6 +49,11 @@ def _ambiguous(doubt: str, text: str) -> Ambiguous:
     return value
 
 
+def guard(doubt: str) -> Callable[[str], Ambiguous]:
+    """Returns a function that guards the texts of a column."""
+    return functools.partial(_ambiguous, doubt)
+
+
 def _comparison(compare: Callable[[Any, Any], Any]) -> Callable[[Any, Any], Any]:
     def method(self: Any, other: Any) -> Any:
         return compare(self.text if isinstance(other, str) else self.plain, other)
@@ -118,7 +123,7 @@ def wrappers(columns: list[dict[str, Any]]) -> dict[str, Callable[[Any], Any]]:
     result: dict[str, Callable[[Any], Any]] = {}
     for column in columns:
         if column["doubt"]:
-            result[column["name"]] = functools.partial(_ambiguous, column["doubt"])
+            result[column["name"]] = guard(column["doubt"])
         elif "directory" in column:
             constant = _in_directory(column["directory"], column["value"])
             result[column["name"]] = functools.partial(_replaced, constant)

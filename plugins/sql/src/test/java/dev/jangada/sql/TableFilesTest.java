@@ -342,6 +342,10 @@ class TableFilesTest {
         oracle.execute("INSERT INTO t VALUES ('a', NULL, NULL)");
         Files.writeString(file("1.csv"), "id,n,day\na,,\n");
         oracle.check(QueryRun.DEFAULTS, "SELECT id, count(*), sum(n), max(day) FROM t GROUP BY id", true);
+
+        oracle.execute("UPDATE t SET id = 'NA'");
+        Files.writeString(file("1.csv"), "id,n,day\nNA,NA,\n");
+        oracle.check(QueryRun.DEFAULTS, "SELECT id, sum(n) FROM t GROUP BY id", true);
     }
 
     @ParameterizedTest

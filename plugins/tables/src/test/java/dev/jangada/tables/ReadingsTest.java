@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -112,6 +113,8 @@ class ReadingsTest {
             ; => 1'200.50|12'500 => 1200.5|12500
             , => 1.234|2.500 => 1.234|2.5
             ; => 1.234|0.500 => 1.234|0.5
+            , => ` $1,234.50 | $-   | $(15.25)` => 1234.5|0|-15.25
+            ; => ` 1.234,50 \u20ac | -   \u20ac |-` => 1234.5|0|
             , => (1,200)|300 => -1200|300
             ; => 1.200,-|3,50 => 1200|3.5
             ; => 12,50-|3,00 => -12.5|3
@@ -196,6 +199,71 @@ class ReadingsTest {
         assertThat(table(Csv.rows(), files).getFirst().getString("n")).isEqualTo("2026-02-01");
     }
 
+    private static List<Map<String, String>> inBothOrders(String one, String other) {
+        return List.of(
+                new TreeMap<>(Map.of("a.csv", one, "b.csv", other)),
+                new TreeMap<>(Map.of("a.csv", other, "b.csv", one)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", textBlock = """
+            ; => 1.200|950 => 1.25|2.5 => the same decimal separator
+            ; => 1.234|2.345 => 1.25 => the same decimal separator
+            ; => 9,50|1,25 => 1.234|2.500 => may not have the same decimal separator
+            ; => 02/03/2026|05/03/2026 => 01/31/2026 => the same order of dates
+            ; => 02.03.2026 => 01/31/2026 => the same order of dates
+            , => 02/03/2026|05/03/2026 => 1/31/2026|2/3/2026 => spells dates otherwise
+            , => 2/3/2026 => 31/01/2026 => spells dates otherwise
+            """)
+    void fileInAnotherDialectDoesNotSettleTheNotation(char separator, String fields, String others, String message) {
+        ReadFormat<?> records = fields.contains("2026") ? Csv.of(Day.class) : Csv.of(Amount.class);
+        for (Map<String, String> files : inBothOrders(numbered(separator, fields), numbered(',', others))) {
+            assertThatThrownBy(() -> table(Csv.rows(), files).getFirst().find("n", Double.class))
+                    .hasMessageContainingAll("the column 'n' is ambiguous", message);
+            assertThatThrownBy(() -> table(records, files)).hasMessageContaining(message);
+        }
+    }
+
+    @Test
+    void fileInAnotherDialectOutsideTheSampleMustBeClear() throws IOException {
+        Map<String, String> files = new TreeMap<>();
+        IntStream.range(10, 40).forEach(i -> files.put(i + ".csv", numbered(',', "1.25")));
+
+        files.put("11.csv", numbered(';', "950"));
+        assertThat(table(Csv.of(Amount.class), files)).hasSize(30);
+        files.put("11.csv", numbered(';', "950|1.200"));
+        assertThatThrownBy(() -> table(Csv.of(Amount.class), files)).hasMessageContaining("may separate thousands");
+    }
+
+    private static String numbered(char separator, String fields) {
+        return file(separator, fields).replace("k" + separator, "1" + separator);
+    }
+
+    @Test
+    void filesInDifferentDialectsMayAgree() throws IOException {
+        for (Map<String, String> files : inBothOrders(numbered(';', "7|1.5"), numbered(',', "1.25"))) {
+            assertThat(table(Csv.rows(), files))
+                    .extracting(row -> row.get("n", Double.class))
+                    .containsExactlyInAnyOrder(7.0, 1.5, 1.25);
+        }
+        for (Map<String, String> files : inBothOrders(numbered(';', "7"), numbered(',', "1.25"))) {
+            assertThat(table(Csv.of(Amount.class), files)).hasSize(2);
+        }
+        for (Map<String, String> files : inBothOrders(numbered(',', "05/03/2026"), numbered(',', "1/31/2026"))) {
+            assertThat(table(Csv.rows().option("patterns", "M/d/yyyy"), files))
+                    .extracting(row -> row.getString("n"))
+                    .containsExactlyInAnyOrder("2026-05-03", "2026-01-31");
+        }
+    }
+
+    @Test
+    void optionNullsIgnoresPaddingAmongNumbers() throws IOException {
+        assertThat(rows(Csv.rows().option("nulls", "tbd"), file(',', "9|100| tbd  "), Long.class))
+                .isEqualTo("9|100|");
+        assertThat(rows(Csv.rows().option("nulls", "$-"), file(',', " $9 | $-   "), Long.class))
+                .isEqualTo("9|");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -234,13 +302,14 @@ class ReadingsTest {
             , => 276.5|276.50|276.51 => '276.5' and '276.50' are one number
             , => 9|100|<5 => missing values with .option("nulls", "<5")
             , => 12%|9.5% => before the percent sign with .option("types", "n:double")
+            , => $5|- \u20ac => have different units
             , => $5|\u20ac12 => have different units
             , => 9|100|12|13|14|007 => '007' may be a code
             , => 123 456 789|234 567 890 => may be a code
             """)
     void columnWithSeveralReadingsIsCopiedAndFailsItsUse(char separator, String fields, String message)
             throws IOException {
-        String file = file(separator, fields).replace("k" + separator, "1" + separator);
+        String file = numbered(separator, fields);
 
         assertThat(cat(file)).isEqualTo(fields);
         assertThat(rows(Csv.rows(), file, String.class)).isEqualTo(fields);

@@ -49,7 +49,7 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
     public static BoundQuery of(Duck duck, String text, List<Macro> macros, Map<Table, Map<String, Long>> tables)
             throws IOException {
         Path stubs = Files.createDirectory(duck.newFile());
-        List<String> untypedViews = new ArrayList<>();
+        List<UntypedView> untypedViews = new ArrayList<>();
         int number = 0;
         for (var each : tables.entrySet()) {
             Table table = each.getKey();
@@ -68,13 +68,12 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
                     + (distinct.isEmpty() ? "" : ", column_statistics = MAP {" + distinct + "}") + ")";
             String view = "CREATE OR REPLACE TEMP VIEW " + identifier(table.name()) + " AS ";
             duck.rows(view + rows);
-            String nulls = list(
-                    each.getValue().entrySet().stream()
-                            .filter(column -> column.getValue() == 0 && mentions(text, column.getKey()))
-                            .toList(),
-                    column -> "NULL AS " + identifier(column.getKey()));
-            if (!nulls.isEmpty()) {
-                untypedViews.add(view + "SELECT * REPLACE (" + nulls + ") " + rows);
+            List<String> empty = each.getValue().entrySet().stream()
+                    .filter(column -> column.getValue() == 0 && mentions(text, column.getKey()))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (!empty.isEmpty()) {
+                untypedViews.add(new UntypedView(view, rows, empty));
             }
         }
         for (Macro macro : macros) {
@@ -95,19 +94,47 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
         return new BoundQuery(text, macros, exported, List.copyOf(tables.keySet()), result);
     }
 
+    /** The two parts of the definition of a table's view, and its columns without values. */
+    private record UntypedView(String start, String rows, List<String> columns) {
+        void create(Duck duck, List<String> untyped) throws IOException {
+            String nulls = list(untyped, column -> "NULL AS " + identifier(column));
+            duck.rows(start + (untyped.isEmpty() ? "" : "SELECT * REPLACE (" + nulls + ") ") + rows);
+        }
+    }
+
     /**
      * A column without values is text. If the query takes it for something else, as {@code sum(n)} does, these views
-     * make it a NULL without a type.
+     * make it a NULL without a type. Each other column stays text, because its {@code NA} may be Namibia.
      */
-    private static void useIfNeeded(List<String> untypedViews, Duck duck, String text) throws IOException {
+    private static void useIfNeeded(List<UntypedView> views, Duck duck, String text) throws IOException {
+        if (views.isEmpty() || isValid(duck, text)) {
+            return;
+        }
+        for (UntypedView view : views) {
+            view.create(duck, view.columns());
+        }
+        if (!isValid(duck, text)) {
+            return;
+        }
+        for (UntypedView view : views) {
+            List<String> untyped = new ArrayList<>(view.columns());
+            for (String column : view.columns()) {
+                untyped.remove(column);
+                view.create(duck, untyped);
+                if (!isValid(duck, text)) {
+                    untyped.add(column);
+                }
+            }
+            view.create(duck, untyped);
+        }
+    }
+
+    private static boolean isValid(Duck duck, String text) throws IOException {
         try {
-            if (!untypedViews.isEmpty()) {
-                duck.check(text);
-            }
+            duck.check(text);
+            return true;
         } catch (FormatException e) {
-            for (String view : untypedViews) {
-                duck.rows(view);
-            }
+            return false;
         }
     }
 
@@ -125,7 +152,7 @@ public record BoundQuery(String text, List<Macro> macros, String exported, List<
             throw doubts.isEmpty()
                     ? e
                     : new FormatException(
-                            String.join(". Also, ", doubts) + ".\nAs it is, DuckDB says: " + e.getMessage(), e);
+                            String.join(". Also, ", doubts) + ". As it is, DuckDB says: " + e.getMessage(), e);
         }
     }
 

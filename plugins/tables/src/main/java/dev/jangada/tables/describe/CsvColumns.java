@@ -2,6 +2,8 @@ package dev.jangada.tables.describe;
 
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvSample;
+import dev.jangada.tables.csv.Notation;
+import dev.jangada.tables.model.Markers;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TimePattern;
 import dev.jangada.tables.model.TimeText.Order;
@@ -24,6 +26,13 @@ public final class CsvColumns {
     private final TableOptions options;
     private final boolean proposes;
     private final Map<String, TextSurvey> columns = new LinkedHashMap<>();
+
+    /** The same values for the files with each separator alone, or nothing for a table of one file. */
+    private final Map<Character, CsvColumns> bySeparator = new LinkedHashMap<>();
+
+    private final boolean hasSeveralFiles;
+    private @Nullable CsvColumns currentPart;
+    private List<List<String>> currentNulls = List.of();
     private char separator;
     private boolean isWritten = true;
     private TextSurvey[] current = {};
@@ -71,7 +80,8 @@ public final class CsvColumns {
         }
     }
 
-    CsvColumns(TableOptions options, boolean proposes) {
+    CsvColumns(TableOptions options, boolean proposes, boolean hasSeveralFiles) {
+        this.hasSeveralFiles = hasSeveralFiles;
         this.options = options;
         this.proposes = proposes;
     }
@@ -86,6 +96,19 @@ public final class CsvColumns {
         current = names.stream()
                 .map(name -> columns.computeIfAbsent(name, this::newColumn))
                 .toArray(TextSurvey[]::new);
+        for (TextSurvey column : current) {
+            column.times.startFile();
+        }
+        Notation notation = dialect.notation();
+        currentNulls = names.stream()
+                .map(name -> notation.columnNulls().getOrDefault(name, notation.nulls()))
+                .toList();
+        if (hasSeveralFiles) {
+            CsvColumns part = bySeparator.computeIfAbsent(
+                    dialect.separator(), absent -> new CsvColumns(options, proposes, false));
+            part.startFile(dialect, sample);
+            currentPart = part;
+        }
     }
 
     private TextSurvey newColumn(String name) {
@@ -106,8 +129,19 @@ public final class CsvColumns {
     void add(CsvSample sample) {
         habits = null;
         for (int i = 0; i < current.length; i++) {
-            current[i].addField(sample.text(i), sample.isMarkedAsText(i), sample.isWritten());
+            String text = sample.text(i);
+            // With padding, a text of the option nulls is like a blank field: missing among numbers, but not in text.
+            boolean isBlank = !text.isEmpty() && currentNulls.get(i).contains(Markers.withoutPadding(text));
+            current[i].addField(isBlank ? " " : text, sample.isMarkedAsText(i), sample.isWritten());
         }
+        if (currentPart != null) {
+            currentPart.add(sample);
+        }
+    }
+
+    /** Returns the separators of the files, or an empty string for a table of one file. */
+    String separators() {
+        return bySeparator.keySet().stream().map(String::valueOf).collect(Collectors.joining());
     }
 
     /** Returns the values of each column, by its name. */
@@ -123,14 +157,21 @@ public final class CsvColumns {
      * @param isComplete whether the sample has all rows
      */
     public Choice choose(List<String> names, Optional<Shape.Scalar> declared, boolean isComplete) {
+        List<ReadingChoice> parts = bySeparator.values().stream()
+                .filter(part -> bySeparator.size() > 1 && part.columns.containsKey(names.get(0)))
+                .map(part -> part.readingChoice(names, declared, isComplete))
+                .toList();
+        return readingChoice(names, declared, isComplete).choose(parts);
+    }
+
+    private ReadingChoice readingChoice(List<String> names, Optional<Shape.Scalar> declared, boolean isComplete) {
         if (habits == null || habits.isComplete() != isComplete) {
             endFile();
             habits = findHabits(isComplete);
         }
         String name = names.get(0);
         TextSurvey texts = columns.containsKey(name) ? columns.get(name) : newColumn(name);
-        return new ReadingChoice(name, texts, habits, options.csv().notation().decimalSeparatorOf(names), declared)
-                .choose();
+        return new ReadingChoice(name, texts, habits, options.csv().notation().decimalSeparatorOf(names), declared);
     }
 
     private Habits findHabits(boolean isComplete) {

@@ -38,9 +38,14 @@ record ReadingChoice(
     private static final Shape.Scalar STRING = Shape.Scalar.of(Primitive.STRING);
     private static final Choice TEXT = new Choice(STRING, ValueReading.PLAIN);
 
-    /** Returns the type and the reading. */
-    Choice choose() {
-        Choice choice = declared.map(this::ofDeclared).orElseGet(this::guess);
+    /**
+     * Returns the type and the reading.
+     *
+     * @param parts the choices for the files with each separator alone, if the table has several separators
+     */
+    Choice choose(List<ReadingChoice> parts) {
+        Choice common = declared.map(this::ofDeclared).orElseGet(this::guess);
+        Choice choice = doubtAboutFiles(common, parts).orElse(common);
         ValueReading reading = choice.reading();
         if (!reading.doubt().isEmpty()) {
             reading = reading.noting(InputNote.Kind.KEPT_AS_TEXT, name, "");
@@ -52,6 +57,51 @@ record ReadingChoice(
             }
         }
         return new Choice(choice.type(), reading);
+    }
+
+    /** Returns a doubt if a file would get its reading from files that another person or program has written. */
+    private Optional<Choice> doubtAboutFiles(Choice common, List<ReadingChoice> parts) {
+        Style style = common.reading().style();
+        boolean hasOrder = style == Style.DAY_FIRST || style == Style.MONTH_FIRST;
+        boolean isNumber = Conversions.isNumber(common.type().kind());
+        for (ReadingChoice part : parts) {
+            if (isNumber ? !part.sharesSeparatorOf(this) : hasOrder && !part.sharesOrderOf(this)) {
+                return Optional.of(doubt(
+                        "its files have different separators, and those with "
+                                + quote(String.valueOf(part.habits().fieldSeparator()))
+                                + " may not have the same " + (isNumber ? "decimal separator" : "order of dates")
+                                + " as the others",
+                        "the notation of each file with a table for each separator"));
+            }
+        }
+        // No country writes the month first with points.
+        return texts.times
+                .spelledOtherwise()
+                .filter(each ->
+                        hasOrder && !(style == Style.DAY_FIRST && each.text().matches("[0-9]+\\..*")))
+                .map(each -> doubt(
+                        quote(each.text()) + " does not show whether the day or the month is first, and "
+                                + quote(texts.times.onlyIn(order())) + " is in a file that spells dates otherwise",
+                        "one order for all files with "
+                                + habits.caller().pattern(name, each.parts().pattern(order())),
+                        "the order of each file with a table for each"));
+    }
+
+    /** Returns whether these files alone would get the decimal separator of all files, or have no need for one. */
+    private boolean sharesSeparatorOf(ReadingChoice all) {
+        boolean isSame = decimalSeparator().equals(all.decimalSeparator());
+        if (!texts.numbers.markedExample().isEmpty()) {
+            return isSame;
+        }
+        // Rows after the sample may have a point or a comma.
+        boolean isKnown = given.isPresent() || habits.decimalSeparator().isPresent() || habits.fieldSeparator() != ';';
+        return habits.isComplete() || all.texts().numbers.markedExample().isEmpty() || (isSame && isKnown);
+    }
+
+    /** Returns whether these files alone would get the order of dates of all files, or have no need for one. */
+    private boolean sharesOrderOf(ReadingChoice all) {
+        return (!texts.times.dependsOnOrder() || order() == all.order())
+                && !(texts.times.mayHaveYearFirst() && doubtAboutDates().isPresent());
     }
 
     private Choice ofDeclared(Shape.Scalar type) {

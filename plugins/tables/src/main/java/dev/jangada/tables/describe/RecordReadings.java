@@ -5,10 +5,12 @@ import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvSample;
+import dev.jangada.tables.csv.Notation;
 import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.ShapeCodec;
 import dev.jangada.tables.model.ValueReading;
+import dev.jangada.tables.model.ValueReading.Style;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -18,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,6 +40,7 @@ public final class RecordReadings {
     /** The fields of the record, by their exact and their normalized names. */
     private final Map<String, Shape.Field> fields = new HashMap<>();
 
+    private final Notation notation;
     private final long sampleBytes;
     private final List<ListedFile> files;
     private final CsvColumns columns;
@@ -49,9 +53,10 @@ public final class RecordReadings {
     public RecordReadings(TableOptions options, Shape.Struct record, List<ListedFile> all) {
         record.fields().forEach(field -> fields.put(ColumnNames.normalize(field.column()), field));
         record.fields().forEach(field -> fields.put(field.column(), field));
+        this.notation = options.csv().notation();
         this.sampleBytes = options.typing().sampleBytes();
         this.files = all.stream().filter(file -> file.length() > 0).toList();
-        this.columns = new CsvColumns(options, false);
+        this.columns = new CsvColumns(options, false, files.size() > 1);
     }
 
     /** Examines the first rows of a file. */
@@ -129,16 +134,34 @@ public final class RecordReadings {
         ByteSink out = new ByteSink(64);
         readings(hasAllRows && opened.size() >= files.size()).forEach((name, reading) -> {
             ShapeCodec.writeText(name, out);
+            ShapeCodec.writeText(columns.separators(), out);
             reading.write(out);
+            withoutEvidence(name, reading).write(out);
         });
         return Base64.getEncoder().encodeToString(Arrays.copyOf(out.bytes(), out.length()));
+    }
+
+    /** Returns the reading for a file with a separator that no sampled file has. It accepts only what is clear. */
+    private ValueReading withoutEvidence(String name, ValueReading reading) {
+        Shape.Field field = Objects.requireNonNull(components.get(name));
+        boolean isGiven = notation.decimalSeparatorOf(List.of(name, field.column(), field.component()))
+                .isPresent();
+        return switch (reading.style()) {
+            case DECIMAL_POINT, DECIMAL_COMMA -> isGiven ? reading : ValueReading.of(Style.PLAIN_WITHOUT_THOUSANDS, "");
+            case DAY_FIRST, MONTH_FIRST -> ValueReading.of(Style.TIMES, "");
+            default -> reading;
+        };
     }
 
     /** Returns a dialect with the readings that {@link #encode} has returned. */
     public static CsvDialect complete(CsvDialect dialect, String encoded) {
         Map<String, ValueReading> readings = new HashMap<>();
         for (ByteBuffer in = ByteBuffer.wrap(Base64.getDecoder().decode(encoded)); in.hasRemaining(); ) {
-            readings.put(ShapeCodec.readText(in), ValueReading.read(in));
+            String name = ShapeCodec.readText(in);
+            String separators = ShapeCodec.readText(in);
+            ValueReading sampled = ValueReading.read(in);
+            ValueReading other = ValueReading.read(in);
+            readings.put(name, separators.isEmpty() || separators.indexOf(dialect.separator()) >= 0 ? sampled : other);
         }
         return dialect.with(dialect.notation().withReadings(readings));
     }

@@ -348,11 +348,11 @@ public final class TableSurvey implements ReadFormat.Survey {
         return headers.size() > 1;
     }
 
-    /** Returns whether a column has no declared type, and no value in any row of a table of CSV files. */
+    /** Returns whether a column has no declared type, and nothing but missing values in all rows of its CSV files. */
     public boolean hasNoValue(Column column) {
         TextSurvey values = text.csvColumns().all().get(column.name());
         return values != null
-                && values.count(true) == 0
+                && values.count(false) == 0
                 && column.origin() == Origin.STORED
                 && text.isComplete()
                 && damage == null

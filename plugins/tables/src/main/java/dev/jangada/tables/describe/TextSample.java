@@ -65,7 +65,7 @@ public final class TextSample {
         this.layouts = new LayoutSurvey(options, files, Set.of());
         this.options = options;
         this.proposes = proposes;
-        this.fields = new CsvColumns(options, proposes);
+        this.fields = new CsvColumns(options, proposes, files.size() > 1);
         this.objects = new ValueSurvey(proposes);
         this.isComplete = hasAllFiles;
     }

@@ -81,10 +81,14 @@ public final class TextSurvey {
         } else {
             values++;
             times.testPatterns(text);
-            if (!numbers.addPlain(text) && !(hasDigit(text) && (times.add(text) || numbers.addOther(text)))) {
+            if (!numbers.addPlain(text) && !addInOtherNotation(text)) {
                 addWord(text);
             }
         }
+    }
+
+    private boolean addInOtherNotation(String text) {
+        return (hasDigit(text) && times.add(text)) || numbers.addOther(text);
     }
 
     private static boolean hasDigit(String text) {

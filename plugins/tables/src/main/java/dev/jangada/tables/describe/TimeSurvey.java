@@ -9,6 +9,7 @@ import dev.jangada.tables.model.TimeText.Order;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,28 @@ final class TimeSurvey {
     private boolean dependsOnOrder;
     private boolean hasOffset;
     private boolean hasNanoseconds;
+
+    /** A date of the earlier files with each spelling, and the same for the current file. */
+    private final Map<Spelling, Example> spellings = new LinkedHashMap<>();
+
+    private Spelling spelling = Spelling.NONE;
+    private @Nullable Example spelled;
+
+    /** Whether a file has dates such as 05/03/2026, dates such as 5/3/2026, and a date with only one order. */
+    private record Spelling(boolean hasZeros, boolean lacksZeros, boolean showsOrder) {
+        static final Spelling NONE = new Spelling(false, false, false);
+
+        Spelling with(TimeText.Date date, boolean hasOneOrder) {
+            return new Spelling(
+                    hasZeros || (date.isPadded() && Math.min(date.first(), date.second()) < 10),
+                    lacksZeros || !date.isPadded(),
+                    showsOrder || hasOneOrder);
+        }
+
+        boolean contradicts(Spelling other) {
+            return hasZeros != lacksZeros && other.hasZeros() == lacksZeros && other.lacksZeros() == hasZeros;
+        }
+    }
 
     TimeSurvey(List<TimePattern> patterns) {
         patterns.forEach(pattern -> KINDS.forEach(kind -> given.add(new Given(pattern, kind))));
@@ -130,6 +153,8 @@ final class TimeSurvey {
         if (date != null && date.needsOrder()) {
             unordered = unordered == null || !dependsOnOrder ? example : unordered;
             dependsOnOrder |= date.first() != date.second();
+            spelling = spelling.with(date, fitsDayFirst != fitsMonthFirst);
+            spelled = spelled == null && date.first() != date.second() ? example : spelled;
             dayFirstExample = !fitsMonthFirst && onlyDayFirst++ == 0 ? text : dayFirstExample;
             monthFirstExample = !fitsDayFirst && onlyMonthFirst++ == 0 ? text : monthFirstExample;
             if (date.hasShortYear() && date.isPadded() && fitsDayFirst) {
@@ -138,6 +163,30 @@ final class TimeSurvey {
             }
         }
         return true;
+    }
+
+    /** Starts the texts of a file. */
+    void startFile() {
+        if (spelled != null) {
+            spellings.putIfAbsent(spelling, spelled);
+        }
+        spelling = Spelling.NONE;
+        spelled = null;
+    }
+
+    /** Returns a date of a file that does not show its order, if all files that do differ from it in leading zeros. */
+    Optional<Example> spelledOtherwise() {
+        Map<Spelling, Example> all = new LinkedHashMap<>(spellings);
+        if (spelled != null) {
+            all.putIfAbsent(spelling, spelled);
+        }
+        List<Spelling> showing =
+                all.keySet().stream().filter(Spelling::showsOrder).toList();
+        return all.entrySet().stream()
+                .filter(each ->
+                        shownOrder() != Order.UNKNOWN && showing.stream().allMatch(each.getKey()::contradicts))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     /** Adds the texts in ISO 8601 of another survey. */

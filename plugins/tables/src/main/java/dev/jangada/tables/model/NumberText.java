@@ -29,6 +29,10 @@ public record NumberText(Sign sign, String digits, String unit) {
     /** Prices in German and Dutch end like 12,- if they are whole. */
     private static final Pattern NO_CENTS = Pattern.compile("(?<=[0-9][.,])--?");
 
+    /** The accounting format of spreadsheets shows zero as a dash with the currency. */
+    private static final Pattern DASH_FOR_ZERO =
+            Pattern.compile("(?!.*%)(?:" + UNIT + "\\h*+[-\u2013\u2014]|[-\u2013\u2014]\\h*+" + UNIT + ")");
+
     /** 192.168.100.200 is an address, and no number of billions. */
     private static final Pattern ADDRESS = Pattern.compile("[12]?[0-9]{1,2}(\\.[12][0-9]{2}){3}");
 
@@ -45,9 +49,12 @@ public record NumberText(Sign sign, String digits, String unit) {
     public static @Nullable NumberText of(String given) {
         String text = given.indexOf('-') > 1 ? NO_CENTS.matcher(given).replaceFirst("00") : given;
         Matcher parts = PARTS.matcher(text);
-        if (text.length() > MAX_LENGTH
-                || !parts.matches()
-                || (parts.group(2) != null && parts.group(6) != null)
+        if (text.length() > MAX_LENGTH) {
+            return null;
+        } else if (!parts.matches()) {
+            Matcher zero = DASH_FOR_ZERO.matcher(text);
+            return zero.matches() ? new NumberText(Sign.NONE, "0", group(zero, 1) + group(zero, 2)) : null;
+        } else if ((parts.group(2) != null && parts.group(6) != null)
                 || (parts.group(4).length() >= "1.100.100.100".length()
                         && ADDRESS.matcher(text).matches())) {
             return null;
