@@ -120,7 +120,7 @@ class ReaderFuzzTest {
                 TableFiles.read(format, name, file, isSplit ? 1 + file.length / 2 : 1 + file.length);
             } catch (FormatException e) {
                 // A survey speaks of the input as a whole.
-                assertThat(e.getMessage()).containsAnyOf(name, "no row of the input");
+                assertThat(e.getMessage()).containsAnyOf(name, "no row of the input", "some rows have");
             } catch (BadRecordException e) {
                 assertThat(format).isSameAs(TableFiles.VIEW);
             }

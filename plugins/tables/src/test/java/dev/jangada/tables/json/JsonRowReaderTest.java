@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,9 @@ class JsonRowReaderTest {
             "\"x\":1,",
             "1".repeat(1_001));
 
+    /** Another spelling of a member fails the whole file, and not one row. */
+    private static final Pattern RESPELLED_MEMBER = Pattern.compile("\"[a-z0-9\\\\]*[- ]+[a-z0-9\\\\]*\" *:");
+
     record Point(int x, Optional<Boolean> y) {}
 
     record Event(
@@ -138,6 +142,7 @@ class JsonRowReaderTest {
             String space = round % 3 == 0 ? " " : "";
             List<String> lines = IntStream.range(0, 1_000)
                     .mapToObj(i -> randomLine(random, space))
+                    .filter(RESPELLED_MEMBER.asPredicate().negate())
                     .toList();
             Scan scan = scan(String.join("\n", lines), filters);
 
