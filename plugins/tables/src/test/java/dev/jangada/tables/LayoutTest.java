@@ -76,6 +76,7 @@ class LayoutTest {
                 "city,n\n,kg\nRecife,9\nPorto,100\n",
                 "```csv\ncity,n\nRecife,9\nPorto,100\n```\n",
                 "city|n\nRecife|9\nPorto|100\n(2 rows)\n",
+                "city;n\nRecife;9\nPorto;100\n;\nStand: 08.01.2026;\n\nVertraulich\n",
                 "  city  |  n  \n--------+-----\n Recife |   9\n Porto  | 100\n(2 rows)\n\n",
                 "city,n\n----,--\nRecife,9\nPorto,100\n\n(2 rows affected)\n",
                 "city,n\nRecife,9\nPorto,100\n,\nSource: the office,\n\"Note: a, b\",\n"
@@ -230,6 +231,61 @@ class LayoutTest {
                 .isEqualTo(SALES);
         assertThat(rows(sales + "Total,50\n")).endsWith("{city:Total,n:50}");
         assertThat(rows("k,n\na,100\nb,200\nc,300\n")).endsWith("{k:c,n:300}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ",\r\nExported 1/8/2026,\r\n",
+                "\nStand: 08.01.2026",
+                "Confidential,\n\"Ana, Bo, Eva\",\nSource: X\n",
+                "# 1,2,3\nConfidential\n"
+            })
+    void totalsAboveAFooterAreFoundWhereverTheFileIsSplit(String footer) throws IOException {
+        String file = "city,n\nRecife,9\nPorto,100\nTotal,109\n" + footer;
+        assertRefused("f.csv", file, "Total,109", "totals");
+        byte[] bytes = file.getBytes(UTF_8);
+        for (int size = 1; size <= bytes.length; size += 3) {
+            assertThat(TableFiles.read(Csv.of(Sale.class).skipTotalRow(), "f.csv", bytes, size))
+                    .isEqualTo(SALES);
+        }
+    }
+
+    @Test
+    void lastLineThatMayBeARowIsNotDropped() throws IOException {
+        String sales = "city,n\nRecife,9\nPorto,100\n";
+        assertThat(rows(sales + "Natal,\n")).endsWith("{city:Natal,n:null}");
+        assertRefused("f.csv", sales + "\nNatal,\n", "may be a note", "total_row=keep");
+        assertThat(rows("f.csv", sales + "\nNatal,\n", "total_row", "keep")).endsWith("{city:Natal,n:null}");
+        assertRefused("f.csv", sales + "Total,109\nSaved by,Ana\n", "totals");
+        assertThat(rows("a,b\nx,y\n\nz,\n")).endsWith("{a:z,b:null}");
+    }
+
+    @Test
+    void commaInATitleDoesNotChooseTheSeparator() throws IOException {
+        for (String end : List.of("\n", ";;\n", ";;\n;;\n")) {
+            assertThat(rows("Umsatz Nord, Januar 2026" + end + "Kunde;Menge;Betrag\n1;3;12,50\n2;4;1.000,00\n"))
+                    .isEqualTo("{Kunde:1,Menge:3,Betrag:12,50}{Kunde:2,Menge:4,Betrag:1.000,00}");
+        }
+        assertThat(rows("Nord, Januar\nk;n\n" + "1;3,50\n".repeat(30))).startsWith("{k:1,n:3,50}");
+        assertThat(rows("id,tags\n1,a;b\n2,c;d\n")).startsWith("{id:1,tags:a;b}");
+    }
+
+    @Test
+    void commentAboveNumbersIsNoRow() throws IOException {
+        record Edge(int from, int to) {}
+        for (String top : List.of("# Graph\n# From\tTo\n", "# From\tTo\n", "# Graph\n#From\tTo\n")) {
+            String file = top + "1\t2\n1\t3\n";
+            assertThat(rows(file)).isEqualTo("{From:1,To:2}{From:1,To:3}");
+            assertThat(rows("f.csv", file, "header", "false")).startsWith("{column0:1,column1:2}");
+            assertThat(rows("f.csv", file, "columns", "a,b")).isEqualTo("{a:1,b:2}{a:1,b:3}");
+            assertThat(TableFiles.read(Csv.of(Edge.class).columns("from", "to"), file))
+                    .containsExactly(new Edge(1, 2), new Edge(1, 3));
+        }
+        for (String top : List.of("# exported by Bob, 2026\n", "# a, b\n# saved by Ana, Recife\n")) {
+            assertThat(rows(top + "1,2\n1,3\n")).isEqualTo("{column0:1,column1:2}{column0:1,column1:3}");
+        }
+        assertThat(rows("# of items,n\n1,2\n")).isEqualTo("{# of items:1,n:2}");
     }
 
     @Test

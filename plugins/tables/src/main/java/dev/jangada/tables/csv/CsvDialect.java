@@ -89,6 +89,8 @@ public record CsvDialect(
         PADDED,
         /** The header lacks the name of the first column. */
         ROW_NAMES,
+        /** The header starts with the mark of a comment, which is no part of the first name. */
+        HEADER_IN_COMMENT,
         /** A line of dashes follows the header. */
         RULE,
         /** A row of units follows the header. */

@@ -39,6 +39,9 @@ public final class CsvSniffer {
     /** A file has the layout of another if this many lines agree. */
     private static final int COMPARED_LINES = 4;
 
+    /** With other separators in a larger share of its fields, a reading loses to one that leaves out a title. */
+    private static final double MAX_STRAY_MARKS = 0.2;
+
     private final CsvHead head;
     private final Known known;
     private final Optional<CsvGuess> sibling;
@@ -228,6 +231,7 @@ public final class CsvSniffer {
                         && reading.first().width() != options.columns().size())
                 .thenComparing(reading -> reading.misfits() > 0.5)
                 .thenComparing(reading -> reading.firstRow().role() != Role.HEADER)
+                .thenComparing(reading -> reading.strayMarks() > MAX_STRAY_MARKS)
                 .thenComparingLong(reading -> reading.first().offset())
                 .thenComparingDouble(Reading::misfits)
                 .thenComparing(reading -> reading.dialect.separator() != '\t')
@@ -321,6 +325,7 @@ public final class CsvSniffer {
         }
         boolean showsHeader = reading.firstRow().role() == Role.HEADER;
         dialect = dialect.with(Trait.RULE, reading.hasRule() && !isVerbatim())
+                .with(Trait.HEADER_IN_COMMENT, !isVerbatim() && reading.hasHeaderInComment())
                 .with(Trait.UNITS, titles() == Reading.Titles.ANY && reading.hasUnits())
                 .with(Trait.TEXT_HEADER, isGuessed && !showsHeader && reading.matches() == 0)
                 .with(Trait.NAMES_ARE_NO_ROW, showsHeader && hasName(first) && !isGiven(Choice.REPEATS));

@@ -72,7 +72,8 @@ final class Header {
     private static List<String> names(Utf8 header, CsvDialect dialect, FieldSplitter splitter) {
         List<String> names = new ArrayList<>(dialect.has(Trait.ROW_NAMES) ? List.of("") : List.of());
         splitter.split(header, (index, text, isQuoted) -> {
-            String name = text.toString(UTF_8);
+            String field = text.toString(UTF_8);
+            String name = index == 0 && dialect.has(Trait.HEADER_IN_COMMENT) ? field.replaceFirst("^#+", "") : field;
             names.add(isQuoted || dialect.has(Trait.VERBATIM) ? name : name.strip());
         });
         while (dialect.has(Trait.TRAILING_SEPARATORS)

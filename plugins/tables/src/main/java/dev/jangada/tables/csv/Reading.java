@@ -25,9 +25,14 @@ final class Reading {
 
     private static final Pattern PROSE = Pattern.compile("[ :]|^```");
 
+    /** Here, the sign is a word of a name. */
+    private static final String NUMBER_OF = "# of ";
+
     final CsvDialect dialect;
     private final List<Line> lines;
     private final Set<String> wanted;
+    private final boolean isHeadless;
+    private final boolean hasPlainLine;
     private final int start;
     private final Doubt doubt;
     private final List<Line> rows;
@@ -61,6 +66,8 @@ final class Reading {
         this.dialect = dialect;
         this.lines = lines;
         this.wanted = wanted;
+        this.isHeadless = titles == Titles.COMMENTS;
+        this.hasPlainLine = lines.stream().anyMatch(line -> !line.text().startsWith("#"));
         int found = 0;
         Doubt foundDoubt = Doubt.NONE;
         int mostFilled = 0;
@@ -83,10 +90,42 @@ final class Reading {
     }
 
     /** A line that starts with # and is as wide as the table may be its header, or have a color or a tag. */
-    private static boolean isComment(Line line, Line below) {
-        return line.text().startsWith("#")
-                && (line.width() != below.width()
-                        || (RowFilter.isComment(line.text()) && (below.width() == 1 || hasOnlyNames(below))));
+    private boolean isComment(Line line, Line below) {
+        if (!line.text().startsWith("#") || line.width() != below.width()) {
+            return line.text().startsWith("#");
+        } else if (!RowFilter.isComment(line.text())) {
+            return isHeadless && line.kind(0) == FieldKind.TEXT && hasOnlyNames(line) && below.kind(0).isValue();
+        } else if (below.width() == 1 || hasOnlyNames(below)) {
+            return true;
+        }
+        return isAboveComment(line, below) || (hasPlainLine && (isHeadless || isSentence(line)));
+    }
+
+    /** Of several comments, only the last can be the header. */
+    private boolean isAboveComment(Line line, Line below) {
+        return hasPlainLine && RowFilter.isComment(line.text()) && RowFilter.isComment(below.text());
+    }
+
+    /** Returns whether the separators of a comment are a part of its text, as in {@code # saved by Ana, 2026}. */
+    private static boolean isSentence(Line comment) {
+        long words = comment.field(0).chars().filter(c -> c == ' ').count();
+        long values = IntStream.range(0, comment.width())
+                .filter(i -> comment.kind(i).isValue())
+                .count();
+        return !comment.text().startsWith(NUMBER_OF)
+                && (comment.field(0).contains(": ")
+                        || (words > 1 && values == 1)
+                        || (words > 2 && comment.text().split(", ", -1).length == comment.width()));
+    }
+
+    /** Returns whether the first line of the table is a comment, as SNAP and NumPy write their headers. */
+    boolean hasHeaderInComment() {
+        String name = first().field(0);
+        return first().text().startsWith("#")
+                && !name.startsWith(NUMBER_OF)
+                && !name.replace("#", "").isBlank()
+                && (RowFilter.isComment(name)
+                        || (start > 0 && lines.get(start - 1).text().startsWith("#")));
     }
 
     private static boolean hasOnlyNames(Line line) {
@@ -115,8 +154,9 @@ final class Reading {
     /** Judges the lines above one, if the table were to start there. */
     private Doubt doubtAboutTitles(int index) {
         Line line = lines.get(index);
-        List<Line> titles = lines.subList(0, index).stream()
-                .filter(above -> !isComment(above, line))
+        List<Line> titles = IntStream.range(0, index)
+                .filter(i -> !isComment(lines.get(i), line) && !isAboveComment(lines.get(i), lines.get(i + 1)))
+                .mapToObj(lines::get)
                 .toList();
         if (titles.isEmpty()) {
             return Doubt.NONE;

@@ -46,6 +46,9 @@ final class RecordScanner {
 
     private long lastRowFoundAt = -1;
 
+    /** How many lines that {@link Footer#mayHave} accepts may follow the last row. */
+    private int footerLines;
+
     /** The length of the current record with its line break. The record is at the start of the window. */
     private int length;
 
@@ -132,7 +135,13 @@ final class RecordScanner {
         return batch.scan(window.bytes(), window.start() + length, limit, startLimit);
     }
 
-    /** Returns whether only empty rows and notes follow the current record. A batch never has such a record. */
+    /** Says that the table has several columns, so that a line with little text may be a note. */
+    void expectFooter() {
+        footerLines = Footer.MAX_LINES;
+        lastRowFoundAt = -1;
+    }
+
+    /** Returns whether only empty rows and possible notes follow the current record. A batch has no such record. */
     boolean isAtEnd() throws IOException {
         while (lastRow() < window.position() + length && window.length() < MAX_TAIL_BYTES) {
             if (!window.readMore()) {
@@ -154,14 +163,19 @@ final class RecordScanner {
     private int lastLine(int before) {
         byte[] bytes = window.bytes();
         int start = before;
+        int allowed = footerLines;
         while (start > window.start()) {
             int end = start;
             while (end > window.start() && RowFilter.isBlank(bytes[end - 1], dialect)) {
                 end--;
             }
             start = startOfLine(end);
-            if (!RowFilter.isFooter(Utf8.wrap(bytes, start, end - start), dialect)) {
-                break;
+            Utf8 line = Utf8.wrap(bytes, start, end - start);
+            if (!RowFilter.isFooter(line, dialect)) {
+                if (allowed == 0 || !Footer.mayHave(line, dialect)) {
+                    break;
+                }
+                allowed--;
             }
         }
         return start;

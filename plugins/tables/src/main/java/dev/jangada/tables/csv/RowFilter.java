@@ -17,14 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a scanner past the lines that are no rows: empty rows, comments, and the notes and totals at the end of a file.
- * What it decides about a line does not depend on earlier lines, so it is the same wherever a file is split. Surveys
- * and readers share it. Owned by one thread.
+ * What it decides about a line is the same wherever a file is split. Surveys and readers share it. Owned by one thread.
  */
 final class RowFilter {
     /** DOS ends a file with this character. */
     private static final byte END_OF_FILE = 0x1a;
-
-    private static final int MAX_FOOTER_BYTES = 2_000;
 
     /** What psql and sqlcmd print below a table, the fence of Markdown, and the notes of statistical offices. */
     private static final Pattern FOOTER = Pattern.compile(
@@ -37,6 +34,7 @@ final class RowFilter {
     private final RecordScanner scanner;
     private final FieldSplitter splitter;
     private final int width;
+    private final Footer footer;
     private @Nullable RowProblem problem;
     private long bytesRead;
 
@@ -46,6 +44,10 @@ final class RowFilter {
         this.scanner = scanner;
         this.splitter = new FieldSplitter(dialect);
         this.width = width;
+        this.footer = new Footer(dialect, range, width);
+        if (width > 1 && !dialect.has(Trait.VERBATIM)) {
+            scanner.expectFooter();
+        }
     }
 
     static boolean isLineBreak(byte next) {
@@ -78,7 +80,7 @@ final class RowFilter {
         while (end > 0 && isBlank(line.byteAt(end - 1), dialect)) {
             end--;
         }
-        if (end > MAX_FOOTER_BYTES) {
+        if (end > Footer.MAX_LINE_BYTES) {
             return false;
         }
         String text = line.slice(0, end).toString(UTF_8);
@@ -104,6 +106,7 @@ final class RowFilter {
             if (dialect.keepsEmptyRows()) {
                 return width == 1 || !scanner.record().isEmpty();
             }
+            footer.passEmptyRow();
             // A blank line cannot be a row of several fields, so it is not worth a note.
             return (width == 1 || !scanner.record().isEmpty()) && leaveOut(InputNote.Kind.EMPTY_ROWS);
         }
@@ -112,28 +115,36 @@ final class RowFilter {
         }
         if (dialect.has(Trait.VERBATIM) || scanner.syntaxError() != null) {
             return true;
-        } else if (scanner.record().byteAt(0) == '#'
-                && isComment(scanner.record().toString(UTF_8))
-                && !dialect.layout().isRagged()
-                && splitter.texts(scanner.record()).size() != width) {
+        } else if (isCommentAmongRows(scanner.record(), dialect, splitter, width)) {
             return leaveOut(InputNote.Kind.COMMENTS);
         }
         return !scanner.isAtEnd() || isLastRow();
     }
 
+    static boolean isCommentAmongRows(Utf8 record, CsvDialect dialect, FieldSplitter splitter, int width) {
+        return record.byteAt(0) == '#'
+                && isComment(record.toString(UTF_8))
+                && !dialect.layout().isRagged()
+                && splitter.texts(record).size() != width;
+    }
+
     private boolean isLastRow() throws IOException {
-        String text = scanner.record().toString(UTF_8);
+        Line line = new Line(scanner, splitter, false);
         // In one column, only the lines that programs add are no values.
-        if (isFooter(scanner.record(), dialect) && (width > 1 || !text.contains(":"))) {
+        if (isFooter(scanner.record(), dialect) && (width > 1 || !line.text().contains(":"))) {
             return leaveOut(InputNote.Kind.COMMENTS);
         }
-        List<String> fields = splitter.texts(scanner.record());
-        if (dialect.has(Trait.KEEPS_TOTALS) || !TotalRow.isAt(scanner.offset(), fields, dialect, range)) {
+        Footer.Role role = footer.pass(line);
+        boolean isUnclear = role == Footer.Role.UNCLEAR;
+        if (role == Footer.Role.NOTE || (isUnclear && dialect.has(Trait.SKIPS_TOTALS))) {
+            return leaveOut(InputNote.Kind.COMMENTS);
+        } else if (dialect.has(Trait.KEEPS_TOTALS) || !(isUnclear || footer.isTotal(line))) {
             return true;
         }
         problem = RowProblem.of(Ambiguity.describe(
                 dialect,
-                "the last row, " + TextValues.quote(text) + ", looks like the totals of the others",
+                "the last row, " + TextValues.quote(line.text())
+                        + (isUnclear ? ", may be a note below the table" : ", looks like the totals of the others"),
                 Ambiguity.Option.totalRow("it is left out", "skip"),
                 Ambiguity.Option.totalRow("it is a row", "keep")));
         return !dialect.has(Trait.SKIPS_TOTALS);
