@@ -1,5 +1,6 @@
 package dev.jangada.tables;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -209,7 +210,7 @@ class LayoutTest {
                         new JsonView(TableOptions.DEFAULT.from(Caller.PYTHON), false),
                         "total_row=\"skip\"",
                         new JsonView(TableOptions.DEFAULT.from(Caller.SQL), false),
-                        "total_row = 'skip'")
+                        "total_row = 'skip'; or it is a row with total_row = 'keep'. These are arguments of read_csv")
                 .forEach((format, option) -> assertThatThrownBy(
                                 () -> TableFiles.read(format, "f.csv", file.getBytes(UTF_8)))
                         .hasMessageContaining(option));
@@ -286,6 +287,20 @@ class LayoutTest {
             assertThat(rows(top + "1,2\n1,3\n")).isEqualTo("{column0:1,column1:2}{column0:1,column1:3}");
         }
         assertThat(rows("# of items,n\n1,2\n")).isEqualTo("{# of items:1,n:2}");
+    }
+
+    @Test
+    void bytesOfAnotherEncodingAreRefusedInTheHeaderAsInARow() throws IOException {
+        TableOptions sql = TableOptions.DEFAULT.from(Caller.SQL);
+        for (String file : List.of("k;Gr\u00f6\u00dfe\n1;3\n", "k;v\n1;Gr\u00f6\u00dfe\n")) {
+            byte[] bytes = file.getBytes(ISO_8859_1);
+            assertThatThrownBy(() -> TableFiles.read(new JsonView(sql, false), "f.csv", bytes))
+                    .hasMessageContainingAll("is not UTF-8", "--read TABLE.encoding=");
+            TableOptions named = TableOptions.parse(Map.of("encoding", "windows-1252"));
+            assertThat(TableFiles.read(new JsonView(named, false), "f.csv", bytes)
+                            .toString())
+                    .contains("Gr\u00f6\u00dfe");
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.jangada.api.staged.Size;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.tables.describe.Caller;
 import dev.jangada.tables.describe.DescribedRows;
 import dev.jangada.tables.describe.Shapes;
 import dev.jangada.tables.describe.TableDescription;
@@ -46,7 +47,7 @@ final class ConvertedSplit implements SplitCopy {
 
     ConvertedSplit(Duck duck, TableAccess scan) throws IOException {
         this.scan = scan;
-        this.options = TableOptions.parse(scan.table().options());
+        this.options = TableOptions.parse(scan.table().options()).from(Caller.SQL);
         this.description = TableDescription.decode(scan.table().description());
         List<String> stored = scan.table().stored().stream().map(Column::name).toList();
         List<Shape.Field> written = new ArrayList<>();

@@ -49,6 +49,7 @@ final class Ambiguity {
     }
 
     static String describe(CsvDialect dialect, String problem, Option one, Option other) {
-        return problem + ". Choose a reading: " + one.in(dialect) + "; or " + other.in(dialect);
+        return problem + ". Choose a reading: " + one.in(dialect) + "; or " + other.in(dialect)
+                + dialect.spelling().place();
     }
 }

@@ -80,6 +80,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         for (int i = 0; i < found.length; i++) {
             Shape.Field field = scan.shape().fields().get(i);
             if (found[i] != ColumnNames.MISSING) {
+                header.checkName(found[i], dialect, range.fileName());
                 if (!(field.shape().content() instanceof Shape.Scalar scalar)) {
                     throw scan.mismatch(field.column(), "text", field.shape().content());
                 } else if (scalar.kind() == Primitive.BYTES
@@ -304,8 +305,8 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                     field.column(),
                     text,
                     converter.isString()
-                            ? new IllegalArgumentException(
-                                    "is not " + charset + " (name the encoding with encoding(...) or --encoding)")
+                            ? new IllegalArgumentException("is not " + charset + " ("
+                                    + dialect.spelling().encodingAdvice() + ")")
                             : e);
         }
     }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the notes below a table of numbers from its last rows. A note has text in its first field only, and stands below
- * a row of totals or an empty row. Owned by one thread.
+ * Tells the notes below a table of numbers from its last rows. A note has text in its first field only, and stands
+ * below a row of totals or an empty row. Owned by one thread.
  */
 final class Footer {
     /** The most lines of a footer, apart from empty ones and those that {@link RowFilter#isFooter} knows. */

@@ -26,10 +26,14 @@ final class Header {
 
     private final List<String> columns;
 
+    /** Whether the bytes of the names are valid in the encoding. */
+    private final boolean isText;
+
     /** For each first byte, a bit for each length modulo 64 that a name has. */
     private final long[] lengths = new long[256];
 
-    private Header(List<String> fields, List<String> columns) {
+    private Header(List<String> fields, List<String> columns, boolean isText) {
+        this.isText = isText;
         this.fields = fields;
         this.columns = columns;
         for (String field : fields) {
@@ -42,11 +46,11 @@ final class Header {
     /** Reads the header if the dialect has one. A file without records has no columns. */
     static Header read(CsvDialect dialect, RecordScanner scanner, FieldSplitter splitter) throws IOException {
         if (!dialect.columns().isEmpty()) {
-            return new Header(List.of(), dialect.columns());
+            return new Header(List.of(), dialect.columns(), true);
         }
         do {
             if (!scanner.next(Long.MAX_VALUE)) {
-                return new Header(List.of(), List.of());
+                return new Header(List.of(), List.of(), true);
             }
         } while (dialect.has(Trait.VERBATIM)
                 ? scanner.record().isEmpty()
@@ -61,11 +65,13 @@ final class Header {
                 && !dialect.has(Trait.VERBATIM)
                 && !fields.stream().allMatch(String::isEmpty);
         List<String> names = names(scanner.record(), dialect, splitter);
+        boolean isText =
+                SuggestedEncoding.decodes(dialect.charset(), scanner.record().toByteArray());
         boolean hasSecondLine = dialect.has(Trait.RULE) || dialect.has(Trait.UNITS);
         while (hasSecondLine && scanner.next(Long.MAX_VALUE)) {
             hasSecondLine = RowFilter.isEmpty(scanner.record(), dialect);
         }
-        return new Header(isChecked ? fields : List.of(), unique(names));
+        return new Header(isChecked ? fields : List.of(), unique(names), isText);
     }
 
     /** Returns the name of each column. Spaces around a name count only in quotes. */
@@ -112,6 +118,14 @@ final class Header {
     private static String position(int index, int count) {
         String digits = String.valueOf(index);
         return "column" + "0".repeat(Math.max(0, String.valueOf(count - 1).length() - digits.length())) + digits;
+    }
+
+    /** Refuses a name with bytes that the encoding does not define. As in a row, only the columns in use count. */
+    void checkName(int column, CsvDialect dialect, String fileName) throws FormatException {
+        if (!isText && columns.get(column).indexOf('\ufffd') >= 0) {
+            throw new FormatException("file " + fileName + " has a header that is not " + dialect.charset() + " ("
+                    + dialect.spelling().encodingAdvice() + ")");
+        }
     }
 
     List<String> columns() {

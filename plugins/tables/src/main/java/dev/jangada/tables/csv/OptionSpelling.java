@@ -9,6 +9,16 @@ public interface OptionSpelling {
      */
     String spell(String name, String value, String method);
 
+    /** Returns a sentence that says where options go, with the period before it, or nothing if their form shows it. */
+    default String place() {
+        return "";
+    }
+
+    /** Returns how to name the encoding of a file. */
+    default String encodingAdvice() {
+        return "name the encoding with encoding(...) or --encoding";
+    }
+
     /** The spelling of a dialect that no language has claimed. */
     enum Default implements OptionSpelling {
         INSTANCE;

@@ -94,7 +94,10 @@ final class Reading {
         if (!line.text().startsWith("#") || line.width() != below.width()) {
             return line.text().startsWith("#");
         } else if (!RowFilter.isComment(line.text())) {
-            return isHeadless && line.kind(0) == FieldKind.TEXT && hasOnlyNames(line) && below.kind(0).isValue();
+            return isHeadless
+                    && line.kind(0) == FieldKind.TEXT
+                    && hasOnlyNames(line)
+                    && below.kind(0).isValue();
         } else if (below.width() == 1 || hasOnlyNames(below)) {
             return true;
         }

@@ -63,7 +63,7 @@ public final class SuggestedEncoding {
                         <= text.chars().filter(c -> c > 0x7f).count();
     }
 
-    private static boolean decodes(Charset charset, byte[] bytes) {
+    static boolean decodes(Charset charset, byte[] bytes) {
         try {
             charset.newDecoder().decode(ByteBuffer.wrap(bytes));
             return true;

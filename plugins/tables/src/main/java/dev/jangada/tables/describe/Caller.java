@@ -41,6 +41,20 @@ public enum Caller implements OptionSpelling {
         return this == RECORD ? "." + method : option(TableOption.named(name), value);
     }
 
+    @Override
+    public String place() {
+        return this == SQL ? ". These are arguments of read_csv or read_json, or --read TABLE.OPTION=VALUE" : "";
+    }
+
+    @Override
+    public String encodingAdvice() {
+        if (this != SQL && this != PYTHON) {
+            return OptionSpelling.super.encodingAdvice();
+        }
+        return "name the encoding, as with " + option(TableOption.ENCODING, "windows-1252")
+                + (this == SQL ? " in read_csv, or --read TABLE.encoding=windows-1252" : "");
+    }
+
     /** Returns what declares the type of a column. */
     String type(String column, String type) {
         return switch (this) {
@@ -90,7 +104,7 @@ public enum Caller implements OptionSpelling {
         all.add((all.isEmpty() ? "" : "or ") + "the text as it is written with " + type(column, textType));
         return "the column " + TextValues.quote(column) + " is ambiguous, because " + cause + ". Choose a reading: "
                 + String.join("; ", all)
-                + (this == SQL ? ". These are arguments of read_csv or read_json, or --read TABLE.OPTION=VALUE" : "");
+                + place();
     }
 
     private String literal(String text) {
