@@ -200,9 +200,9 @@ class RejectsIT {
     }
 
     @Test
-    void tableWithOnlyRejectsKeepsOneFile() throws IOException {
+    void tableWithOnlyRejectsHasNoFileWithoutBytes() throws IOException {
         run(job("pieces", "!\n"));
 
-        assertThat(parts()).containsEntry("", "").containsKey("_rejects");
+        assertThat(parts()).containsOnlyKeys("_rejects");
     }
 }
