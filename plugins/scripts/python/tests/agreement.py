@@ -38,7 +38,7 @@ TEXTS = {
     "spreadsheet.csv": "Sales;;\r;;\rid ;n ;\r1;9;\r;;\r",
     "refused-first-row.csv": "ana,BR\nbo,DE\neve,BR\n",
     "refused-addresses.csv": "ana,ana@example.org\nbo,bo@example.org\n",
-    "quoted-separator.csv": '"a;b"\nx;y\n\nz;w\n',
+    "refused-title-or-header.csv": '"a;b"\nx;y\n\nz;w\n',
     "refused-line.json": '{"a": 1}\n{"a": 2\n',
     "refused-twice.json": '{"a": 1, "a": 2}\n',
     "numbers.csv": "n,x,zip,big,nan\n9,1.50,007,12345678901234567890,NaN\n100,2,10115,1,-inf\n",
