@@ -147,8 +147,10 @@ public final class TextSample {
 
     /** Returns the members of JSON rows that the writer has recorded, and that the sample lacks. */
     private List<String> laterMembers() {
-        boolean mayLackSome =
-                !proposes && fields.all().isEmpty() && (objects.names().isEmpty() ? rows == 0 : !isComplete);
+        boolean mayLackSome = !proposes
+                && options.typing().detects()
+                && fields.all().isEmpty()
+                && (objects.names().isEmpty() ? rows == 0 : !isComplete);
         return mayLackSome
                 ? written.columns().stream()
                         .filter(name -> !objects.names().contains(name))
