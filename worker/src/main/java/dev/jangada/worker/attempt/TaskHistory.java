@@ -14,8 +14,8 @@ import java.util.Set;
  * otherwise change its output. Not thread-safe.
  */
 public final class TaskHistory {
-    /** The tasks that have started, by job or step id. */
-    private final Map<String, Set<Task>> tasks = new HashMap<>();
+    /** The numbers of the attempts that have started, by job or step id and by task. */
+    private final Map<String, Map<Task, Set<Integer>>> tasks = new HashMap<>();
 
     private final Set<String> sampled = new HashSet<>();
 
@@ -35,7 +35,20 @@ public final class TaskHistory {
     public void add(AttemptRef attempt, JobDescription step) {
         version = Math.min(version, step.getVersion());
         restarts = Math.min(restarts, step.getStep().getRollbacks());
-        tasks.computeIfAbsent(attempt.getJob(), job -> new HashSet<>()).add(Task.of(attempt));
+        tasks.computeIfAbsent(attempt.getJob(), job -> new HashMap<>())
+                .computeIfAbsent(Task.of(attempt), task -> new HashSet<>())
+                .add(attempt.getNumber());
+    }
+
+    /**
+     * Forgets an attempt that has ended before user code saw any record. A worker's death ends all attempts that fetch
+     * from it, and each of them would otherwise wait for a new JVM.
+     */
+    public void withdraw(AttemptRef attempt) {
+        Set<Integer> numbers = tasks.getOrDefault(attempt.getJob(), Map.of()).get(Task.of(attempt));
+        if (numbers != null) {
+            numbers.remove(attempt.getNumber());
+        }
     }
 
     /** Records that the planner of a job or step has passed sample records of all tasks to user code. */
@@ -48,7 +61,9 @@ public final class TaskHistory {
         return restarts < step.getStep().getRollbacks()
                 || version < step.getVersion()
                 || sampled.contains(attempt.getJob())
-                || tasks.getOrDefault(attempt.getJob(), Set.of()).contains(Task.of(attempt));
+                || !tasks.getOrDefault(attempt.getJob(), Map.of())
+                        .getOrDefault(Task.of(attempt), Set.of())
+                        .isEmpty();
     }
 
     /** Forgets a finished step, whose tasks will not run again. */

@@ -198,6 +198,11 @@ public final class JobClasses implements Closeable {
         }
     }
 
+    /** Records that an attempt has passed no record to user code. */
+    public synchronized void withdraw(AttemptRef attempt) {
+        seen.withdraw(attempt);
+    }
+
     /** Forgets a finished step. */
     synchronized void forget(String step) {
         seen.forget(step);

@@ -156,6 +156,10 @@ public final class AttemptRunner {
             outcome = withoutStaging().orElse(outcome);
         } catch (TaskException | IOException | InterruptedException | RuntimeException | Error e) {
             outcome = ended(e);
+            if (sources.isFetching()) {
+                job.classes().withdraw(attempt);
+                outcome = outcome.toBuilder().setWasFetching(true).build();
+            }
         } finally {
             StorageRetries.end();
             OutputCapture.end();

@@ -20,6 +20,19 @@ class TaskHistoryTest {
     }
 
     @Test
+    void taskIsSeenUntilEachOfItsAttemptsIsWithdrawn() {
+        TaskHistory history = new TaskHistory();
+        AttemptRef second = map("job-1").toBuilder().setNumber(1).build();
+        history.add(map("job-1"), after(0));
+        history.add(second, after(0));
+
+        history.withdraw(second);
+        assertThat(history.hasSeen(second, after(0))).isTrue();
+        history.withdraw(map("job-1"));
+        assertThat(history.hasSeen(second, after(0))).isFalse();
+    }
+
+    @Test
     void stepsShareStaticStateUntilTheJobGoesBack() {
         TaskHistory history = new TaskHistory();
         history.add(map("job-1"), JobDescription.getDefaultInstance());

@@ -2,7 +2,10 @@ package dev.jangada.engine.task;
 
 import java.io.IOException;
 
-/** Supplies a reduce attempt with the segments of its partition, in any order. */
+/**
+ * Supplies a reduce attempt with the segments of its partition, in any order. The attempt takes all of them before it
+ * passes a record to user code.
+ */
 @FunctionalInterface
 public interface SegmentSource {
 

@@ -505,6 +505,9 @@ final class JobExecutor implements ChildProcess.Owner {
         synchronized (this) {
             isKnown = running.remove(outcome.getAttempt()) != null;
             begun.remove(outcome.getAttempt());
+            if (outcome.getWasFetching()) {
+                seen.withdraw(outcome.getAttempt());
+            }
             if (!isBuiltIn() && StepPlan.isSampled(outcome.getCommitted())) {
                 seen.addSample(outcome.getAttempt().getJob());
             }

@@ -17,6 +17,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
@@ -33,6 +34,7 @@ public final class AttemptSegments implements StepResultParts {
     private final TreeMap<Integer, CompositeSegments> opened = new TreeMap<>();
 
     private final List<SegmentFetcher> ofMaps = new ArrayList<>();
+    private Optional<CompositeSegments> ofReduce = Optional.empty();
 
     public AttemptSegments(JobRuntime job, AttemptRef attempt, AttemptControl control, AttemptListener listener) {
         this.job = job;
@@ -44,6 +46,7 @@ public final class AttemptSegments implements StepResultParts {
     /** Opens the segments of a reduce task. */
     public CompositeSegments ofReduce(PhysicalStep plan, ReduceInput input, long requiredVersion) {
         CompositeSegments segments = start();
+        ofReduce = Optional.of(segments);
         int probeOutputs = job.planned().getSizing().getProbeOutputs();
         for (ReduceInput.Outputs some : input.outputs(plan, job.planned().getMaps(), probeOutputs, this)) {
             if (some.step().isPresent()) {
@@ -53,6 +56,11 @@ public final class AttemptSegments implements StepResultParts {
             }
         }
         return segments;
+    }
+
+    /** Returns whether this is a reduce task that lacks some segments. The engine reduces nothing until it has all. */
+    public boolean isFetching() {
+        return ofReduce.filter(CompositeSegments::hasMore).isPresent();
     }
 
     /** Opens one partition of all map outputs. */

@@ -60,15 +60,21 @@ public final class CompositeSegments implements StepResultParts.Opened {
         return count;
     }
 
+    /** Returns whether some segments have not been supplied. */
+    boolean hasMore() {
+        return supplied < count;
+    }
+
     @Override
     public Segment next() throws TaskException, IOException, InterruptedException {
-        int number = firstIndex + supplied++;
+        int number = firstIndex + supplied;
         Part part = parts.stream()
                 .filter(each -> each.has(number))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("a segment was requested after all were supplied"));
         try {
             Segment segment = part.fetcher().next();
+            supplied++;
             int named = part.number(segment.mapIndex());
             return segment instanceof Segment.InFile file
                     ? new Segment.InFile(named, file.file(), file.offset(), file.length())

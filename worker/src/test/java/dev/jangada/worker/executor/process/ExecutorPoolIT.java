@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -201,6 +203,21 @@ class ExecutorPoolIT {
 
         assertThat(listener.awaitOutcome(again).hasCommitted()).isTrue();
         assertThat(first.isAlive()).isFalse();
+    }
+
+    @Test
+    void taskThatEndedWhileItFetchedKeepsItsChild() throws Exception {
+        executor.describe(TestJobs.describe(TestJobs.request(TestJobs.Digits.class, Map.of()), 2, 1));
+        List<ProcessHandle> children = new ArrayList<>();
+        for (int number = 0; number < 2; number++) {
+            AttemptRef attempt =
+                    TestJobs.reduce(0).toBuilder().setNumber(number).build();
+            executor.start(assignMap(0).toBuilder().setAttempt(attempt).build());
+            assertThat(listener.awaitOutcome(attempt).getReleased()).contains("map");
+            children.add(ChildExecutorIT.children().getLast());
+        }
+
+        assertThat(ChildExecutorIT.children()).containsOnly(children.getFirst());
     }
 
     @ParameterizedTest
