@@ -240,7 +240,9 @@ class LayoutTest {
                 ",\r\nExported 1/8/2026,\r\n",
                 "\nStand: 08.01.2026",
                 "Confidential,\n\"Ana, Bo, Eva\",\nSource: X\n",
-                "# 1,2,3\nConfidential\n"
+                "# 1,2,3\nConfidential\n",
+                "Rows,2\n",
+                "Average,54.5\nTotal rows,2\n\nSaved by,Ana\nSource: X\n"
             })
     void totalsAboveAFooterAreFoundWhereverTheFileIsSplit(String footer) throws IOException {
         String file = "city,n\nRecife,9\nPorto,100\nTotal,109\n" + footer;
@@ -250,6 +252,23 @@ class LayoutTest {
             assertThat(TableFiles.read(Csv.of(Sale.class).skipTotalRow(), "f.csv", bytes, size))
                     .isEqualTo(SALES);
         }
+    }
+
+    @Test
+    void totalsAreFoundAboveLongAndWideFooters() throws IOException {
+        String wide = "city,shop,kind,n\nRecife,a,x,9\nPorto,b,y,100\nTotal,,,109\n";
+        for (String footer : List.of("Saved by,Ana,Finance,\n", "See the appendix,,,\n".repeat(100))) {
+            assertRefused("f.csv", wide + footer, "Total,,,109", "total_row=skip");
+            assertThat(rows("f.csv", wide + footer, "total_row", "skip")).endsWith("n:100}");
+        }
+    }
+
+    @Test
+    void totalsOfAPartOfTheTableAreRows() throws IOException {
+        String first = "k,n\nMale,10\nFemale,12\n";
+        assertThat(rows(first + "Total,22\nMale,1\nFemale,2\nTotal,3\n")).contains("n:22}", "n:3}");
+        assertThat(rows(first + "North total,22\nMale,1\n")).contains("n:22}", "n:1}");
+        assertThat(rows(first + "Total,50\nShell,1\n")).contains("n:50}", "n:1}");
     }
 
     @Test

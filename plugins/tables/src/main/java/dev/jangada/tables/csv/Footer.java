@@ -17,8 +17,11 @@ import org.jspecify.annotations.Nullable;
  * below a row of totals or an empty row. Owned by one thread.
  */
 final class Footer {
-    /** The most lines of a footer, apart from empty ones and those that {@link RowFilter#isFooter} knows. */
+    /** The most lines of a footer with several fields. */
     static final int MAX_LINES = 20;
+
+    /** The most lines with one field, apart from those that {@link RowFilter#isFooter} knows. */
+    static final int MAX_NOTES = 200;
 
     static final int MAX_LINE_BYTES = 2_000;
 
@@ -39,6 +42,9 @@ final class Footer {
     private @Nullable Boolean isAboveTotal;
     private boolean hasEmptyRow;
 
+    /** Whether the summary has begun, or null before the first line near the end. */
+    private @Nullable Boolean isInSummary;
+
     /** What a line at the end of a file is. */
     enum Role {
         ROW,
@@ -55,9 +61,6 @@ final class Footer {
 
     /** Returns whether a line may stand below the totals: it is a comment, or has one or two fields but no number. */
     static boolean mayHave(Utf8 line, CsvDialect dialect) {
-        if (line.length() > MAX_LINE_BYTES) {
-            return false;
-        }
         String text = line.toString(UTF_8);
         if (RowFilter.isComment(text) || text.indexOf(dialect.layout().comment()) == 0) {
             return true;
@@ -109,6 +112,54 @@ final class Footer {
         return isTotal;
     }
 
+    /**
+     * Returns whether the current line of a scanner, which is near the end, has the totals of the table or stands below
+     * them, as {@code Average,54.5} does. A label that recurs is a value of its column.
+     */
+    boolean isSummary(Line line, RecordScanner scanner) throws IOException {
+        if (dialect.has(Trait.KEEPS_TOTALS)) {
+            return false;
+        }
+        Boolean known = isInSummary;
+        boolean hasBegun = known == null ? hasSummaryBeforeRange(line.offset()) : known;
+        hasBegun = hasBegun || startsSummary(line, scanner);
+        isInSummary = hasBegun;
+        return hasBegun;
+    }
+
+    private boolean startsSummary(Line line, RecordScanner scanner) throws IOException {
+        return TotalRow.addsUpAllRows(line, dialect, range)
+                && scanner.rest()
+                        .lines()
+                        .flatMap(text -> Stream.of(text.split(Pattern.quote(String.valueOf(dialect.separator())), -1)))
+                        .noneMatch(field -> field.replace("\"", "").strip().equals(line.firstText()));
+    }
+
+    private boolean hasSummaryBeforeRange(long offset) throws IOException {
+        if (range.start() == 0 || offset - range.start() > maxBytes()) {
+            return false;
+        }
+        RecordScanner scanner = scannerBefore(offset);
+        while (scanner.next(offset)) {
+            if (scanner.isNearEnd() && startsSummary(new Line(scanner, splitter, false), scanner)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private long maxBytes() {
+        return dialect.maxRecordBytes() + (long) (MAX_LINES + MAX_NOTES) * MAX_LINE_BYTES;
+    }
+
+    private RecordScanner scannerBefore(long offset) throws IOException {
+        RecordScanner scanner = new RecordScanner(dialect, range);
+        Header.read(dialect, scanner, splitter);
+        scanner.expectFooter();
+        scanner.seek(Math.max(0, offset - maxBytes()));
+        return scanner;
+    }
+
     private boolean remember(Line line) {
         boolean hasNumber = IntStream.range(0, line.width()).anyMatch(i -> line.kind(i) == FieldKind.NUMBER);
         if (hasNumber) {
@@ -121,15 +172,13 @@ final class Footer {
 
     /** Passes the lines before an offset, which may belong to another range. */
     private void lookBack(long offset) throws IOException {
-        RecordScanner scanner = new RecordScanner(dialect, range);
-        Header.read(dialect, scanner, splitter);
-        scanner.expectFooter();
-        scanner.seek(Math.max(0, offset - dialect.maxRecordBytes() - 2L * MAX_LINES * MAX_LINE_BYTES));
+        RecordScanner scanner = scannerBefore(offset);
         while (scanner.next(offset)) {
             if (RowFilter.isEmpty(scanner.record(), dialect)) {
                 hasEmptyRow |= !dialect.keepsEmptyRows();
             } else if (scanner.syntaxError() == null
                     && !RowFilter.isCommentAmongRows(scanner.record(), dialect, splitter, width)
+                    && scanner.isNearEnd()
                     && scanner.isAtEnd()) {
                 remember(new Line(scanner, splitter, false));
             }

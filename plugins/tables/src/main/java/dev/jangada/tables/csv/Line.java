@@ -61,6 +61,11 @@ final class Line implements FieldSplitter.Fields {
         return index < fields.size() ? fields.get(index) : "";
     }
 
+    /** Returns the first field that is not empty, or an empty string. */
+    String firstText() {
+        return filled.isEmpty() ? "" : fields.get(filled.nextSetBit(0));
+    }
+
     int width() {
         return fields.size();
     }

@@ -1,5 +1,7 @@
 package dev.jangada.tables.csv;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.internal.text.ByteScan;
@@ -46,8 +48,7 @@ final class RecordScanner {
 
     private long lastRowFoundAt = -1;
 
-    /** How many lines that {@link Footer#mayHave} accepts may follow the last row. */
-    private int footerLines;
+    private boolean expectsFooter;
 
     /** The length of the current record with its line break. The record is at the start of the window. */
     private int length;
@@ -137,33 +138,48 @@ final class RecordScanner {
 
     /** Says that the table has several columns, so that a line with little text may be a note. */
     void expectFooter() {
-        footerLines = Footer.MAX_LINES;
+        expectsFooter = true;
         lastRowFoundAt = -1;
     }
 
-    /** Returns whether only empty rows and possible notes follow the current record. A batch has no such record. */
-    boolean isAtEnd() throws IOException {
+    /** Returns whether no more lines follow the current record than a footer has. A batch has no such record. */
+    boolean isNearEnd() throws IOException {
         while (lastRow() < window.position() + length && window.length() < MAX_TAIL_BYTES) {
             if (!window.readMore()) {
-                return lastLine(window.limit()) < window.start() + length;
+                return lastLine(window.limit(), false) < window.start() + length;
             }
         }
         return false;
     }
 
+    /** Returns whether only empty rows and possible notes follow a record that {@link #isNearEnd}. */
+    boolean isAtEnd() {
+        return lastLine(window.limit(), true) < window.start() + length;
+    }
+
+    /** Returns the text below a record that {@link #isNearEnd}. */
+    String rest() {
+        return new String(window.bytes(), window.start() + length, window.length() - length, UTF_8);
+    }
+
     private long lastRow() {
         if (lastRowFoundAt != window.position() + window.length()) {
             lastRowFoundAt = window.position() + window.length();
-            lastRow = window.position() + lastLine(startOfLine(window.limit())) - window.start();
+            lastRow = window.position() + lastLine(startOfLine(window.limit()), false) - window.start();
         }
         return lastRow;
     }
 
-    /** Returns the index of the last line before another that is neither empty nor a note, or the window's start. */
-    private int lastLine(int before) {
+    /**
+     * Returns the index of the last line before another that no footer can have, or the window's start.
+     *
+     * @param wantsNotes whether the footer has only lines that {@link Footer#mayHave} accepts
+     */
+    private int lastLine(int before, boolean wantsNotes) {
         byte[] bytes = window.bytes();
         int start = before;
-        int allowed = footerLines;
+        int lines = expectsFooter ? Footer.MAX_LINES : 0;
+        int notes = expectsFooter ? Footer.MAX_NOTES : 0;
         while (start > window.start()) {
             int end = start;
             while (end > window.start() && RowFilter.isBlank(bytes[end - 1], dialect)) {
@@ -171,11 +187,13 @@ final class RecordScanner {
             }
             start = startOfLine(end);
             Utf8 line = Utf8.wrap(bytes, start, end - start);
-            if (!RowFilter.isFooter(line, dialect)) {
-                if (allowed == 0 || !Footer.mayHave(line, dialect)) {
-                    break;
-                }
-                allowed--;
+            boolean isOneField = RowFilter.isOneField(line, dialect);
+            if (isOneField && RowFilter.isFooter(line, dialect)) {
+                continue;
+            } else if (line.length() > Footer.MAX_LINE_BYTES
+                    || (isOneField ? notes-- : lines--) <= 0
+                    || (wantsNotes && !Footer.mayHave(line, dialect))) {
+                break;
             }
         }
         return start;

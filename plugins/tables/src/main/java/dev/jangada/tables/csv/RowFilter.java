@@ -29,6 +29,10 @@ final class RowFilter {
                     + "|\"?(\u00a9|(sources?|notes?|quelle|fonte|fuente|bron|(generated|exported)( on| at| by)?) ?:).*",
             Pattern.CASE_INSENSITIVE);
 
+    private static final String UNCLEAR = "the last row, %s, may be a note below the table";
+    private static final String TOTALS = "the last row, %s, looks like the totals of the others";
+    private static final String SUMMARY = "the row %s belongs to a summary that starts with the totals of the table";
+
     private final CsvDialect dialect;
     private final InputRange range;
     private final RecordScanner scanner;
@@ -80,13 +84,18 @@ final class RowFilter {
         while (end > 0 && isBlank(line.byteAt(end - 1), dialect)) {
             end--;
         }
-        if (end > Footer.MAX_LINE_BYTES) {
-            return false;
-        }
-        String text = line.slice(0, end).toString(UTF_8);
-        boolean isOneField = text.indexOf(dialect.separator()) < 0
-                || (text.startsWith("\"") && text.indexOf('"', 1) == text.length() - 1);
-        return isOneField && FOOTER.matcher(text).matches();
+        Utf8 text = line.slice(0, end);
+        return end <= Footer.MAX_LINE_BYTES
+                && isOneField(text, dialect)
+                && FOOTER.matcher(text.toString(UTF_8)).matches();
+    }
+
+    /** Returns whether a line without blank bytes at its end has one field. */
+    static boolean isOneField(Utf8 line, CsvDialect dialect) {
+        int end = line.offset() + line.length();
+        return ByteScan.find(line.bytes(), line.offset(), end, (byte) dialect.separator()) == end
+                || (line.byteAt(0) == '"'
+                        && ByteScan.find(line.bytes(), line.offset() + 1, end, (byte) '"') == end - 1);
     }
 
     /** Moves to the next row, which may be bad, unless it starts at or after {@code end}. */
@@ -118,7 +127,7 @@ final class RowFilter {
         } else if (isCommentAmongRows(scanner.record(), dialect, splitter, width)) {
             return leaveOut(InputNote.Kind.COMMENTS);
         }
-        return !scanner.isAtEnd() || isLastRow();
+        return !scanner.isNearEnd() || isLastRow();
     }
 
     static boolean isCommentAmongRows(Utf8 record, CsvDialect dialect, FieldSplitter splitter, int width) {
@@ -130,6 +139,10 @@ final class RowFilter {
 
     private boolean isLastRow() throws IOException {
         Line line = new Line(scanner, splitter, false);
+        boolean isSummary = footer.isSummary(line, scanner);
+        if (!scanner.isAtEnd()) {
+            return !isSummary || keepsTotals(line, SUMMARY);
+        }
         // In one column, only the lines that programs add are no values.
         if (isFooter(scanner.record(), dialect) && (width > 1 || !line.text().contains(":"))) {
             return leaveOut(InputNote.Kind.COMMENTS);
@@ -138,13 +151,19 @@ final class RowFilter {
         boolean isUnclear = role == Footer.Role.UNCLEAR;
         if (role == Footer.Role.NOTE || (isUnclear && dialect.has(Trait.SKIPS_TOTALS))) {
             return leaveOut(InputNote.Kind.COMMENTS);
-        } else if (dialect.has(Trait.KEEPS_TOTALS) || !(isUnclear || footer.isTotal(line))) {
+        } else if (dialect.has(Trait.KEEPS_TOTALS)) {
             return true;
+        } else if (isUnclear || footer.isTotal(line)) {
+            return keepsTotals(line, isUnclear ? UNCLEAR : TOTALS);
         }
+        return !isSummary || keepsTotals(line, SUMMARY);
+    }
+
+    /** Leaves out a line that may be no row if the user has said so, and makes it a bad row otherwise. */
+    private boolean keepsTotals(Line line, String cause) {
         problem = RowProblem.of(Ambiguity.describe(
                 dialect,
-                "the last row, " + TextValues.quote(line.text())
-                        + (isUnclear ? ", may be a note below the table" : ", looks like the totals of the others"),
+                cause.formatted(TextValues.quote(line.text())),
                 Ambiguity.Option.totalRow("it is left out", "skip"),
                 Ambiguity.Option.totalRow("it is a row", "keep")));
         return !dialect.has(Trait.SKIPS_TOTALS);

@@ -27,6 +27,10 @@ final class TotalRow {
                     + "|[\u5408\u603b\u7dcf\u7e3d][\u8a08\u8ba1]|\ud569\uacc4)(?!\\p{L})",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 
+    /** The label of the totals of a whole table, and not of a part, as in {@code North total}. */
+    private static final Pattern WHOLE_LABEL =
+            Pattern.compile("(?!sub)(grand )?(" + LABEL.pattern() + ")( g\\p{L}+l)? ?:?", LABEL.flags());
+
     private final List<String> last;
     private final boolean isLabelled;
     private final List<Sum> sums = new ArrayList<>();
@@ -101,6 +105,16 @@ final class TotalRow {
         return !row.sums.isEmpty() && row.sums.size() < fields.size() && row.addRows(offset, dialect, file);
     }
 
+    /** Returns whether a line has the label of totals, and the sum of all rows above it in some column. */
+    static boolean addsUpAllRows(Line line, CsvDialect dialect, InputRange file) throws IOException {
+        if (!WHOLE_LABEL.matcher(line.firstText()).matches()) {
+            return false;
+        }
+        TotalRow row = new TotalRow(line.fields());
+        return row.addRows(line.offset(), dialect, file)
+                && row.matching().stream().anyMatch(sum -> sum.terms > 1);
+    }
+
     private static boolean hasLabel(List<String> fields) {
         return fields.stream()
                 .filter(field -> !field.isBlank())
@@ -150,11 +164,15 @@ final class TotalRow {
         }
     }
 
-    private boolean isTotal() {
-        int terms = sums.stream().mapToInt(sum -> sum.terms).max().orElse(0);
-        List<Sum> matching = sums.stream()
+    private List<Sum> matching() {
+        return sums.stream()
                 .filter(sum -> isCut ? !sum.hasNegative && !sum.isExceeded() : sum.matches(isLabelled))
                 .toList();
+    }
+
+    private boolean isTotal() {
+        int terms = sums.stream().mapToInt(sum -> sum.terms).max().orElse(0);
+        List<Sum> matching = matching();
         if (isLabelled) {
             return terms > 0 && (!gaps.isEmpty() || matching.stream().anyMatch(sum -> sum.terms > 0));
         }
