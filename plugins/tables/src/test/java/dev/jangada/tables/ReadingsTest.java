@@ -274,7 +274,7 @@ class ReadingsTest {
                 "192.168.100.200|192.168.100.201",
                 "1.2.10|1.10.3",
                 "A1|B2|3|C4",
-                "12 kg|5 kg",
+                "12 rooms|5 rooms",
                 "yes|no"
             })
     void textStaysText(String fields) throws IOException {
@@ -302,6 +302,13 @@ class ReadingsTest {
             , => 276.5|276.50|276.51 => '276.5' and '276.50' are one number
             , => 9|100|<5 => missing values with .option("nulls", "<5")
             , => 12%|9.5% => before the percent sign with .option("types", "n:double")
+            , => 9 kg|100 kg|12.5 kg => '9 kg' is a number with a unit
+            , => 950|$1.2M|3K => '$1.2M' is a number with a unit
+            , => '9'|'100' => in apostrophes
+            , => Dec 2025|Jan 2026 => each month with .option("patterns", "MMM yyyy")
+            , => Dec-25|Jan-26 => each month with .option("patterns", "MMM-yy")
+            , => 12/2025|01/2026 => each month with .option("patterns", "M/yyyy")
+            , => Q4 2025|Q1 2026 => is a quarter
             , => $5|- \u20ac => have different units
             , => $5|\u20ac12 => have different units
             , => 9|100|12|13|14|007 => '007' may be a code
@@ -317,6 +324,19 @@ class ReadingsTest {
                 .hasMessageContainingAll("the column 'n' is ambiguous", message, ".option(\"types\", \"n:string\")");
         assertThat(rows(Csv.rows().option("types", "n:string"), file, String.class))
                 .isEqualTo(fields);
+    }
+
+    @Test
+    void monthsAreDatesWithAPatternAndClassesStayText() throws IOException {
+        assertThat(rows(Csv.rows().option("patterns", "MMM yyyy"), file(',', "Dec 2025|Jan 2026"), LocalDate.class))
+                .isEqualTo("2025-12-01|2026-01-01");
+        assertThat(column(Caller.JAVA, file(',', "9 kg|100 kg|12 kg|".repeat(300)))
+                        .reading()
+                        .doubt())
+                .contains("with a unit");
+        for (String fields : List.of("36 months|60 months", "1B|2B|SS|C|LF|RF", "Route 66|Area 51", "5 kg|5 kg")) {
+            assertThat(column(Caller.JAVA, file(',', fields)).reading().doubt()).isEmpty();
+        }
     }
 
     @Test

@@ -138,7 +138,24 @@ record ReadingChoice(
         }
         return texts.kindOfWords()
                 .map(kind -> new Choice(Shape.Scalar.of(kind), ValueReading.PLAIN))
+                .or(this::doubtAboutNearValues)
                 .orElseGet(() -> texts.numbers.count() >= texts.times.count() ? guessNumbers() : guessTimes());
+    }
+
+    /** Returns a doubt if the column is nearly all numbers or dates only with texts such as {@code 12 kg}. */
+    private Optional<Choice> doubtAboutNearValues() {
+        long values = Math.max(texts.numbers.count(), texts.times.count());
+        boolean varies = values > 0 || texts.words().size() > 1;
+        return texts.nearValues
+                .first()
+                .filter(any -> varies && !areNearlyAll(values) && areNearlyAll(values + texts.nearValues.count()))
+                .map(example -> doubt(
+                        quote(example.text()) + " " + example.sort() + ", but would sort as text",
+                        Stream.of(example.pattern())
+                                .filter(pattern -> !pattern.isEmpty())
+                                .map(pattern -> "the first day of each month with "
+                                        + habits.caller().pattern(name, pattern))
+                                .toArray(String[]::new)));
     }
 
     private static Choice withPattern(Shape.Scalar type, TimePattern pattern) {

@@ -29,6 +29,7 @@ public final class TextSurvey {
     private static final Pattern UUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     final NumberSurvey numbers = new NumberSurvey();
+    final NearValues nearValues = new NearValues();
     final TimeSurvey times;
     private final Source source;
     private final boolean proposes;
@@ -82,6 +83,7 @@ public final class TextSurvey {
             values++;
             times.testPatterns(text);
             if (!numbers.addPlain(text) && !addInOtherNotation(text)) {
+                nearValues.add(text);
                 addWord(text);
             }
         }
@@ -104,7 +106,7 @@ public final class TextSurvey {
         booleans += DetectedValues.isBoolean(text) ? 1 : 0;
         uuids += proposes && uuids == values - 1 && UUID.matcher(text).matches() ? 1 : 0;
         keep(words, text);
-        long others = values - numbers.count() - times.count() - times.withUnknownEnd();
+        long others = values - numbers.count() - times.count() - times.withUnknownEnd() - nearValues.count();
         isText = others >= ENOUGH_WORDS
                 && 2 * others > values
                 && words.size() == MAX_EXAMPLES

@@ -36,6 +36,9 @@ public final class TimePattern {
         try {
             DateTimeFormatterBuilder builder =
                     new DateTimeFormatterBuilder().parseCaseInsensitive().appendPattern(pattern);
+            if (pattern.contains("M") && pattern.chars().noneMatch(letter -> "dDEew".indexOf(letter) >= 0)) {
+                builder.parseDefaulting(ChronoField.DAY_OF_MONTH, 1);
+            }
             // The strict style refuses February 30, but it needs an era for yyyy.
             this.formatter = (pattern.contains("y") ? builder.parseDefaulting(ChronoField.ERA, 1) : builder)
                     .toFormatter(Locale.US)

@@ -201,7 +201,8 @@ public record TimeText(
                         || List.of("0001", "9999").contains(digits));
     }
 
-    private static int month(String name) {
+    /** Returns the number of the month with a name, or 0. */
+    public static int month(String name) {
         String word = name.toLowerCase(Locale.ROOT);
         Integer month = MONTHS.get(word);
         return month != null
