@@ -85,6 +85,23 @@ class TablesTest(unittest.TestCase):
         with self.assertRaisesRegex(jangada.DefinitionError, f"{doubt}.*string.*leave the column out"):
             rows.to_arrow()
 
+    def test_column_with_several_readings_is_guarded_after_a_query(self):
+        self.write("a.csv", "day,n\n01/12/2025,1\n01/02/2026,2\n")
+        rows = self.session.sql("FROM 'a.csv' WHERE n = 2")
+        self.assertEqual(rows.collect(), [{"day": "01/02/2026", "n": 2}])
+        with self.assertRaisesRegex(jangada.JobFailed, "2025-12-01 with patterns = 'd/M/yyyy'"):
+            rows.filter(lambda row: row["day"] >= "2026").collect()
+        with self.assertRaisesRegex(jangada.DefinitionError, "2025-12-01"):
+            rows.to_pandas().day.ge("2026")
+
+    def test_header_alone_gives_no_part_with_other_types(self):
+        rows = self.session.read_csv(self.write("a.csv", "id,name\n"))
+        rows.write_parquet("rows")
+        self.session.sql("FROM 'a.csv'").write_parquet("query")
+        self.assertEqual(list(pathlib.Path().rglob("part-*")), [])
+        self.session.read_csv("a.csv", types={"id": int, "name": str}).write_parquet("declared")
+        self.assertEqual(pq.read_table("declared").schema, pa.schema({"id": pa.int64(), "name": pa.string()}))
+
     def test_copy_keeps_strings_and_offsets(self):
         line = '{"length":"03:45","at":"2026-01-31T22:30:00-03:00"}\n'
         self.session.read_json(self.write("a.jsonl", line)).write_json("json")

@@ -30,6 +30,7 @@ _versions.check(pa, DefinitionError)
 FORMATS = ("arrow", "pandas", "numpy")
 
 _BATCH_BYTES = 8 << 20
+_UNTYPED = {b"jangada.untyped": b""}
 _ROWS_AT_ONCE = 1000
 _ROW_GROUP_BYTES = 64 << 20
 _ROW_GROUP_ROWS = 1 << 20
@@ -706,8 +707,12 @@ def write(compression: str, tables: Iterator[Any], directory: str = "") -> Itera
                     position, parts, size = position + size, [], 0
         written.clear()
 
-    # Other programs refuse a table in which a file has no columns.
-    tables = (table for table in tables if table.num_columns)
+    # Other programs refuse a table in which a file has no columns, or other types than the rest.
+    tables = (
+        table
+        for table in tables
+        if table.num_columns and (len(table) or all(field.metadata != _UNTYPED for field in table.schema))
+    )
     for group in iter(lambda: _gather(tables), []):
         table = _doubts.unmarked(pa.concat_tables(group))
         if writer is None:
@@ -770,12 +775,20 @@ def query_input(name: str, tables: Iterator[Any]) -> Iterator[bytes]:
 
 
 def query_result(pieces: Iterator[bytes]) -> Iterator[Any]:
-    """Parquet has no durations, so an interval comes as a struct."""
+    """Parquet has no durations, and no texts that are ambiguous or lack a type, so these come as structs."""
     for table in read(None, None, False, pieces):
         result = table
         for index, field in enumerate(table.schema):
-            if pa.types.is_struct(field.type) and [each.name for each in field.type] == ["__microseconds"]:
+            tags = [each.name for each in field.type] if pa.types.is_struct(field.type) else []
+            if tags == ["__microseconds"]:
                 result = result.set_column(index, field.name, table.column(index).flatten()[0].cast(pa.duration("us")))
+            elif tags == ["__untyped"]:
+                plain = pa.field(field.name, pa.string(), metadata=None if len(table) else _UNTYPED)
+                result = result.set_column(index, plain, table.column(index).flatten()[0])
+            elif tags == ["__doubt", "text"]:
+                doubts, texts = table.column(index).flatten()
+                result = result.set_column(index, field.name, texts)
+                result = _doubts.marked(result, {field.name: doubt for doubt in doubts[:1].to_pylist()})
         yield result
 
 

@@ -204,7 +204,8 @@ def described_columns(converted: Iterable[str], notices: Iterator[bytes]) -> Ite
     for notice in notices:
         if types is None and notice[1:2] == b"T":
             types = {
-                each["name"]: "" if each["name"] in converted else each["type"] for each in _text.loads(notice[2:])
+                each["name"]: each["type"] if each["has_type"] and each["name"] not in converted else ""
+                for each in _text.loads(notice[2:])
             }
             yield types
 

@@ -38,6 +38,7 @@ public record InputNote(Kind kind, String subject, String detail) {
         UNITS("the row below the header has units, and is left out"),
         NO_HEADER("the first row is no header"),
         ROW_NAMES("the first column has no name in the header"),
+        NO_ROWS("the table has no rows that would show the types of its columns"),
         EMPTY_ROWS("empty rows are left out"),
         COMMENTS("comments and notes between or below the rows are left out"),
         MISSING_VALUE("%2$s is a missing value in %1$s"),

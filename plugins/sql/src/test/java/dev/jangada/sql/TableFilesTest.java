@@ -302,7 +302,12 @@ class TableFilesTest {
         assertThat(rows(QueryRun.DEFAULTS, "FROM t WHERE k = 2")).containsExactly(List.of("01/02/2026", "2"));
         assertThat(rows(QueryRun.DEFAULTS, "SELECT sum(k) AS day FROM t ORDER BY day"))
                 .containsExactly(List.of("3"));
+        assertThat(rows(QueryRun.DEFAULTS, "SELECT t.day FROM t WHERE k = 2")).containsExactly(List.of("01/02/2026"));
         for (String query : List.of(
+                "SELECT day FROM t ORDER BY day",
+                "FROM t u ORDER BY u",
+                "SELECT day AS d FROM t ORDER BY d",
+                "SELECT day, count(*) FROM t GROUP BY ALL",
                 "FROM t WHERE day >= '2026-01-01'",
                 "SELECT year(day) FROM t",
                 "FROM t ORDER BY 1",

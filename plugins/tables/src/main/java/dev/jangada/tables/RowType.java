@@ -69,9 +69,11 @@ enum RowType implements DynamicType<Row> {
                 write(((Shape.MapOf) shape.content()).key(), key, scratch, out);
                 write(((Shape.MapOf) shape.content()).value(), each, scratch, out);
             });
-        } else if (value instanceof Object[] fields) {
-            for (int i = 0; i < fields.length; i++) {
-                write(((Shape.Struct) shape.content()).fields().get(i).shape(), fields[i], scratch, out);
+        } else if (value instanceof Object[] values) {
+            // An object of JSON has a further place for unknown members, which is empty in a row.
+            List<Shape.Field> fields = ((Shape.Struct) shape.content()).fields();
+            for (int i = 0; i < fields.size(); i++) {
+                write(fields.get(i).shape(), values[i], scratch, out);
             }
         } else if (value != null) {
             scratch.clear();

@@ -53,7 +53,7 @@ class TableFilesDisagreeTest {
         record OldList(List<Old> items) {}
         record NewList(List<New> items) {}
 
-        for (TableOutput output : List.of(Parquet.output(), Avro.output())) {
+        for (TableOutput output : List.of(Json.output(), Parquet.output(), Avro.output())) {
             assertThatThrownBy(() -> read(
                             AnyTable.rows(),
                             output,
@@ -61,6 +61,16 @@ class TableFilesDisagreeTest {
                             new NewList(List.of(new New(2, 7)))))
                     .hasMessageContainingAll("amount", "total", "allow_missing_columns");
         }
+    }
+
+    @Test
+    void nestedObjectsOfJsonDisagreeAsRowsDo() {
+        assertThatThrownBy(() -> readJson(Json.rows(), "{'a':{'b':{'amount':5}}}", "{'a':{'b':{'total':7}}}"))
+                .hasMessageContainingAll("the column 'a'", "'amount'", "'total'", "allow_missing_columns");
+        assertThat(readJson(Json.rows(), "{'a':null,'b':{'y':1}}", "{'a':{'x':1},'b':null}"))
+                .hasSize(2);
+        assertThat(readJson(Json.rows(), "{'a':{'x':1}} {'a':{'y':1}}", "{'a':{'z':1}} {'a':{'z':2}}"))
+                .hasSize(4);
     }
 
     @Test

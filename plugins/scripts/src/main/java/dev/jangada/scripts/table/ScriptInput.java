@@ -125,6 +125,7 @@ public record ScriptInput<T>(
                 out.writeStartObject();
                 out.writeStringField("name", column.name());
                 out.writeStringField("type", TypeNames.of(column.shape()));
+                out.writeBooleanField("has_type", !description.lacksTypes());
                 out.writeStringField("conflict", column.conflict());
                 out.writeStringField("doubt", column.reading().doubt());
                 if (mayBeComparedWithText(column, values)) {

@@ -66,7 +66,7 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
      * Each planning attempt repeats the decisions of the earlier ones. Raise the number with any change that could
      * alter them.
      */
-    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 11";
+    private static final String VERSION = "DuckDB " + Duck.VERSION + " with planner 12";
 
     /** A guess for the size of Parquet data after decoding. */
     private static final int COMPRESSION_RATIO = 4;
@@ -107,6 +107,7 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
             Duck.Settings settings,
             Sizing sizing,
             Fragment fragment,
+            Guesses guesses,
             Set<Integer> keeps,
             int stagesLeft,
             String excluded,
@@ -154,13 +155,13 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
         }
         String text = statement.text().get();
         List<Macro> macros = query.script().macros();
-        Set<String> named = new Syntax(duck).checkQuery(text, macros, query.tables());
+        Syntax.Uses uses = new Syntax(duck).checkQuery(text, macros, query.tables());
         Map<Table, Map<String, Long>> tables = new LinkedHashMap<>();
         for (String name : query.inputs().keySet()) {
-            if (named.contains(name.toLowerCase(Locale.ROOT))) {
+            if (uses.tables().contains(name.toLowerCase(Locale.ROOT))) {
                 TablePlanner survey =
                         new TablePlanner(duck, planning, name, query.inputOf(name), query.optionsOf(name));
-                Table table = survey.run();
+                Table table = survey.run(uses.copied()::contains, sink.writesText());
                 tables.put(table, survey.distinctValues(table));
             } else { // DuckDB can then suggest the name.
                 duck.rows("CREATE TEMP VIEW " + identifier(name) + " AS SELECT error('the table was not surveyed')");
@@ -341,6 +342,7 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
                 state.settings(),
                 state.sizing(),
                 fragment,
+                Guesses.of(state.query()),
                 keeps,
                 later.size(),
                 text.encodeToString(excluded.toByteArray()),
@@ -400,7 +402,8 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
                     try (Duck duck = new Duck(
                             task, planned.settings(), branch.spills() ? Duck.Mode.RUN : Duck.Mode.RUN_IN_MEMORY)) {
                         new FragmentRunner(fragment, task, duck, query)
-                                .run(Optional.of(sink).filter(each -> isLast));
+                                .run(Optional.of(sink.knowing(planned.guesses()))
+                                        .filter(each -> isLast));
                     }
                 });
     }

@@ -15,6 +15,16 @@ public interface ResultSink {
     /** Refuses a result with these columns before any task runs. */
     default void check(Duck duck, List<Column> columns) throws IOException {}
 
+    /** Returns whether the rows become text, in which a time can keep its spelling. */
+    default boolean writesText() {
+        return false;
+    }
+
+    /** Returns the sink for the tasks of a query. */
+    default ResultSink knowing(Guesses guesses) {
+        return this;
+    }
+
     /** Returns the part of a query's result that is needed. */
     default Plan wanted(Plan result) {
         return result;

@@ -20,7 +20,7 @@ public final class FieldUse {
     private final Set<String> named = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> excluded = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final boolean expands;
-    private final boolean usesUnnamedColumns;
+    private final CopiedColumns copied;
 
     FieldUse(Set<List<String>> whole, Set<String> extracted, SyntaxNode written) {
         this.whole = Set.copyOf(whole);
@@ -28,14 +28,12 @@ public final class FieldUse {
         named.addAll(written.allNames());
         excluded.addAll(written.allExcludedNames());
         expands = written.contains(node -> node.isStar() || selectsUnnest(node));
-        usesUnnamedColumns = written.contains(SyntaxNode::usesUnnamedColumns)
-                || !written.contains(SyntaxNode::isStar)
-                || written.allTableNames().stream().anyMatch(named::contains);
+        copied = new CopiedColumns(written);
     }
 
-    /** Returns whether a column that the query reads can only pass through a star into the result. */
+    /** Returns whether a column that the query reads can only pass into the result. */
     public boolean onlyCopies(String column) {
-        return !usesUnnamedColumns && !named.contains(column);
+        return copied.contains(column);
     }
 
     private static boolean selectsUnnest(SyntaxNode node) {

@@ -62,13 +62,19 @@ public final class Syntax {
     }
 
     /**
-     * Checks that a user's text is one query without side effects, and returns the names of the tables that it may
-     * read, in lower case.
+     * What the text of a query shows.
+     *
+     * @param tables the names of the tables that it may read, in lower case
+     */
+    public record Uses(Set<String> tables, CopiedColumns copied) {}
+
+    /**
+     * Checks that a user's text is one query without side effects.
      *
      * @param given the names of the query's tables
      * @throws FormatException if it is not
      */
-    public Set<String> checkQuery(String sql, List<Macro> macros, Collection<String> given) throws IOException {
+    public Uses checkQuery(String sql, List<Macro> macros, Collection<String> given) throws IOException {
         JsonNode json = serialize(Macro.withBodies(sql, macros));
         if (json.path("error_type").asText().equals("parser")) {
             duck.check(Macro.withBodies(sql, macros)); // Nothing runs, because the text does not parse.
@@ -99,7 +105,7 @@ public final class Syntax {
             }
             tables.add(name.replace("\"", "").toLowerCase(Locale.ROOT));
         }
-        return tables;
+        return new Uses(tables, new CopiedColumns(parsed));
     }
 
     /** The catalog that a task sees has none of the user's tables. */

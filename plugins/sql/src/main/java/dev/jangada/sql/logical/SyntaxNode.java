@@ -293,6 +293,11 @@ final class SyntaxNode implements Iterable<SyntaxNode> {
         return json.findValuesAsText("table_name");
     }
 
+    /** Returns the query of the first statement in a list of them. */
+    SyntaxNode firstStatement() {
+        return new SyntaxNode(json.at("/statements/0/node"));
+    }
+
     String alias() {
         return text(ALIAS);
     }

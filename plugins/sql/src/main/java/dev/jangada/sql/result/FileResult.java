@@ -15,6 +15,7 @@ import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.duck.TypeKind;
+import dev.jangada.sql.job.Guesses;
 import dev.jangada.sql.job.ResultSink;
 import dev.jangada.tables.csv.SpreadsheetText;
 import dev.jangada.tables.model.DetectedValues;
@@ -39,7 +40,8 @@ import java.util.stream.IntStream;
  * @param id parquet, csv or json
  * @param options the further options of DuckDB's writer, as SQL by their names, and {@link #SPREADSHEET}
  */
-public record FileResult(String id, SortedMap<String, String> options) implements ResultSink, WriteFormat<Utf8> {
+public record FileResult(String id, SortedMap<String, String> options, Guesses guesses)
+        implements ResultSink, WriteFormat<Utf8> {
     /** A text that may be read back as a number, a date or a truth value; see {@link DetectedValues}. */
     private static final String LOOKS_TYPED = "'(?i)^\\s*([-.0-9]|(true|false|nan|inf|infinity)\\s*$)'";
 
@@ -47,6 +49,25 @@ public record FileResult(String id, SortedMap<String, String> options) implement
 
     /** Our own option, for CSV that a person opens. */
     public static final String SPREADSHEET = "spreadsheet";
+
+    public FileResult(String id, SortedMap<String, String> options) {
+        this(id, options, Guesses.NONE);
+    }
+
+    @Override
+    public boolean writesText() {
+        return !isParquet();
+    }
+
+    @Override
+    public FileResult knowing(Guesses known) {
+        return new FileResult(id, options, known);
+    }
+
+    /** A reader detects the type of such a column again, so it is neither marked nor recorded as text. */
+    private boolean hasKeptTimes(Column column) {
+        return guesses.keptTexts().contains(column.name());
+    }
 
     private boolean isParquet() {
         return id.equals("parquet");
@@ -69,7 +90,7 @@ public record FileResult(String id, SortedMap<String, String> options) implement
             all.put("force_quote", "*"); // A spreadsheet may split a field at another separator.
         }
         List<Column> texts = columns.stream()
-                .filter(column -> column.type().is(TypeKind.VARCHAR))
+                .filter(column -> column.type().is(TypeKind.VARCHAR) && !hasKeptTimes(column))
                 .toList();
         if (id.equals("csv") && !texts.isEmpty() && !all.containsKey("force_quote")) {
             // Quotes mark such text, as in the files that Java and Python write.
@@ -128,7 +149,9 @@ public record FileResult(String id, SortedMap<String, String> options) implement
     public long write(Duck duck, String query, List<Column> columns, StageTask task) throws Exception {
         Path file = duck.newFile();
         long rows = copy(duck, query, columns, file);
-        if (!isParquet()) {
+        if (rows == 0 && guesses.lacksTypes() && isParquet()) {
+            return 0; // Its schema would differ from that of the days with rows.
+        } else if (!isParquet()) {
             byte[] text = recordedTypes(duck, columns).text().getBytes(StandardCharsets.US_ASCII);
             task.emit(Utf8.wrap(ByteBuffer.allocate(Long.BYTES + text.length)
                     .putLong(TYPES)
@@ -177,7 +200,9 @@ public record FileResult(String id, SortedMap<String, String> options) implement
         String numbered = "column%0" + String.valueOf(columns.size() - 1).length() + "d";
         for (int i = 0; i < columns.size(); i++) {
             String name = hasHeader ? columns.get(i).name() : String.format(Locale.ROOT, numbered, i);
-            columns.get(i).type().record(RecordedTypes.Path.ROW.member(name), types);
+            if (!hasKeptTimes(columns.get(i))) {
+                columns.get(i).type().record(RecordedTypes.Path.ROW.member(name), types);
+            }
         }
         return types;
     }

@@ -7,8 +7,10 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.staged.StageTask;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
+import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.duck.TypeKind;
+import dev.jangada.sql.job.Guesses;
 import dev.jangada.sql.job.ResultSink;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,10 +22,20 @@ import java.util.List;
 /**
  * Emits the records that a format reads from a Parquet file with the rows of a task.
  *
- * @param hasDurations whether an interval becomes a struct with the field {@code __microseconds}. A month then has 30
- *     days, as in DuckDB's own clients
+ * @param hasTags whether structs carry what Parquet cannot. An interval then has the field {@code __microseconds}, with
+ *     30 days in a month, as in DuckDB's own clients. A text with several readings has {@code __doubt} and {@code text},
+ *     and one whose type no row has shown has {@code __untyped}
  */
-public record RecordResult(ReadFormat<?> format, boolean hasDurations) implements ResultSink {
+public record RecordResult(ReadFormat<?> format, boolean hasTags, Guesses guesses) implements ResultSink {
+    public RecordResult(ReadFormat<?> format, boolean hasTags) {
+        this(format, hasTags, Guesses.NONE);
+    }
+
+    @Override
+    public RecordResult knowing(Guesses known) {
+        return new RecordResult(format, hasTags, known);
+    }
+
     @Override
     public void check(Duck duck, List<Column> columns) throws IOException {
         Column.checkExport(
@@ -52,21 +64,25 @@ public record RecordResult(ReadFormat<?> format, boolean hasDurations) implement
     }
 
     private boolean isDuration(Column column) {
-        return hasDurations && column.type().is(TypeKind.INTERVAL);
-    }
-
-    private static String duration(Column column) {
-        return "{__microseconds: epoch_us(" + column.sql() + ")}";
+        return hasTags && column.type().is(TypeKind.INTERVAL);
     }
 
     /** A program expects a sum of integers to be an integer. DuckDB refuses one that does not fit. */
+    private String value(Column column) {
+        String doubt = guesses.doubts().get(column.name());
+        if (hasTags && doubt != null) {
+            return "{__doubt: " + SqlText.literal(doubt) + ", text: " + column.sql() + "}";
+        } else if (hasTags && guesses.lacksTypes() && column.type().is(TypeKind.VARCHAR)) {
+            return "{__untyped: " + column.sql() + "}";
+        }
+        return isDuration(column)
+                ? "{__microseconds: epoch_us(" + column.sql() + ")}"
+                : column.exported(SqlType.BIGINT);
+    }
+
     private long copy(Duck duck, String query, List<Column> columns, Path file) throws IOException {
         return duck.copyToParquet(
-                "SELECT "
-                        + Column.select(
-                                columns,
-                                column -> isDuration(column) ? duration(column) : column.exported(SqlType.BIGINT))
-                        + " FROM (" + query + ")",
+                "SELECT " + Column.select(columns, this::value) + " FROM (" + query + ")",
                 file,
                 "COMPRESSION uncompressed");
     }

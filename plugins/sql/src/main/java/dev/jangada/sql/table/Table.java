@@ -33,7 +33,18 @@ public record Table(
         Size size,
         int pieces,
         SortedMap<String, String> options,
-        String description) {
+        String description,
+        Texts texts) {
+
+    /**
+     * What is special about the text files of a table in one query.
+     *
+     * @param copied the columns with several readings that the query only copies
+     * @param kept the columns of times that are text, because the query only copies them to a file of text
+     */
+    public record Texts(List<String> copied, List<String> kept) {
+        static final Texts NONE = new Texts(List.of(), List.of());
+    }
 
     /** How the rows reach DuckDB. */
     public enum Kind {
@@ -47,7 +58,7 @@ public record Table(
 
     /** Returns a table that the job computes. */
     public static Table ofDataSet(String name, List<Column> columns, Size size, int parts) {
-        return new Table(name, Kind.DATA_SET, columns, List.of(), size, parts, new TreeMap<>(), "");
+        return new Table(name, Kind.DATA_SET, columns, List.of(), size, parts, new TreeMap<>(), "", Texts.NONE);
     }
 
     /** Returns all columns. */
@@ -70,6 +81,11 @@ public record Table(
             }
         }
         return doubts;
+    }
+
+    /** Returns whether some columns are text only because the table has no rows. */
+    public boolean lacksTypes() {
+        return kind == Kind.CONVERTED && TableDescription.decode(description).lacksTypes();
     }
 
     /** Returns whether a column is the same for all rows of a file. */

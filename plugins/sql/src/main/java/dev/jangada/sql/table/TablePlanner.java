@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,14 +71,20 @@ public final class TablePlanner {
         this.files = planning.files(input);
     }
 
-    /** Surveys the files and returns the table. */
-    public Table run() throws Exception {
+    /**
+     * Surveys the files and returns the table.
+     *
+     * @param isCopied whether the query only copies a column
+     * @param writesText whether its result is a file of text
+     */
+    public Table run(Predicate<String> isCopied, boolean writesText) throws Exception {
+        TableSurvey survey = new TableSurvey(options, files);
+        survey.text().copyAsText(isCopied.and(_ -> writesText));
         Map<ListedFile, Integer> indexes = new HashMap<>();
         for (ListedFile file : files) {
             options.reader().checkLength(file);
             indexes.put(file, indexes.size());
         }
-        TableSurvey survey = new TableSurvey(options, files);
         for (Optional<ListedFile> next = survey.next(); next.isPresent(); next = survey.next()) {
             open(Objects.requireNonNull(indexes.get(next.get())), survey::read);
         }
@@ -113,19 +120,34 @@ public final class TablePlanner {
                     .forEach(column -> emptyColumns.add(column.name()));
             sampled = new Size(survey.text().rows(), survey.text().bytes());
         }
-        long bytes = files.stream().mapToLong(ListedFile::length).sum();
-        long rows = sampled.bytes() == 0
-                ? bytes / Column.width(stored)
-                : (long) ((double) sampled.rows() * bytes / sampled.bytes());
         return new Table(
                 name,
                 isParquet ? Table.Kind.PARQUET : Table.Kind.CONVERTED,
                 stored,
                 columnsOf(ofPaths),
-                new Size(Math.max(rows, isParquet ? 0 : sampled.rows()), bytes),
+                size(stored, isParquet),
                 files.size(),
                 given,
-                description.encode());
+                description.encode(),
+                isParquet ? Table.Texts.NONE : texts(survey, all, isCopied));
+    }
+
+    private Table.Texts texts(TableSurvey survey, List<TableDescription.Column> all, Predicate<String> isCopied) {
+        return new Table.Texts(
+                all.stream()
+                        .filter(column -> !column.reading().doubt().isEmpty())
+                        .map(TableDescription.Column::name)
+                        .filter(isCopied)
+                        .toList(),
+                survey.text().keptTexts());
+    }
+
+    private Size size(List<Column> stored, boolean isParquet) {
+        long bytes = files.stream().mapToLong(ListedFile::length).sum();
+        long rows = sampled.bytes() == 0
+                ? bytes / Column.width(stored)
+                : (long) ((double) sampled.rows() * bytes / sampled.bytes());
+        return new Size(Math.max(rows, isParquet ? 0 : sampled.rows()), bytes);
     }
 
     /** Returns why a table has no columns, unless a file is damaged. */

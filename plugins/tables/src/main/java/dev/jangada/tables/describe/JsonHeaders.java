@@ -1,15 +1,18 @@
 package dev.jangada.tables.describe;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import dev.jangada.api.format.ListedFile;
 import dev.jangada.tables.model.ColumnNames;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,6 +26,11 @@ final class JsonHeaders {
     /** A file with one row cannot show that a member is optional. So many sets of members in such files do. */
     private static final int VARIED_DOCUMENTS = 3;
 
+    /** The objects of this many members of an object are compared too, down to this depth. */
+    private static final int MAX_NESTED = 16;
+
+    private static final int MAX_DEPTH = 3;
+
     /** The parts of one of our outputs count as one file, because any rows may end up in a part. */
     private final Map<String, Members> outputs = new LinkedHashMap<>();
 
@@ -35,6 +43,8 @@ final class JsonHeaders {
     /** The pairs of names that differ only in case, and that some row has both of. */
     private final Set<Set<String>> together = new HashSet<>();
 
+    private final Map<String, JsonHeaders> nested = new LinkedHashMap<>();
+
     /** Counts the rows of a file that have each member. */
     static final class Members {
         private final String file;
@@ -42,10 +52,13 @@ final class JsonHeaders {
         private final List<String> row = new ArrayList<>();
         private final Set<String> folded = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         private final Set<Set<String>> together = new HashSet<>();
+        private final Map<String, Members> nested = new LinkedHashMap<>();
+        private final int depth;
         private long rows;
 
-        private Members(String file) {
+        private Members(String file, int depth) {
             this.file = file;
+            this.depth = depth;
         }
 
         /** Skips an object, and notes its names. */
@@ -53,7 +66,25 @@ final class JsonHeaders {
             row.clear();
             for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                 row.add(name);
-                parser.nextToken();
+                if (parser.nextToken() != JsonToken.START_ARRAY) {
+                    readNested(name, parser);
+                    continue;
+                }
+                for (var next = parser.nextToken(); next != null && !next.isStructEnd(); next = parser.nextToken()) {
+                    readNested(name, parser);
+                }
+            }
+        }
+
+        /** Skips a value of a member. If it is an object, it counts as a row of that member. */
+        private void readNested(String name, JsonParser parser) throws IOException {
+            if (parser.isExpectedStartObjectToken()
+                    && depth < MAX_DEPTH
+                    && (nested.size() < MAX_NESTED || nested.containsKey(name))) {
+                Members inner = nested.computeIfAbsent(name, absent -> new Members(file, depth + 1));
+                inner.read(parser);
+                inner.accept();
+            } else {
                 parser.skipChildren();
             }
         }
@@ -87,8 +118,8 @@ final class JsonHeaders {
     /** Returns the counter for the rows of a file. Call {@link #finish} after them. */
     Members start(ListedFile file) {
         return file.types().isEmpty()
-                ? new Members(file.name())
-                : outputs.computeIfAbsent(file.types(), absent -> new Members(file.name()));
+                ? new Members(file.name(), 0)
+                : outputs.computeIfAbsent(file.types(), absent -> new Members(file.name(), 0));
     }
 
     void finish(ListedFile file, Members members) {
@@ -99,6 +130,12 @@ final class JsonHeaders {
 
     private void add(Members members) {
         together.addAll(members.together);
+        members.nested.forEach((name, inner) -> {
+            // One object among many rows shows nothing about its file.
+            if (inner.rows > 1 || inner.rows == members.rows) {
+                nested.computeIfAbsent(name, absent -> new JsonHeaders()).add(inner);
+            }
+        });
         members.counts.forEach((name, count) -> {
             if (count < members.rows) {
                 optional.add(name);
@@ -121,6 +158,27 @@ final class JsonHeaders {
                 .distinct()
                 .forEach(name -> all.add(Set.of(name)));
         return all;
+    }
+
+    /** Returns for some members why their objects disagree between files. Call it after the last file. */
+    Map<String, String> renamedFields() {
+        addOutputs();
+        Map<String, String> causes = new LinkedHashMap<>();
+        nested.forEach((name, inner) -> inner.disagreement().ifPresent(cause -> causes.put(name, cause)));
+        return causes;
+    }
+
+    private Optional<String> disagreement() {
+        Map<Set<String>, String> headers = headers();
+        Set<String> most = headers.keySet().stream()
+                .max(Comparator.comparingInt(Set::size))
+                .orElse(Set.of());
+        return headers.keySet().stream()
+                .filter(header -> !most.containsAll(header))
+                .findFirst()
+                .map(header -> "the fields " + ColumnNames.list(List.copyOf(most)) + " in file " + headers.get(most)
+                        + ", but " + ColumnNames.list(List.copyOf(header)) + " in file " + headers.get(header))
+                .or(() -> renamedFields().values().stream().findFirst());
     }
 
     /** Returns the first file with each header. Call it after the last file. */

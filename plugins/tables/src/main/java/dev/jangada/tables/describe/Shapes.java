@@ -65,6 +65,17 @@ public final class Shapes {
         return map(shape, each -> TimePattern.KINDS.contains(each.kind()) ? string : each, each -> each);
     }
 
+    /** Returns whether a shape has a time of day at any depth, alone or with a date. */
+    static boolean hasTimes(Shape shape) {
+        return switch (shape) {
+            case Shape.Maybe maybe -> hasTimes(maybe.content());
+            case Shape.ListOf list -> hasTimes(list.element());
+            case Shape.MapOf map -> hasTimes(map.value());
+            case Shape.Struct struct -> struct.fields().stream().anyMatch(field -> hasTimes(field.shape()));
+            case Shape.Scalar scalar -> scalar.kind() != Primitive.DATE && TimePattern.KINDS.contains(scalar.kind());
+        };
+    }
+
     /** Returns a shape that holds the values of two shapes, or empty if there is none. */
     static Optional<Shape> merge(Shape one, Shape other) {
         Shape left = one.content();

@@ -67,6 +67,11 @@ public record TableDescription(CsvLayouts layouts, List<Column> columns, List<In
         }
     }
 
+    /** Returns whether some columns are text only because the table has no rows. */
+    public boolean lacksTypes() {
+        return notes.stream().anyMatch(note -> note.kind() == InputNote.Kind.NO_ROWS);
+    }
+
     public List<String> names() {
         return columns.stream().map(Column::name).toList();
     }

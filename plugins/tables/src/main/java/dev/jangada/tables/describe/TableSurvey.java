@@ -215,6 +215,7 @@ public final class TableSurvey implements ReadFormat.Survey {
         }
         names.addAll(declared.keySet());
         findOtherCases();
+        findRenamedFields();
         text.addShapes(declared, !stored.isEmpty(), this::add);
         List<Column> columns = new ArrayList<>();
         for (String name : names) {
@@ -238,7 +239,7 @@ public final class TableSurvey implements ReadFormat.Survey {
                     ValueReading.PLAIN,
                     ""));
         }
-        return new TableDescription(text.layouts(), List.copyOf(columns), text.notes());
+        return new TableDescription(text.layouts(), List.copyOf(columns), schemas.isEmpty() ? text.notes() : List.of());
     }
 
     /** Other systems take {@code id} in some rows and {@code ID} in others for one column, and we would find two. */
@@ -254,6 +255,17 @@ public final class TableSurvey implements ReadFormat.Survey {
                 conflicts.putIfAbsent(name, conflict);
                 conflicts.putIfAbsent(other, conflict);
             }
+        }
+    }
+
+    private void findRenamedFields() {
+        if (!options.allowsMissingColumns()) {
+            json.renamedFields()
+                    .forEach((name, cause) -> conflicts.putIfAbsent(
+                            name,
+                            "the column " + PrintableText.quoted(name) + " has " + cause
+                                    + ": read these files as separate tables, or set the option allow_missing_columns"
+                                    + " to get all fields"));
         }
     }
 

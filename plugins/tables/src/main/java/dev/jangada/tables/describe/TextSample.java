@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link TableSurvey} that examines the rows of CSV and JSON files. Owned by one thread. */
@@ -44,7 +45,9 @@ public final class TextSample {
     private final CsvColumns fields;
     private final Map<String, ValueReading> readings = new HashMap<>();
     private final ValueSurvey objects;
-    private final Set<InputNote> notes = new LinkedHashSet<>();
+    private final List<String> keptTexts = new ArrayList<>();
+    private Predicate<String> isCopiedAsText = name -> false;
+    private Set<String> declaredColumns = Set.of();
     private boolean isComplete;
     private long rows;
     private long bytes;
@@ -68,6 +71,19 @@ public final class TextSample {
         this.fields = new CsvColumns(options, proposes, files.size() > 1);
         this.objects = new ValueSurvey(proposes);
         this.isComplete = hasAllFiles;
+    }
+
+    /**
+     * Names the columns that SQL only copies to a file of text. Its types would change the spelling of their times, and
+     * drop their offsets. Call it before the table is described.
+     */
+    public void copyAsText(Predicate<String> columns) {
+        isCopiedAsText = columns;
+    }
+
+    /** Returns those of these columns that are text for that reason. */
+    public List<String> keptTexts() {
+        return List.copyOf(keptTexts);
     }
 
     /** Examines the first bytes of a file, and returns the names of its columns. */
@@ -164,7 +180,20 @@ public final class TextSample {
      * @param hasStoredTypes whether the table also has files with a schema
      */
     void addShapes(Map<String, Shape> declared, boolean hasStoredTypes, ColumnSink sink) {
-        fields.all().keySet().forEach(name -> sink.add(name, csvShape(name, declared.get(name)), "the CSV files"));
+        declaredColumns = declared.keySet();
+        Predicate<String> mayKeep =
+                isCopiedAsText.and(name -> !hasStoredTypes && !declared.containsKey(name) && !written.has(name));
+        for (String name : fields.all().keySet()) {
+            Shape shape = csvShape(name, declared.get(name));
+            if (shape.content() instanceof Shape.Scalar type
+                    && type.kind() == Primitive.INSTANT
+                    && objects.names().isEmpty()
+                    && mayKeep.test(name)) {
+                keptTexts.add(name);
+                shape = new Shape.Maybe(Shape.Scalar.of(Primitive.STRING).withForm(DetectedValues.WITH_OFFSET));
+            }
+            sink.add(name, shape, "the CSV files");
+        }
         if (proposes) {
             return;
         }
@@ -178,6 +207,10 @@ public final class TextSample {
         laterMembers().forEach(name -> members.put(name, new Shape.Maybe(Shape.Scalar.of(Primitive.JSON))));
         members.forEach((name, guess) -> {
             Shape shape = written.has(name) || !keepsStrings ? written.apply(name, guess) : Shapes.withoutTimes(guess);
+            if (Shapes.hasTimes(shape) && fields.all().isEmpty() && mayKeep.test(name)) {
+                keptTexts.add(name);
+                shape = Shapes.withoutTimes(shape);
+            }
             if (caller == Caller.SQL && !declared.containsKey(name) && objects.hasNumbersAndStrings(name)) {
                 String cause = "it has numbers, but also strings, with which it would sort as text";
                 readings.put(name, ValueReading.PLAIN.withDoubt(caller.doubt(name, cause, List.of(), "json")));
@@ -216,9 +249,14 @@ public final class TextSample {
         return readings.getOrDefault(name, ValueReading.PLAIN);
     }
 
-    /** Returns what the summary of a job says about the layout of the files. */
+    /** Returns what the summary of a job says about the table as a whole. */
     List<InputNote> notes() {
-        return notes.stream().limit(InputNote.MAX_NOTES).toList();
+        boolean lacksTypes = rows == 0
+                && isComplete
+                && options.typing().detects()
+                && fields.all().keySet().stream()
+                        .anyMatch(name -> !written.has(name) && !declaredColumns.contains(name));
+        return lacksTypes ? List.of(new InputNote(InputNote.Kind.NO_ROWS, "", "")) : List.of();
     }
 
     /** Returns what is known about the dialects of the CSV files. */
