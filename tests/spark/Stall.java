@@ -17,10 +17,10 @@ import org.apache.spark.api.java.JavaSparkContext;
  * the reduce stage. It prints the rows of that benchmark's table.
  */
 public class Stall {
-    private static final int TASKS = 120;
+    private static final int TASKS = 60;
     private static final long TASK_MILLIS = 100;
     private static final int EXECUTORS = 3;
-    private static final int REDUCED_BEFORE_KILL = 20;
+    private static final int REDUCED_BEFORE_KILL = 10;
 
     private record Times(double still, double job) {}
 

@@ -22,7 +22,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * measures how long the job stands still, and how much later it ends than without a kill.
  */
 final class FailoverBenchmark {
-    private static final int REDUCED_BEFORE_KILL = 20;
+    private static final int REDUCED_BEFORE_KILL = 10;
+    private static final int ROUNDS_PER_RUN_WITHOUT_A_KILL = 3;
 
     private final Path directory;
     private final PrintWriter out;
@@ -65,7 +66,9 @@ final class FailoverBenchmark {
         try (KillableCluster cluster = new KillableCluster(directory, out)) {
             for (int round = 1; round <= kills; round++) {
                 for (Victim victim : Victim.values()) {
-                    measure(cluster, victim);
+                    if (victim != Victim.NOTHING || (kills - round) % ROUNDS_PER_RUN_WITHOUT_A_KILL == 0) {
+                        measure(cluster, victim);
+                    }
                 }
             }
         }

@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
  */
 public final class TimedTasks implements JobDefinition {
     /** The number of map tasks, and of keys. */
-    public static final int TASKS = 120;
+    public static final int TASKS = 60;
 
     /** The time that each map task and each key takes. */
     public static final long TASK_MILLIS = 100;
