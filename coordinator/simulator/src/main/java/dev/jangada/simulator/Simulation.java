@@ -156,7 +156,7 @@ public final class Simulation {
                 if (mayEnd()) {
                     // A worker may return late with its outputs, and learns only from the leader that it can delete
                     // them.
-                    end = Math.min(isAnyWorkerSearching() ? schedule.endAt() : end, events.now() + SETTLE);
+                    end = Math.min(isAnyWorkerAway() ? schedule.endAt() : end, events.now() + SETTLE);
                     if (!isHealed || (checker.isFormatAgreed() && checker.leak().isEmpty())) {
                         break;
                     }
@@ -182,12 +182,12 @@ public final class Simulation {
         return clients.stream().allMatch(SimClient::isDone);
     }
 
-    private boolean isAnyWorkerSearching() {
+    private boolean isAnyWorkerAway() {
         return workers().stream().anyMatch(worker -> {
             SimSession session = worker.session();
             return session != null
                     && !worker.isPermanentlyDown()
-                    && !session.core().isAttached();
+                    && (worker.isPaused() || !session.core().isAttached());
         });
     }
 
