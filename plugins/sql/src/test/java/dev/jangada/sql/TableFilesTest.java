@@ -326,6 +326,11 @@ class TableFilesTest {
         assertThat(rows(QueryRun.DEFAULTS.with("t.types", "n:json"), "SELECT max(TRY_CAST(n AS INT)) FROM t"))
                 .containsExactly(List.of("100"));
         oracle.assertRefused(QueryRun.DEFAULTS, "SELECT max(n) FROM t", "types = {'n': 'JSON'}");
+
+        Files.writeString(file("1.json"), "{\"n\": 70}\n{\"n\": \"9.5\"}\n{\"n\": \"100\"}\n");
+        oracle.assertRefused(QueryRun.DEFAULTS, "SELECT max(n) FROM t", "types = {'n': 'DOUBLE'}");
+        assertThat(rows(QueryRun.DEFAULTS.with("t.types", "n:double"), "SELECT max(n) FROM t"))
+                .containsExactly(List.of("100.0"));
     }
 
     @Test

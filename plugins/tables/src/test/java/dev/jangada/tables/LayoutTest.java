@@ -263,6 +263,36 @@ class LayoutTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\n,Closing balance,1080\n", "\nBalance,,1080\n", "Records,2,\n", "Total,x,150\n"})
+    void lastRowThatIsUnlikeTheOthersIsRefused(String last) throws IOException {
+        String file = "day,text,n\n2026-01-03,Pay,100\n2026-01-15,Fee,-20\n" + last;
+        assertRefused("f.csv", file, "total_row=skip");
+        assertThat(rows("f.csv", file, "total_row", "skip")).endsWith("n:-20}");
+    }
+
+    @Test
+    void totalThatDoesNotAddUpIsRefusedIfItIsTheLargest() throws IOException {
+        String sales = "k,n\nN,10.3\nS,20.3\n";
+        assertRefused("f.csv", sales + "Total,91.0\n", "totals");
+        assertThat(rows("f.csv", sales + "Total,5\n", "total_row", "skip")).endsWith("n:20.3}");
+        assertThat(rows(sales + "\nE,30\n")).endsWith("n:30}");
+    }
+
+    @Test
+    void skippingTheTotalDoesNotLeaveSubtotalsBehind() throws IOException {
+        String file = "k,n\nA,100\nB,50\nN Total,150\nC,20\nS Total,20\nGrand Total,170\n";
+        assertThatThrownBy(() -> rows("f.csv", file, "total_row", "skip"))
+                .hasMessageContainingAll("subtotals", "total_row=keep");
+        assertThat(rows("f.csv", file, "total_row", "keep")).endsWith("n:170}");
+    }
+
+    @Test
+    void successiveYearsAboveSimilarNumbersAreAHeader() throws IOException {
+        assertThat(rows("land,2024,2025\nBR,1500,1900\nPT,2000,2200\n")).startsWith("{land:BR,2024:1500");
+        assertThat(rows("Ana,2024,2025\nBo,1999,2004\n")).startsWith("{column0:Ana");
+    }
+
     @Test
     void totalsOfAPartOfTheTableAreRows() throws IOException {
         String first = "k,n\nMale,10\nFemale,12\n";

@@ -308,6 +308,9 @@ class ReadingsTest {
             , => Dec 2025|Jan 2026 => each month with .option("patterns", "MMM yyyy")
             , => Dec-25|Jan-26 => each month with .option("patterns", "MMM-yy")
             , => 12/2025|01/2026 => each month with .option("patterns", "M/yyyy")
+            , => 5-Jan|16-Jan|3-Feb => a date without a year
+            ; => 100,00 H|9,00 S => a number with a unit
+            , => 900|1200|pending|85|on request => but also 'pending'
             , => Q4 2025|Q1 2026 => is a quarter
             , => $5|- \u20ac => have different units
             , => $5|\u20ac12 => have different units

@@ -1,8 +1,10 @@
 package dev.jangada.tables.csv;
 
 import dev.jangada.api.format.FormatException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Describes two readings of the layout of a file, each with the option that chooses it. */
+/** Describes the readings of the layout of a file, each with the option that chooses it. */
 final class Ambiguity {
     private Ambiguity() {}
 
@@ -48,8 +50,9 @@ final class Ambiguity {
         return new FormatException(describe(dialect, "file " + fileName + " " + problem, one, other));
     }
 
-    static String describe(CsvDialect dialect, String problem, Option one, Option other) {
-        return problem + ". Choose a reading: " + one.in(dialect) + "; or " + other.in(dialect)
+    static String describe(CsvDialect dialect, String problem, Option... options) {
+        return problem + ". Choose a reading: "
+                + Stream.of(options).map(option -> option.in(dialect)).collect(Collectors.joining("; or "))
                 + dialect.spelling().place();
     }
 }

@@ -57,6 +57,8 @@ record FirstRow(Role role, String doubt) {
         long names = signs.stream().filter(sign -> sign == Sign.NAME).count();
         if (names > 0) {
             return values.size() <= names || isOrdered(values) ? of(Role.HEADER) : unclear(values.get(0), "a value");
+        } else if (hasOnlySuccessiveYears(first, rows)) {
+            return of(Role.HEADER);
         } else if (isNumbered(first)) {
             return numbered(first, rows);
         } else if (signs.contains(Sign.YEAR) && !signs.contains(Sign.VALUE)) {
@@ -68,6 +70,24 @@ record FirstRow(Role role, String doubt) {
         // The first column of pandas and R has no name.
         boolean hasGap = signs.lastIndexOf(Sign.GAP) >= (first.field(0).isEmpty() ? 1 : 0);
         return !values.isEmpty() || hasGap ? of(Role.ROW) : text(first, rows);
+    }
+
+    /** Returns whether the values of a row are years that follow each other, above numbers that are not all years. */
+    private static boolean hasOnlySuccessiveYears(Line first, List<Line> rows) {
+        int[] columns = IntStream.range(0, first.width())
+                .filter(i -> first.kind(i).isValue())
+                .toArray();
+        return columns.length > 1
+                && IntStream.of(columns)
+                        .allMatch(i -> YEAR.matcher(first.field(i)).matches())
+                && IntStream.range(1, columns.length)
+                        .map(i -> Integer.parseInt(first.field(columns[i]))
+                                - Integer.parseInt(first.field(columns[i - 1])))
+                        .allMatch(step -> Math.abs(step) == 1)
+                && rows.stream()
+                        .anyMatch(row -> IntStream.of(columns)
+                                .anyMatch(i -> row.kind(i) == FieldKind.NUMBER
+                                        && !row.field(i).matches("1[89][0-9]{2}|20[0-9]{2}")));
     }
 
     private static FirstRow of(Role role) {

@@ -39,7 +39,7 @@ final class Footer {
     /** The last row with a number, if it is at the end of the file. */
     private @Nullable Line above;
 
-    private @Nullable Boolean isAboveTotal;
+    private TotalRow.@Nullable Verdict verdict;
     private boolean hasEmptyRow;
 
     /** Whether the summary has begun, or null before the first line near the end. */
@@ -102,14 +102,19 @@ final class Footer {
 
     /** Returns whether a line that has just been passed has the totals of the rows above it. */
     boolean isTotal(Line line) throws IOException {
+        return judge(line) != TotalRow.Verdict.ROW;
+    }
+
+    /** Judges a line that has just been passed. */
+    TotalRow.Verdict judge(Line line) throws IOException {
         Line last = above;
         if (last == null || last.offset() != line.offset()) {
-            return false;
+            return TotalRow.Verdict.ROW;
         }
-        Boolean known = isAboveTotal;
-        boolean isTotal = known == null ? TotalRow.isAt(line.offset(), line.fields(), dialect, range) : known;
-        isAboveTotal = isTotal;
-        return isTotal;
+        TotalRow.Verdict known = verdict;
+        TotalRow.Verdict found = known == null ? TotalRow.judge(line.offset(), line.fields(), dialect, range) : known;
+        verdict = found;
+        return found;
     }
 
     /**
@@ -164,7 +169,7 @@ final class Footer {
         boolean hasNumber = IntStream.range(0, line.width()).anyMatch(i -> line.kind(i) == FieldKind.NUMBER);
         if (hasNumber) {
             above = line;
-            isAboveTotal = null;
+            verdict = null;
         }
         hasEmptyRow &= !hasNumber && line.usedWidth() == 1;
         return hasNumber;

@@ -31,6 +31,7 @@ final class RowFilter {
 
     private static final String UNCLEAR = "the last row, %s, may be a note below the table";
     private static final String TOTALS = "the last row, %s, looks like the totals of the others";
+    private static final String SUBTOTALS = TOTALS + ", and there are subtotals above it";
     private static final String SUMMARY = "the row %s belongs to a summary that starts with the totals of the table";
 
     private final CsvDialect dialect;
@@ -153,8 +154,16 @@ final class RowFilter {
             return leaveOut(InputNote.Kind.COMMENTS);
         } else if (dialect.has(Trait.KEEPS_TOTALS)) {
             return true;
-        } else if (isUnclear || footer.isTotal(line)) {
-            return keepsTotals(line, isUnclear ? UNCLEAR : TOTALS);
+        } else if (footer.judge(line) == TotalRow.Verdict.GRAND_TOTAL) {
+            problem = RowProblem.of(Ambiguity.describe(
+                    dialect,
+                    SUBTOTALS.formatted(TextValues.quote(line.text())),
+                    Ambiguity.Option.totalRow("all of them are rows, which your job can filter out,", "keep")));
+            return true;
+        } else if (footer.isTotal(line)) {
+            return keepsTotals(line, TOTALS);
+        } else if (isUnclear || (!isSummary && OddRow.is(line, dialect, range))) {
+            return keepsTotals(line, UNCLEAR);
         }
         return !isSummary || keepsTotals(line, SUMMARY);
     }

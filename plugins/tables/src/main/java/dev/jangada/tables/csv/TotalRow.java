@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  */
 final class TotalRow {
     /** Beyond this, a number is taken for a total if it exceeds the sum of all rows so far. */
-    private static final long MAX_BYTES = 4 << 20;
+    static final long MAX_BYTES = 4 << 20;
 
     /** Without a label or a gap, the sum of fewer numbers, or a smaller one, may well be chance. */
     private static final int MIN_TERMS = 3;
@@ -39,6 +39,15 @@ final class TotalRow {
     private final List<Integer> gaps = new ArrayList<>();
 
     private boolean isCut;
+    private boolean hasLabelAbove;
+
+    /** What a last row is. */
+    enum Verdict {
+        ROW,
+        TOTAL,
+        /** It has the sums of the rows without a label, so those with one are subtotals. */
+        GRAND_TOTAL
+    }
 
     /** The sum of a column, with each of the two decimal separators. */
     private static final class Sum {
@@ -52,6 +61,7 @@ final class TotalRow {
         final double[] rounding = new double[2];
 
         int terms;
+        double largest;
         boolean hasNegative;
 
         Sum(int column, String total) {
@@ -68,6 +78,7 @@ final class TotalRow {
                 found[i] += number(field, POINTS.charAt(i));
             }
             terms += number(field, '.') != 0 ? 1 : 0;
+            largest = Math.max(largest, digits(field));
             hasNegative |= number(field, '.') < 0;
         }
 
@@ -75,6 +86,11 @@ final class TotalRow {
             return IntStream.range(0, 2)
                     .anyMatch(i -> Math.abs(stated[i] - found[i])
                             <= (allowsRounding ? terms : 1) * rounding[i] + 1e-11 * Math.abs(stated[i]));
+        }
+
+        /** Reads a number with the decimal separator that makes it larger. */
+        private static double digits(String field) {
+            return Math.max(number(field, '.'), number(field, ','));
         }
 
         boolean isExceeded() {
@@ -95,14 +111,28 @@ final class TotalRow {
         }
     }
 
-    /** Returns whether the last row of a file, which starts at an offset, looks like a row of totals. */
-    static boolean isAt(long offset, List<String> fields, CsvDialect dialect, InputRange file) throws IOException {
+    /** Judges the last row of a file, which starts at an offset. */
+    static Verdict judge(long offset, List<String> fields, CsvDialect dialect, InputRange file) throws IOException {
         boolean isSought = dialect.has(Trait.SEEKS_TOTALS) || dialect.has(Trait.SKIPS_TOTALS);
         if (!isSought && !fields.get(0).isBlank() && !hasLabel(fields)) {
-            return false;
+            return Verdict.ROW;
         }
         TotalRow row = new TotalRow(fields);
-        return !row.sums.isEmpty() && row.sums.size() < fields.size() && row.addRows(offset, dialect, file);
+        if (row.sums.isEmpty() || row.sums.size() == fields.size()) {
+            return Verdict.ROW;
+        } else if (!row.addRows(offset, dialect, file)) {
+            return row.isOnlyTotal(dialect) ? Verdict.TOTAL : Verdict.ROW;
+        }
+        return row.hasLabelAbove && !row.isCut && !row.matching().isEmpty() ? Verdict.GRAND_TOTAL : Verdict.TOTAL;
+    }
+
+    /** Hidden or rounded rows keep a total from adding up, but it is still larger than each of its terms. */
+    private boolean isOnlyTotal(CsvDialect dialect) {
+        return !hasLabelAbove
+                && WHOLE_LABEL.matcher(last.getFirst()).matches()
+                && (dialect.has(Trait.SKIPS_TOTALS)
+                        || sums.stream()
+                                .anyMatch(sum -> sum.terms > 1 && Sum.digits(last.get(sum.column)) > sum.largest));
     }
 
     /** Returns whether a line has the label of totals, and the sum of all rows above it in some column. */
@@ -143,7 +173,9 @@ final class TotalRow {
         Header.read(dialect, scanner, splitter);
         while (!isCut && scanner.next(end)) {
             Line row = new Line(scanner, splitter, false);
-            if (row.filled() > 0 && !(isLabelled && hasLabel(row.fields()))) {
+            if (isLabelled && hasLabel(row.fields())) {
+                hasLabelAbove = true;
+            } else if (row.filled() > 0) {
                 add(row);
             }
             if (!isLabelled && sums.stream().anyMatch(sum -> !sum.hasNegative && sum.isExceeded())) {

@@ -167,8 +167,7 @@ record ReadingChoice(
         long all = texts.count(false);
         int words = texts.words().size();
         return count > 0
-                && (5 * count >= 4 * all
-                        || (words < TextSurvey.MAX_EXAMPLES && count >= 2L * words && 4 * count >= all));
+                && (5 * count >= 4 * all || (words < TextSurvey.MAX_EXAMPLES && count > words && 4 * count >= all));
     }
 
     private Choice guessNumbers() {

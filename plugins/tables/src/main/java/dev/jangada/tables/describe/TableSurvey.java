@@ -251,7 +251,7 @@ public final class TableSurvey implements ReadFormat.Survey {
             String other = known.putIfAbsent(name, name);
             if (other != null && files.stream().noneMatch(each -> each.contains(name) && each.contains(other))) {
                 String conflict = "some rows have the column " + PrintableText.quoted(other) + ", and others "
-                        + PrintableText.quoted(name) + ": read them as separate tables, and rename one of the columns";
+                        + PrintableText.quoted(name) + ": give it one name in all rows, or read such files apart";
                 conflicts.putIfAbsent(name, conflict);
                 conflicts.putIfAbsent(other, conflict);
             }

@@ -213,7 +213,8 @@ public final class TextSample {
             }
             if (caller == Caller.SQL && !declared.containsKey(name) && objects.hasNumbersAndStrings(name)) {
                 String cause = "it has numbers, but also strings, with which it would sort as text";
-                readings.put(name, ValueReading.PLAIN.withDoubt(caller.doubt(name, cause, List.of(), "json")));
+                List<String> numbers = List.of("numbers with " + caller.type(name, "double"));
+                readings.put(name, ValueReading.PLAIN.withDoubt(caller.doubt(name, cause, numbers, "json")));
             }
             sink.add(name, shape, "the JSON files");
         });

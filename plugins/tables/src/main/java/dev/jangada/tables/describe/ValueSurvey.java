@@ -45,7 +45,6 @@ final class ValueSurvey {
 
     private boolean hasSkippedMembers;
     private long values;
-    private long numbers;
 
     /** The number of array elements or of members, including nulls. */
     private long entries;
@@ -100,7 +99,6 @@ final class ValueSurvey {
         } else {
             String text = parser.getText();
             scalars.add(text);
-            numbers += token.isNumeric() ? 1 : 0;
             // Some programs put these numbers in quotes.
             if (!text.equals("NaN") && !text.equals("Infinity") && !text.equals("-Infinity")) {
                 kinds.add(
@@ -185,12 +183,10 @@ final class ValueSurvey {
         return fields;
     }
 
-    /** Returns whether most values of a member are numbers, and the others are strings. */
+    /** Returns whether some values of a member are numbers, and the others are strings. */
     boolean hasNumbersAndStrings(String name) {
         ValueSurvey member = members.get(name);
-        return member != null
-                && member.kinds.equals(EnumSet.of(JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_STRING))
-                && 2 * member.numbers > member.values;
+        return member != null && member.kinds.equals(EnumSet.of(JsonToken.VALUE_NUMBER_INT, JsonToken.VALUE_STRING));
     }
 
     /** Returns the names of the members of the objects. */
