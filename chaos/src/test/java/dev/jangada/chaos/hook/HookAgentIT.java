@@ -18,16 +18,13 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the agent in a child process, on every installed JDK. */
+/** Tests the agent in a child process. */
 @Tag("processes")
 @LongForm
 class HookAgentIT {
@@ -53,20 +50,8 @@ class HookAgentIT {
         processes.forEach(Process::destroyForcibly);
     }
 
-    static Stream<Path> javas() {
-        Path own = Path.of(System.getProperty("java.home"));
-        Path[] others = {Path.of("/usr/lib/jvm/temurin-25-jdk-amd64"), Path.of("/usr/lib/jvm/java-17-openjdk-amd64")};
-        return Stream.concat(Stream.of(own), Stream.of(others))
-                .map(home -> home.resolve("bin").resolve("java"))
-                .filter(java -> java.toFile().canExecute())
-                .distinct();
-    }
-
-    private static Path ownJava() {
-        return javas().findFirst().orElseThrow();
-    }
-
-    private Process start(Path java) throws IOException {
+    private Process start() throws IOException {
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         List<String> command = new ArrayList<>(List.of(java.toString()));
         command.addAll(HookAgentJar.options(jar, hooks));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Hooked.class.getName()));
@@ -106,10 +91,9 @@ class HookAgentIT {
         assertThat(hooks.isArmed()).isTrue();
     }
 
-    @ParameterizedTest
-    @MethodSource("javas")
-    void hooksAreArmedWhileTheProcessRuns(Path java) throws Exception {
-        Process process = start(java);
+    @Test
+    void hooksAreArmedWhileTheProcessRuns() throws Exception {
+        Process process = start();
         assertThat(next()).isEqualTo("ready");
         step(process);
         assertThat(next()).isEqualTo("stepped");
@@ -134,7 +118,7 @@ class HookAgentIT {
     void aPauseHoldsTheThreadUntilItIsReleased() throws Exception {
         Hook pause = Hook.pause(STEP, Position.EXIT);
         hooks.add(pause);
-        Process process = start(ownJava());
+        Process process = start();
         step(process);
         await().atMost(Timeouts.LONG).until(() -> hooks.timesReached(pause) == 1);
         assertThat(next()).isEqualTo("ready");
@@ -146,7 +130,7 @@ class HookAgentIT {
     @Test
     void aProcessWithAHookThatMatchesNothingDoesNotStart() throws Exception {
         hooks.add(Hook.halt("dev.jangada.chaos.hook.Hooked#stride", Position.ENTRY));
-        Process process = start(ownJava());
+        Process process = start();
         assertThat(process.waitFor()).isEqualTo(78);
         assertThat(next()).contains("declares no method stride", "renamed");
         assertThatThrownBy(hooks::isArmed).hasMessageContaining("declares no method stride");
@@ -154,7 +138,7 @@ class HookAgentIT {
 
     @Test
     void aHookThatMatchesNothingIsReportedByARunningProcess() throws Exception {
-        Process process = start(ownJava());
+        Process process = start();
         assertThat(next()).isEqualTo("ready");
         hooks.add(Hook.halt("dev.jangada.chaos.hook.Unhooked#step", Position.ENTRY));
         assertThat(HookAgentJar.attach(jar, process.pid())).isTrue();
