@@ -23,8 +23,8 @@ import java.util.List;
  * Emits the records that a format reads from a Parquet file with the rows of a task.
  *
  * @param hasTags whether structs carry what Parquet cannot. An interval then has the field {@code __microseconds}, with
- *     30 days in a month, as in DuckDB's own clients. A text with several readings has {@code __doubt} and {@code text},
- *     and one whose type no row has shown has {@code __untyped}
+ *     30 days in a month, as in DuckDB's own clients. A text with several readings has {@code __doubt} and {@code
+ *     text}, and one whose type no row has shown has {@code __untyped}
  */
 public record RecordResult(ReadFormat<?> format, boolean hasTags, Guesses guesses) implements ResultSink {
     public RecordResult(ReadFormat<?> format, boolean hasTags) {
