@@ -788,7 +788,7 @@ def query_result(pieces: Iterator[bytes]) -> Iterator[Any]:
             elif tags == ["__doubt", "text"]:
                 doubts, texts = table.column(index).flatten()
                 result = result.set_column(index, field.name, texts)
-                result = _doubts.marked(result, {field.name: doubt for doubt in doubts[:1].to_pylist()})
+                result = _doubts.marked(result, {field.name: doubts[0].as_py()} if len(doubts) else {})
         yield result
 
 
