@@ -190,7 +190,8 @@ final class RecordScanner {
             boolean isOneField = RowFilter.isOneField(line, dialect);
             if (isOneField && RowFilter.isFooter(line, dialect)) {
                 continue;
-            } else if (line.length() > Footer.MAX_LINE_BYTES
+            }
+            if (line.length() > Footer.MAX_LINE_BYTES
                     || (isOneField ? notes-- : lines--) <= 0
                     || (wantsNotes && !Footer.mayHave(line, dialect))) {
                 break;
