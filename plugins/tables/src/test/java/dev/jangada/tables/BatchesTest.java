@@ -103,8 +103,9 @@ class BatchesTest {
                         .mapToObj(id -> sale(id).toString())
                         .toList());
         assertThat(counters.get(Counter.MAP_INPUT_RECORDS)).isEqualTo(ROWS);
-        // The first record of a buffer is read on its own, and so is a row of CSV with an escaped quote.
-        long simpleRows = format.equals("csv") ? ROWS - ROWS / 11 : ROWS;
+        // The first record of a buffer is read on its own, and so is a row of CSV with an escaped quote, or one of
+        // the last 20, which may be a footer.
+        long simpleRows = format.equals("csv") ? (ROWS - 20) - (ROWS - 20) / 11 : ROWS;
         assertThat(counters.get(Counter.MAP_BATCHED_RECORDS)).isBetween(simpleRows - 5, simpleRows);
     }
 
