@@ -39,7 +39,7 @@ final class Footer {
     /** The last row with a number, if it is at the end of the file. */
     private @Nullable Line above;
 
-    private TotalRow.@Nullable Verdict verdict;
+    private TotalRow.@Nullable Kind kindOfAbove;
     private boolean hasEmptyRow;
 
     /** Whether the summary has begun, or null before the first line near the end. */
@@ -102,18 +102,18 @@ final class Footer {
 
     /** Returns whether a line that has just been passed has the totals of the rows above it. */
     boolean isTotal(Line line) throws IOException {
-        return judge(line) != TotalRow.Verdict.ROW;
+        return judge(line) != TotalRow.Kind.ROW;
     }
 
     /** Judges a line that has just been passed. */
-    TotalRow.Verdict judge(Line line) throws IOException {
+    TotalRow.Kind judge(Line line) throws IOException {
         Line last = above;
         if (last == null || last.offset() != line.offset()) {
-            return TotalRow.Verdict.ROW;
+            return TotalRow.Kind.ROW;
         }
-        TotalRow.Verdict known = verdict;
-        TotalRow.Verdict found = known == null ? TotalRow.judge(line.offset(), line.fields(), dialect, range) : known;
-        verdict = found;
+        TotalRow.Kind known = kindOfAbove;
+        TotalRow.Kind found = known == null ? TotalRow.judge(line.offset(), line.fields(), dialect, range) : known;
+        kindOfAbove = found;
         return found;
     }
 
@@ -169,7 +169,7 @@ final class Footer {
         boolean hasNumber = IntStream.range(0, line.width()).anyMatch(i -> line.kind(i) == FieldKind.NUMBER);
         if (hasNumber) {
             above = line;
-            verdict = null;
+            kindOfAbove = null;
         }
         hasEmptyRow &= !hasNumber && line.usedWidth() == 1;
         return hasNumber;

@@ -154,7 +154,7 @@ final class RowFilter {
             return leaveOut(InputNote.Kind.COMMENTS);
         } else if (dialect.has(Trait.KEEPS_TOTALS)) {
             return true;
-        } else if (footer.judge(line) == TotalRow.Verdict.GRAND_TOTAL) {
+        } else if (footer.judge(line) == TotalRow.Kind.GRAND_TOTAL) {
             problem = RowProblem.of(Ambiguity.describe(
                     dialect,
                     SUBTOTALS.formatted(TextValues.quote(line.text())),

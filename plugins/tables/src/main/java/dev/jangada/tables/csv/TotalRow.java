@@ -42,7 +42,7 @@ final class TotalRow {
     private boolean hasLabelAbove;
 
     /** What a last row is. */
-    enum Verdict {
+    enum Kind {
         ROW,
         TOTAL,
         /** It has the sums of the rows without a label, so those with one are subtotals. */
@@ -112,18 +112,18 @@ final class TotalRow {
     }
 
     /** Judges the last row of a file, which starts at an offset. */
-    static Verdict judge(long offset, List<String> fields, CsvDialect dialect, InputRange file) throws IOException {
+    static Kind judge(long offset, List<String> fields, CsvDialect dialect, InputRange file) throws IOException {
         boolean isSought = dialect.has(Trait.SEEKS_TOTALS) || dialect.has(Trait.SKIPS_TOTALS);
         if (!isSought && !fields.get(0).isBlank() && !hasLabel(fields)) {
-            return Verdict.ROW;
+            return Kind.ROW;
         }
         TotalRow row = new TotalRow(fields);
         if (row.sums.isEmpty() || row.sums.size() == fields.size()) {
-            return Verdict.ROW;
+            return Kind.ROW;
         } else if (!row.addRows(offset, dialect, file)) {
-            return row.isOnlyTotal(dialect) ? Verdict.TOTAL : Verdict.ROW;
+            return row.isOnlyTotal(dialect) ? Kind.TOTAL : Kind.ROW;
         }
-        return row.hasLabelAbove && !row.isCut && !row.matching().isEmpty() ? Verdict.GRAND_TOTAL : Verdict.TOTAL;
+        return row.hasLabelAbove && !row.isCut && !row.matching().isEmpty() ? Kind.GRAND_TOTAL : Kind.TOTAL;
     }
 
     /** Hidden or rounded rows keep a total from adding up, but it is still larger than each of its terms. */
