@@ -164,12 +164,13 @@ final class FaultInjector {
             }
             return;
         }
-        sim.costs().away(worker, LONGEST_OVERSTAY);
+        long longest = Math.max(LONGEST_OVERSTAY, fault.length());
+        sim.costs().away(worker, longest);
         worker.setDiskAway(true);
         if (fault.other() == 0) {
             worker.pause();
         } else {
-            worker.crash(LONGEST_OVERSTAY, false);
+            worker.crash(longest, false);
         }
         long life = worker.generation();
         AtomicBoolean isOver = new AtomicBoolean();
@@ -184,7 +185,7 @@ final class FaultInjector {
                 worker.resume();
             }
         };
-        sim.events().schedule(LONGEST_OVERSTAY, "return", end);
+        sim.events().schedule(longest, "return", end);
         sim.costs().onceGivenUp(worker, () -> sim.events().schedule(fault.length(), "return", end));
     }
 
