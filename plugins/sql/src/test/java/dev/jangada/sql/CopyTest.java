@@ -44,7 +44,7 @@ class CopyTest {
 
     @Test
     void headerAloneGivesNoParquetFileOfTexts() {
-        assertThat(query("FROM t", "parquet", "a.csv", "id,n\n").run().output()).isEmpty();
+        assertThat(query("FROM t", "parquet", "a.csv", "id,n\n").run().bytes()).isEmpty();
         assertThat(query("FROM t", "csv", "a.csv", "id,n\n").run().output()).containsExactly("id,n");
     }
 }
