@@ -44,6 +44,9 @@ final class FaultCostChecker {
     /** The term in which the only master was first isolated, or -1. */
     private long isolatedTerm = -1;
 
+    /** When a worker last returned after a long absence, which can outlast the other faults. */
+    private long returnedAt;
+
     FaultCostChecker(Simulation sim) {
         this.sim = sim;
     }
@@ -58,6 +61,11 @@ final class FaultCostChecker {
     void away(SimWorker worker, long micros) {
         touched.add(worker.id());
         awayMicros.merge(worker.id(), micros, Long::sum);
+    }
+
+    /** Records the return of a worker. Its slots can move the tasks to the other side of a cut. */
+    void returned() {
+        returnedAt = sim.events().now();
     }
 
     /** Records the end of a process that other workers may outlive. */
@@ -119,7 +127,7 @@ final class FaultCostChecker {
         // A stored copy that the storage has lost is tried several times, each time with the holder first.
         long limit = CUT_FOUND_WITHIN * (sim.schedule().rates().containsKey(RandomFault.LOSE_CHECKPOINT) ? 2 : 1);
         SimCheck.CUT_IS_AVOIDED.require(
-                now - sim.schedule().healAt() < limit || now - firstMet < CUT_FOUND_WITHIN / 2,
+                now - Math.max(sim.schedule().healAt(), returnedAt) < limit || now - firstMet < CUT_FOUND_WITHIN / 2,
                 reader.id() + " still reads from " + holder.id() + ", which it cannot reach");
     }
 

@@ -179,6 +179,7 @@ final class FaultInjector {
             if (isOver.getAndSet(true) || worker.generation() != life || worker.isGone()) {
                 return;
             }
+            sim.costs().returned();
             if (fault.other() != 0) {
                 worker.revive();
             } else if (worker.isAlive()) {

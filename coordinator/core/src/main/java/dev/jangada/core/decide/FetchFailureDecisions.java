@@ -1,6 +1,7 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -10,6 +11,7 @@ import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.report.Failure;
@@ -17,6 +19,7 @@ import dev.jangada.core.report.FetchErrorKind;
 import dev.jangada.core.retry.FetchFailure;
 import dev.jangada.core.retry.RecordedFailure;
 import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Worker;
@@ -63,9 +66,30 @@ final class FetchFailureDecisions {
                 context,
                 command.reader(),
                 command.worker(),
-                attempt -> attempt.isLive()
+                attempt -> attempt.isLive() || outlivesReader(context, command, attempt)
                         ? report(context, command, attempt)
                         : AttemptDecisions.notLive(context, attempt));
+    }
+
+    /**
+     * Returns whether a report of a cut still counts although its reduce was stopped. The leader reports all holders
+     * behind a cut in the name of one reduce. If the later reports did not count:
+     *
+     * <ol>
+     *   <li>The first report loses a nondeterministic output, and so stops every reduce.
+     *   <li>The other holders keep their outputs, and the next reduce waits for one of them until it times out.
+     *   <li>This repeats for each holder.
+     * </ol>
+     */
+    private static boolean outlivesReader(CommandContext context, Command.ReportOutputLost command, Attempt reader) {
+        Job job = context.job(reader.id().task());
+        return context.format() >= LogFormat.DISKS
+                && command.errorKind() == FetchErrorKind.CUT_OFF
+                && reader.endCause().filter(Cause.ConsumedLostOutput.class::isInstance).isPresent()
+                && reader.task().attempts().getLast().equals(reader)
+                && job.state() == JobState.RUNNING
+                && !job.isSuspended()
+                && job.currentStep().id().equals(command.lost().task().step());
     }
 
     /** Returns whether {@code part} belongs to the result of an earlier step that the reader's step may read. */
