@@ -69,10 +69,21 @@ final class CsvHead {
         return ByteScan.find(bytes, 0, bytes.length, (byte) character) < bytes.length;
     }
 
-    boolean hasBackslashBeforeQuote() {
-        for (int at = 0; at < bytes.length; at++) {
-            at = ByteScan.find(bytes, at, bytes.length, (byte) '\\');
-            if (at + 1 < bytes.length && bytes[at + 1] == '"') {
+    /** Returns whether a character is in the part of the head that every file has. It is quicker than {@link #has}. */
+    boolean hasNearStart(char character) {
+        return ByteScan.find(bytes, 0, nearStart(), (byte) character) < nearStart();
+    }
+
+    private int nearStart() {
+        return Math.min(bytes.length, CsvLayouts.HEAD_BYTES);
+    }
+
+    /** Searches the whole head if {@code readsAll}, and else only near its start. */
+    boolean hasBackslashBeforeQuote(boolean readsAll) {
+        int end = readsAll ? bytes.length : nearStart();
+        for (int at = 0; at < end; at++) {
+            at = ByteScan.find(bytes, at, end, (byte) '\\');
+            if (at + 1 < end && bytes[at + 1] == '"') {
                 return true;
             }
         }

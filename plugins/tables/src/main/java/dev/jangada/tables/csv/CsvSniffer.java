@@ -99,7 +99,7 @@ public final class CsvSniffer {
                 || dialect.has(Trait.TRAILING_SEPARATORS)
                 || dialect.has(Trait.RULE)
                 || dialect.has(Trait.UNITS)
-                || head.hasBackslashBeforeQuote()
+                || head.hasBackslashBeforeQuote(true)
                 || ((other.separator() == '\t' || other.quoting() != Quoting.DOUBLED) && head.has('"'))) {
             return false;
         }
@@ -253,7 +253,7 @@ public final class CsvSniffer {
     private void addReadings(CsvDialect options, String separators, List<Reading> readings) throws IOException {
         for (int i = 0; i < separators.length(); i++) {
             char separator = separators.charAt(i);
-            if (separator != options.separator() && options.allowsSeparator(separator) && head.has(separator)) {
+            if (separator != options.separator() && options.allowsSeparator(separator) && head.hasNearStart(separator)) {
                 read(options.withSeparator(separator))
                         .filter(reading -> reading.isDivided() || reading.hasRowNames())
                         .ifPresent(readings::add);

@@ -48,11 +48,11 @@ final class Quotes implements FieldSplitter.Fields {
     static CsvDialect choose(CsvHead head, CsvDialect dialect, Quoting likely, boolean readsAll) throws IOException {
         CsvDialect standard = dialect.with(Quoting.DOUBLED);
         boolean prefersBackslashes = likely == Quoting.BACKSLASH && dialect.allowsBackslashes();
-        if (!head.has('"')) {
+        boolean hasBackslashes = dialect.allowsBackslashes() && head.hasBackslashBeforeQuote(readsAll);
+        boolean examinesAll = readsAll && (hasBackslashes || dialect.separator() == '\t');
+        if (!(examinesAll ? head.has('"') : head.hasNearStart('"'))) {
             return prefersBackslashes ? dialect.with(likely) : standard;
         }
-        boolean hasBackslashes = dialect.allowsBackslashes() && head.hasBackslashBeforeQuote();
-        boolean examinesAll = readsAll && (hasBackslashes || dialect.separator() == '\t');
         Quotes doubled = new Quotes(head, standard, examinesAll);
         if (hasBackslashes || prefersBackslashes) {
             int misfits = new Quotes(head, dialect.with(Quoting.BACKSLASH), examinesAll).misfits();

@@ -174,6 +174,11 @@ public final class CsvColumns {
         return new ReadingChoice(name, texts, habits, options.csv().notation().decimalSeparatorOf(names), declared);
     }
 
+    /** Returns whether some column leaves no doubt about the decimal separator, and none contradicts it. */
+    boolean showsDecimalSeparator() {
+        return findHabits(false).decimalSeparator().isPresent();
+    }
+
     private Habits findHabits(boolean isComplete) {
         Set<Character> shown = ofColumns(column -> column.numbers
                 .shownSeparator()

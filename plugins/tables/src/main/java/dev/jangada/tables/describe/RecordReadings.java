@@ -31,6 +31,9 @@ import java.util.Set;
 public final class RecordReadings {
     private static final long FIRST_BYTES = 64 << 10;
 
+    /** This much of a single file is enough if it shows the decimal separator, which then settles all numbers. */
+    private static final long FEWEST_BYTES = 4 << 10;
+
     /** The sample is shared among this many files. */
     private static final int FEW_FILES = 8;
 
@@ -74,13 +77,14 @@ public final class RecordReadings {
         columns.startFile(dialect, sample);
         int shares = Math.clamp(files.size(), 1, FEW_FILES);
         long before = bytes;
-        for (long check = FIRST_BYTES / shares; sample.next(); ) {
+        for (long check = shares == 1 ? FEWEST_BYTES : FIRST_BYTES / shares; sample.next(); ) {
             bytes = before + sample.offset();
             if (sample.problem().isEmpty()) {
                 columns.add(sample);
             }
             if (sample.offset() >= check) {
-                if (sample.offset() >= sampleBytes / shares || (!isInDoubt() && hasValues())) {
+                boolean isEnough = sample.offset() >= FIRST_BYTES / shares || columns.showsDecimalSeparator();
+                if (sample.offset() >= sampleBytes / shares || (isEnough && !isInDoubt() && hasValues())) {
                     hasAllRows = false;
                     return;
                 }
