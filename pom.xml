@@ -1135,6 +1135,8 @@
             <JANGADA_SPARE_EXECUTORS>0</JANGADA_SPARE_EXECUTORS>
             <JANGADA_SECURITY>${test.security}</JANGADA_SECURITY>
             <JANGADA_SANDBOX>${test.sandbox}</JANGADA_SANDBOX>
+            <!-- No test may ask the metadata service of a real cloud. Nothing listens on this port. -->
+            <AWS_EC2_METADATA_SERVICE_ENDPOINT>http://127.0.0.1:1</AWS_EC2_METADATA_SERVICE_ENDPOINT>
             <JANGADA_ALLOW_WRITE>${test.writable}</JANGADA_ALLOW_WRITE>
             <LC_ALL>C.UTF-8</LC_ALL>
             <PATH>${test.path}</PATH>

@@ -4,6 +4,7 @@ import { here, to } from './address.js';
 import { connect, live, may, report, useLive } from './api.js';
 import { clock, day, duration, time, words, zone } from './format.js';
 import { Pending, Summary } from './parts.js';
+import { Access } from './pages/access.js';
 import { Cluster } from './pages/cluster.js';
 import { Data } from './pages/data.js';
 import { Events } from './pages/events.js';
@@ -15,7 +16,7 @@ import { Usage } from './pages/usage.js';
 import { Workers } from './pages/workers.js';
 
 const LOGO = document.querySelector('link[rel=icon]').href;
-const PAGES = new Map([['', Cluster], ['jobs', Jobs], ['data', Data], ['events', Events], ['workers', Workers], ['masters', Masters], ['usage', Usage]]);
+const PAGES = new Map([['', Cluster], ['jobs', Jobs], ['data', Data], ['events', Events], ['workers', Workers], ['masters', Masters], ['usage', Usage], ['access', Access]]);
 
 function Page({ path, filters }) {
   const [, job, view = ''] = /^jobs\/([\w-]+)(?:\/(tasks|details|logs|profile|threads|output|steps\/\d+))?$/.exec(path) ?? [];

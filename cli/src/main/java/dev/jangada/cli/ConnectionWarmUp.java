@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class ConnectionWarmUp {
     private static final Set<String> CLUSTER_COMMANDS =
-            Set.of("run", "stream", "jobs", "output", "uploads", "workers", "masters", "status", "top", "events");
+            Set.of("run", "stream", "jobs", "output", "uploads", "access", "workers", "masters", "status", "top", "events");
     private static final String OPTION = "--masters";
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 

@@ -1,5 +1,6 @@
 package dev.jangada.cli;
 
+import dev.jangada.cli.admin.AccessCommand;
 import dev.jangada.api.internal.Platform;
 import dev.jangada.api.internal.plugin.JobCommand;
 import dev.jangada.cli.admin.ClusterCommand;
@@ -73,7 +74,7 @@ import picocli.CommandLine.ScopeType;
 @SuppressWarnings("UnusedVariable") // picocli sets and reads the option fields
 public final class JangadaCommand {
     private static final Map<String, Function<Terminal, Object>> COMMANDS = commands();
-    private static final Set<String> GROUPS = Set.of("jobs", "uploads", "workers", "masters");
+    private static final Set<String> GROUPS = Set.of("jobs", "access", "uploads", "workers", "masters");
     private static final Set<String> NEED_POSIX = Set.of("cluster", "master", "worker", "hadoop", "chaos");
 
     @Option(
@@ -105,6 +106,7 @@ public final class JangadaCommand {
         commands.put("data", DataCommand::new);
         commands.put("output", OutputCommand::new);
         commands.put("uploads", UploadsCommand::new);
+        commands.put("access", AccessCommand::new);
         commands.put("workers", WorkersCommand::new);
         commands.put("masters", MastersCommand::new);
         commands.put("security", SecurityCommand::new);

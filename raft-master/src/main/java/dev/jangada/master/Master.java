@@ -1,5 +1,9 @@
 package dev.jangada.master;
 
+import dev.jangada.master.codec.MalformedMessageException;
+import dev.jangada.master.codec.IdCodec;
+import dev.jangada.core.state.ClusterState;
+import java.util.Optional;
 import dev.jangada.core.journal.Observation;
 import dev.jangada.master.artifact.ArtifactCollector;
 import dev.jangada.master.artifact.ArtifactLimits;
@@ -189,7 +193,8 @@ public final class Master implements AutoCloseable {
         RequestGuard guard = new RequestGuard(cluster, replica, currentLeadership, refusals);
         Authorization callers = new Authorization(
                 configuration.security(),
-                who -> who.issuedMillis() < replica.read(state -> state.revokedBefore(who.toString())));
+                who -> who.issuedMillis() < replica.read(state -> state.revokedBefore(who.toString())),
+                job -> replica.read(state -> submitterOf(job, state)));
         ArtifactStore store = openArtifacts(configuration);
         UploadSpace space = uploadSpace(configuration, replica, store);
         MasterInfoSource describe = new MasterInfoSource(replica, configuration, refusals, space);
@@ -199,7 +204,7 @@ public final class Master implements AutoCloseable {
         parts.push(artifacts);
         WorkerService workers = new WorkerService(guard, artifacts, peers);
         MembershipChanges changes = new MembershipChanges(replica, replica, peers, workers::broadcastMasters);
-        ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs());
+        ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs(), configuration.warehouse());
         PeerService peer = new PeerService(guard, peers::describeSelf, artifacts, replica::answer);
         MasterExtension extension = extend.apply(new MasterParts(
                 configuration, guard, callers, peers, workers.logs(), replica::lastIndex, replica.commitTimes()));
@@ -250,7 +255,17 @@ public final class Master implements AutoCloseable {
                 LogClock::monotonicMillis,
                 replica::logMillis,
                 jobs,
-                configuration.fatal());
+                configuration.fatal(),
+                configuration.warehouse());
+    }
+
+    private static Optional<String> submitterOf(String job, ClusterState state) {
+        try {
+            return state.job(IdCodec.step(job).job())
+                    .map(found -> found.spec().origin().submitter());
+        } catch (MalformedMessageException e) {
+            return Optional.empty();
+        }
     }
 
     private static UploadSpace uploadSpace(MasterConfiguration configuration, Replica replica, ArtifactStore store) {

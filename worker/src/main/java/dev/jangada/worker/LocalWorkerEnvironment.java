@@ -1,5 +1,9 @@
 package dev.jangada.worker;
 
+import java.util.Map;
+import dev.jangada.protocol.v1.Protection;
+import dev.jangada.worker.access.Confinement;
+import dev.jangada.worker.access.Admission;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
@@ -63,6 +67,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private final ArtifactCache artifacts;
     private final PackedEnvironments environments;
     private final RefusalCounter refusals = new RefusalCounter();
+    private final DataPortAuthorizer dataPort;
     private final ShuffleService shuffle;
     private final String hostId;
     private final Inspections inspections = new Inspections();
@@ -83,8 +88,9 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
                 old -> cleaning.execute(() -> clean("an environment", () -> UntrustedFiles.deleteTree(old))));
         this.hostId = hostId;
         this.identity = new ShuffleService.Identity(directory.clusterId(), WorkerToken.getDefaultInstance());
-        this.shuffle =
-                new ShuffleService(directory.path(), () -> identity, new DataPortAuthorizer(security(), refusals));
+        this.dataPort = new DataPortAuthorizer(security(), refusals);
+        dataPort.awaitRevocations();
+        this.shuffle = new ShuffleService(directory.path(), () -> identity, dataPort);
         Future<?> unused = cleaning.scheduleWithFixedDelay(this::tidy, 0, TIDY_INTERVAL.toMinutes(), TimeUnit.MINUTES);
         Future<?> unusedLook = cleaning.scheduleWithFixedDelay(
                 this::pollLogs, LOG_INTERVAL.toMillis(), LOG_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -162,10 +168,27 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
                         events);
         };
         inspections.use(bare);
+        // Only a cluster with certificates has users, and with them rights.
         return security()
                 .credentials()
-                .<Executor>map(own -> new JobCertificateIssuer(bare, own))
+                .<Executor>map(own -> new Admission(
+                        new JobCertificateIssuer(bare, own),
+                        events,
+                        new Confinement(settings.sandbox().warning(), System.getenv()),
+                        self.getWorker()))
                 .orElse(bare);
+    }
+
+    @Override
+    public Protection protection() {
+        return configuration.executors().sandbox().warning().isEmpty()
+                ? Protection.PROTECTION_SANDBOX
+                : Protection.PROTECTION_PATHS;
+    }
+
+    @Override
+    public void revoke(Map<String, Long> issuedBeforeMillis) {
+        dataPort.revoke(issuedBeforeMillis);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.jangada.console.http;
 
+import java.util.stream.Collectors;
+import dev.jangada.security.Identity;
+import java.util.function.Supplier;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.ProtoJson;
@@ -31,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Serves server-sent events: the cluster status every second, and each journal entry once. Thread-safe.
  *
  * <p>An event's id is its journal sequence number, which is the same on all masters, so a client can resume at any of
- * them. One status call per second serves all clients. A client that stops reading is sent nothing more, and the idle
+ * them. One status call per second serves all clients of a user. A client that stops reading is sent nothing more, and the idle
  * timeout closes its connection.
  */
 final class EventStream implements AutoCloseable {
@@ -39,6 +42,8 @@ final class EventStream implements AutoCloseable {
     static final String LAST_ID = "Last-Event-ID";
     private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
     private static final int READERS_MAX = 500;
+    private static final Set<ErrorCode> OF_ONE_USER =
+            Set.of(ErrorCode.LIMIT, ErrorCode.OVERLOADED, ErrorCode.UNAUTHENTICATED);
 
     private final ApiClient api;
     private final Set<Reader> readers = ConcurrentHashMap.newKeySet();
@@ -47,13 +52,15 @@ final class EventStream implements AutoCloseable {
     private final class Reader {
         private final Response response;
         private final Callback end;
-        private final Runnable admit;
+        private final Supplier<Optional<Identity>> admit;
+        private final Optional<Identity> person;
         private volatile boolean isWriting;
 
         /** The sequence number of the last event sent, or -1 to start with the next event. */
         private long sequence;
 
-        Reader(Response response, Callback end, long sequence, Runnable admit) {
+        Reader(Response response, Callback end, long sequence, Supplier<Optional<Identity>> admit, Optional<Identity> person) {
+            this.person = person;
             this.admit = admit;
             this.response = response;
             this.end = end;
@@ -63,8 +70,7 @@ final class EventStream implements AutoCloseable {
         /** Checks the login again, and closes the stream if it has expired or was revoked. */
         boolean isAdmitted() {
             try {
-                admit.run();
-                return true;
+                return admit.get().equals(person);
             } catch (StatusRuntimeException e) {
                 readers.remove(this);
                 end.succeeded();
@@ -89,8 +95,8 @@ final class EventStream implements AutoCloseable {
         var unused = thread.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
     }
 
-    void open(Request request, Response response, Callback end, Runnable admit) {
-        admit.run();
+    void open(Request request, Response response, Callback end, Supplier<Optional<Identity>> admit) {
+        Optional<Identity> person = admit.get();
         String last = request.getHeaders().get(LAST_ID);
         if (last != null && !last.matches("[0-9]{1,18}")) {
             throw Errors.exception(
@@ -102,7 +108,7 @@ final class EventStream implements AutoCloseable {
         }
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/event-stream");
         response.getHeaders().put("X-Accel-Buffering", "no"); // for nginx
-        Reader reader = new Reader(response, end, last == null ? -1 : Long.parseLong(last), admit);
+        Reader reader = new Reader(response, end, last == null ? -1 : Long.parseLong(last), admit, person);
         reader.isWriting = true;
         readers.add(reader);
         reader.write("retry: 1000\n\n");
@@ -110,13 +116,10 @@ final class EventStream implements AutoCloseable {
 
     private void tick() {
         try {
-            if (!readers.isEmpty()) {
-                send(api.call(
-                        ClientGrpc.getGetStatusMethod(),
-                        GetStatusRequest.getDefaultInstance(),
-                        true,
-                        Optional.empty()));
-            }
+            readers.stream()
+                    .filter(reader -> !reader.isWriting && reader.isAdmitted())
+                    .collect(Collectors.groupingBy(reader -> reader.person))
+                    .forEach(this::sendUnlessRefused);
         } catch (StatusRuntimeException e) {
             readers.stream()
                     .filter(reader -> !reader.isWriting)
@@ -126,18 +129,29 @@ final class EventStream implements AutoCloseable {
         }
     }
 
-    private void send(StatusResponse status) {
+    /** A user who has reached a limit on calls must not stop the streams of the others. */
+    private void sendUnlessRefused(Optional<Identity> person, List<Reader> own) {
+        try {
+            send(person, own);
+        } catch (StatusRuntimeException e) {
+            if (Errors.detailOf(e).filter(why -> OF_ONE_USER.contains(why.getCode())).isEmpty()) {
+                throw e;
+            }
+        }
+    }
+
+    /** The masters filter what they return for each user. */
+    private void send(Optional<Identity> person, List<Reader> own) {
+        StatusResponse status =
+                api.call(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance(), true, person);
         String json = ProtoJson.print(status, false);
         Map<Long, List<EventInfo>> news = new HashMap<>();
-        for (Reader reader : readers) {
-            if (reader.isWriting || !reader.isAdmitted()) {
-                continue;
-            }
+        for (Reader reader : own) {
             StringBuilder text = new StringBuilder();
             if (reader.sequence < 0) {
                 reader.sequence = status.getLastEvent();
             } else if (reader.sequence < status.getLastEvent()) {
-                for (EventInfo event : news.computeIfAbsent(reader.sequence, this::after)) {
+                for (EventInfo event : news.computeIfAbsent(reader.sequence, last -> after(last, person))) {
                     reader.sequence = event.getSequence();
                     text.append(frame(reader.sequence, "event", ProtoJson.print(event, false)));
                 }
@@ -150,12 +164,12 @@ final class EventStream implements AutoCloseable {
         return "id: " + id + "\nevent: " + name + "\ndata: " + json + "\n\n";
     }
 
-    private List<EventInfo> after(long sequence) {
+    private List<EventInfo> after(long sequence, Optional<Identity> person) {
         return api.call(
                         ClientGrpc.getListEventsMethod(),
                         ListEventsRequest.newBuilder().setAfter(sequence).build(),
                         true,
-                        Optional.empty())
+                        person)
                 .getEventsList();
     }
 

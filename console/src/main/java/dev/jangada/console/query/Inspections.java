@@ -1,5 +1,7 @@
 package dev.jangada.console.query;
 
+import dev.jangada.core.WorkerId;
+import dev.jangada.master.grpc.service.GrantCalls;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.console.view.LogView;
 import dev.jangada.core.AttemptId;
@@ -260,9 +262,13 @@ final class Inspections {
     private CompletableFuture<InspectionAnswer> ask(LeaderSession leader, DataQuery.Builder query) {
         Authorization.caller()
                 .filter(user -> user.role() != Role.OPERATE)
-                .ifPresent(user -> query.setPrincipal(user.name() + "@" + user.domain()));
-        List<String> workers =
-                queries.readApplied(leader, at -> attachedWorkers(at).toList());
+                .ifPresent(user -> query.setPrincipal(user.principal()));
+        GrantCalls.ofCaller(guard, warehouse.get()).ifPresent(query::setRights);
+        List<String> workers = queries.readApplied(
+                leader,
+                at -> attachedWorkers(at)
+                        .filter(id -> !query.hasRights() || at.soft().enforcesGrants(new WorkerId(id)))
+                        .toList());
         if (workers.isEmpty()) {
             throw Errors.exception(ErrorCode.OVERLOADED, "only workers can read the storage, and none is attached");
         }

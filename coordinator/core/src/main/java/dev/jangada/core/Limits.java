@@ -129,6 +129,12 @@ public final class Limits {
     public static final long QUOTA_BYTES_LEFT_TO_OTHERS = 256L << 20;
     /** The maximum number of subjects with revoked certificates. They are never dropped. */
     public static final int REVOKED_SUBJECTS = 10_000;
+    /** The maximum number of grants. All of them fit into one response. */
+    public static final int GRANTS = 5_000;
+    /** The maximum number of grants of one user, or of everyone. They are sent with each step of the user's jobs. */
+    public static final int GRANTS_PER_USER = 200;
+    /** The maximum length of the path in a grant. */
+    public static final int GRANT_LOCATION_LENGTH = 500;
     /** The maximum length of a certificate subject, in characters. */
     public static final int SUBJECT_LENGTH = 120;
 

@@ -12,8 +12,8 @@ public final class LogFormat {
     /** The format in which every log starts. */
     public static final int FIRST = 1;
 
-    /** Adds the command that reclaims a disk, and holds a job at once if its storage is full. */
-    public static final int DISKS = 2;
+    /** Adds grants and the command that reclaims a disk. The documentation of the log format lists all changes. */
+    public static final int SECOND = 2;
 
     private LogFormat() {}
 
@@ -22,6 +22,6 @@ public final class LogFormat {
      * replace this class and get a release with one more format.
      */
     public static int latest() {
-        return DISKS;
+        return SECOND;
     }
 }

@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
  */
 public final class VersionLog {
     /** The subdirectories of a data set. */
-    static final List<String> DIRECTORIES = List.of("versions", "writers", "runs", History.DIRECTORY);
+    /** The names of all entries in the directory of a data set. */
+    public static final List<String> DIRECTORIES = List.of("versions", "writers", "runs", History.DIRECTORY);
 
     private static final String JSON = ".json";
     private static final JsonFile<WriteIntent> INTENT =
@@ -303,6 +304,9 @@ public final class VersionLog {
     }
 
     String runDirectory(String writer) {
+        if (writer.contains("/") || writer.equals("..")) { // A job can write a file that looks like a version.
+            throw new IllegalArgumentException("the data set at " + directory + " names a run outside of it");
+        }
         return directory + "/runs/" + writer;
     }
 

@@ -50,6 +50,7 @@ public final class Access {
                 "Client/ListSteps",
                 "Client/GetStep",
                 "Client/GetCaller",
+                "Client/ListGrants",
                 "Client/GetUsage");
         allow(
                 EnumSet.of(Role.SUBMIT, Role.OPERATE),
@@ -78,6 +79,7 @@ public final class Access {
                 "Client/TransferLeadership",
                 "Client/ChangeMasters",
                 "Client/DownloadBackup",
+                "Client/ChangeGrant",
                 "Client/Revoke");
         allow(EnumSet.of(Role.WORKER), "Worker/Session", "Worker/MeasureLink");
         allow(EnumSet.of(Role.WORKER, Role.MASTER), "Worker/FetchArtifact");

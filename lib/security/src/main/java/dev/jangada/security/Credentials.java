@@ -1,5 +1,6 @@
 package dev.jangada.security;
 
+import java.security.cert.Certificate;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -195,6 +196,20 @@ public final class Credentials {
                             clusterDate());
         } catch (SSLPeerUnverifiedException e) {
             return ring().verify(List.of());
+        }
+    }
+
+    /**
+     * Returns the worker that has signed the job certificate of a session, or the peer itself if it has another kind.
+     * Call {@link #verify} first.
+     */
+    public static Identity holderOfKey(SSLSession session) throws CertificateException {
+        try {
+            Certificate[] chain = session.getPeerCertificates();
+            Identity peer = Identity.claimedBy((X509Certificate) chain[0]);
+            return peer.role() == Role.JOB ? Identity.claimedBy((X509Certificate) chain[1]) : peer;
+        } catch (SSLPeerUnverifiedException e) {
+            throw new CertificateException("no certificate was presented", e);
         }
     }
 

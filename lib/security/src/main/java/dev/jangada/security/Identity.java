@@ -56,6 +56,11 @@ public record Identity(String domain, String kind, String name, Role role, long 
         return "spiffe://" + domain + "/" + this + (isPerson() ? "/" + role.word() : "");
     }
 
+    /** Returns the name under which a user owns outputs, such as {@code ana@blue}. */
+    public String principal() {
+        return name + "@" + domain;
+    }
+
     /** Returns whether this is a user rather than a process of the cluster. */
     public boolean isPerson() {
         return kind.equals("user");

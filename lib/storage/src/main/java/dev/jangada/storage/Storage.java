@@ -149,14 +149,26 @@ public interface Storage {
      * @param reads the files, directories and globs that it may read
      * @param writes the locations that it may read, write and delete
      * @param uploads the locations in an object store to which it may upload, without reading or deleting
+     * @param bounds present if the code is not trusted. It must then get no credentials of its worker, and none that
+     *     can read outside these locations.
      */
-    record Access(List<String> reads, List<String> writes, List<String> uploads) {
+    record Access(List<String> reads, List<String> writes, List<String> uploads, Optional<List<String>> bounds) {
         /** No access. */
         public static final Access NONE = new Access(List.of(), List.of(), List.of());
 
-        /** Returns the union with another access. */
+        /** Creates the access of trusted code, which may get more than it needs. */
+        public Access(List<String> reads, List<String> writes, List<String> uploads) {
+            this(reads, writes, uploads, Optional.empty());
+        }
+
+        /** Returns this access for code that is not trusted. */
+        public Access within(List<String> locations) {
+            return new Access(reads, writes, uploads, Optional.of(locations));
+        }
+
+        /** Returns the union with another access, with the bounds of this one. */
         public Access plus(Access other) {
-            return new Access(join(reads, other.reads), join(writes, other.writes), join(uploads, other.uploads));
+            return new Access(join(reads, other.reads), join(writes, other.writes), join(uploads, other.uploads), bounds);
         }
 
         private static List<String> join(List<String> first, List<String> second) {

@@ -1,5 +1,7 @@
 package dev.jangada.master.codec;
 
+import dev.jangada.protocol.v1.GrantFact;
+import dev.jangada.core.access.Grant;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.jangada.api.Priority;
@@ -112,6 +114,8 @@ public final class Codecs {
             of(Checkpoint.Result.class, StoredResult.getDefaultInstance());
     public static final Codec<StepDetails, dev.jangada.protocol.v1.StepDetails> STEP_DETAILS =
             of(StepDetails.class, dev.jangada.protocol.v1.StepDetails.getDefaultInstance());
+    public static final Codec<Grant, GrantFact> GRANT = of(Grant.class, GrantFact.getDefaultInstance());
+
     static final Codec<NextStep, FollowingStep> NEXT_STEP = of(NextStep.class, FollowingStep.getDefaultInstance());
     static final Codec<ShuffleSize, MeasuredSize> SHUFFLE_SIZE =
             of(ShuffleSize.class, MeasuredSize.getDefaultInstance());

@@ -1,5 +1,13 @@
 package dev.jangada.master.grpc;
 
+import dev.jangada.protocol.v1.GrantFact;
+import dev.jangada.core.Limits;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.TextFormat;
+import dev.jangada.protocol.v1.ChangeGrantRequest;
+import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.master.privacy.Redaction;
+import java.util.function.Function;
 import com.google.protobuf.Message;
 import dev.jangada.core.state.Job;
 import dev.jangada.protocol.Errors;
@@ -44,8 +52,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Authenticates each gRPC call and checks it against the {@link Access} table before any message is read. Thread-safe.
  *
- * <p>If a caller is revoked, its open streams are closed at their next message. This interceptor also removes the
- * arguments and logs of other users' jobs from responses, so that no service can forget to.
+ * <p>If a caller's certificate is revoked, expires or loses its CA, its open streams are closed at their next message.
+ * This interceptor also passes every response to a client through {@link Redaction}, so that no service can forget to.
  */
 public final class Authorization implements ServerInterceptor {
     /**
@@ -68,14 +76,19 @@ public final class Authorization implements ServerInterceptor {
             "ResumeWorker",
             "TransferLeadership",
             "ChangeMasters",
+            "ChangeGrant",
             "Revoke");
     private static final Context.Key<Identity> CALLER = Context.key("caller");
 
     private final Security security;
     private final Predicate<Identity> isRevoked;
+    private final Function<String, Optional<String>> submitters;
     private final CallQuotas quotas = new CallQuotas(System::nanoTime);
 
-    public Authorization(Security security, Predicate<Identity> isRevoked) {
+    /** Creates the interceptor. {@code submitters} finds the submitter of a job by its id, or by that of a step. */
+    public Authorization(
+            Security security, Predicate<Identity> isRevoked, Function<String, Optional<String>> submitters) {
+        this.submitters = submitters;
         this.security = security;
         this.isRevoked = isRevoked;
     }
@@ -143,7 +156,7 @@ public final class Authorization implements ServerInterceptor {
         if (caller.isEmpty()) {
             return next.startCall(call, headers);
         }
-        AuthenticatedCall<Q, A> guarded = new AuthenticatedCall<>(call, caller.get());
+        AuthenticatedCall<Q, A> guarded = new AuthenticatedCall<>(call, headers, caller.get());
         return guarded.listen(
                 Contexts.interceptCall(Context.current().withValue(CALLER, caller.get()), guarded, headers, next));
     }
@@ -172,57 +185,36 @@ public final class Authorization implements ServerInterceptor {
         }
     }
 
-    private static JobInfo redacted(JobInfo job) {
-        JobInfo.Builder shown =
-                job.toBuilder().clearArguments().clearFailureLogTail().clearFailureException();
-        if (job.hasSuspension()) {
-            shown.getSuspensionBuilder().clearArtifacts().clearWorkerOptions();
-        }
-        return shown.build();
-    }
-
-    private static Object redactFor(Identity caller, Object answer) {
-        UnaryOperator<JobInfo> shown = job -> caller.owns(job.getSubmitter()) ? job : redacted(job);
-        if (answer instanceof JobResponse one) {
-            return one.toBuilder().setJob(shown.apply(one.getJob())).build();
-        } else if (answer instanceof ExplainJobResponse explained) {
-            return explained.toBuilder().setJob(shown.apply(explained.getJob())).build();
-        } else if (answer instanceof ListJobsResponse list) {
-            return list.toBuilder()
-                    .clearJobs()
-                    .addAllJobs(list.getJobsList().stream().map(shown).toList())
-                    .build();
-        }
-        return answer;
-    }
-
     /**
      * A call by an authenticated caller. Its lock prevents a revocation from closing the call in the middle of a
      * message.
      */
     private final class AuthenticatedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
+        private final Metadata headers;
         private final Identity caller;
         private final boolean isAudited;
         private final StringBuilder objects = new StringBuilder();
+        private String requestedJob = "";
         private long checkedAt = System.nanoTime();
         private boolean isClosed;
         private volatile boolean isCutOff;
 
-        AuthenticatedCall(ServerCall<Q, A> call, Identity caller) {
+        AuthenticatedCall(ServerCall<Q, A> call, Metadata headers, Identity caller) {
             super(call);
+            this.headers = headers;
             this.caller = caller;
             this.isAudited = AUDITED.contains(call.getMethodDescriptor().getBareMethodName());
         }
 
         /**
-         * Returns whether the message may pass. Revocations are checked at most once per second, because workers send
-         * many messages.
+         * Returns whether the message may pass. The certificate is checked again at most once per second, because
+         * workers send many messages.
          */
         private synchronized boolean passes(Object message) {
             if (System.nanoTime() - checkedAt > TimeUnit.SECONDS.toNanos(1)) {
                 checkedAt = System.nanoTime();
                 try {
-                    require(caller, accessKey(getMethodDescriptor()));
+                    require(identify(this, headers).orElseThrow(), accessKey(getMethodDescriptor()));
                 } catch (StatusRuntimeException e) {
                     isCutOff = true;
                     close(e.getStatus(), Objects.requireNonNull(e.getTrailers()));
@@ -239,13 +231,35 @@ public final class Authorization implements ServerInterceptor {
                     }
                 });
             }
+            if (message instanceof ChangeGrantRequest change) {
+                GrantFact grant = change.getGrant();
+                // A location that the call refuses may hold a password.
+                String location = grant.getLocation().matches("[^@\\p{Cntrl}]{0,500}") ? grant.getLocation() : "...";
+                objects.append(" %s=%s user=%s path=%s"
+                        .formatted(
+                                change.getRemove() ? "revoke" : "grant",
+                                grant.getRight(),
+                                grant.getUser().matches(Identity.NAME) ? grant.getUser() : "...",
+                                location));
+            }
             return !isClosed;
         }
 
+        private boolean isOfClient() {
+            return ClientGrpc.SERVICE_NAME.equals(getMethodDescriptor().getServiceName());
+        }
+
+        private synchronized void noteJob(Object request) {
+            if (isOfClient() && request instanceof Message fields) {
+                FieldDescriptor job = fields.getDescriptorForType().findFieldByName("job");
+                requestedJob = job != null && fields.getField(job) instanceof String id ? id : "";
+            }
+        }
+
         @Override
-        public synchronized void sendHeaders(Metadata headers) {
+        public synchronized void sendHeaders(Metadata response) {
             if (!isClosed) {
-                super.sendHeaders(headers);
+                super.sendHeaders(response);
             }
         }
 
@@ -253,7 +267,10 @@ public final class Authorization implements ServerInterceptor {
         @SuppressWarnings("unchecked") // the filtered message has the same type
         public synchronized void sendMessage(A message) {
             if (passes(message)) {
-                super.sendMessage((A) redactFor(caller, message));
+                super.sendMessage(
+                        isOfClient()
+                                ? (A) new Redaction(caller, submitters, requestedJob).of((Message) message)
+                                : message);
             }
         }
 
@@ -285,6 +302,7 @@ public final class Authorization implements ServerInterceptor {
                 @Override
                 public void onMessage(Q message) {
                     if (passes(message)) {
+                        noteJob(message);
                         super.onMessage(message);
                     }
                 }

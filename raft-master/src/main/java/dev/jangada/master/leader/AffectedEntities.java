@@ -47,6 +47,9 @@ final class AffectedEntities {
     /** Whether the set of suspected workers has changed. */
     boolean haveSuspicionsChanged;
 
+    /** Whether a certificate was revoked. */
+    boolean hasRevocation;
+
     void add(Event event) {
         // Long because it has a case for each kind of event.
         switch (event) {
@@ -114,8 +117,9 @@ final class AffectedEntities {
             case Event.WorkerResumed it -> workers.add(it.worker());
             // This affects no worker and no job.
             case Event.EventRecorded _ -> {}
-            // Authorization reads revocations from the state.
-            case Event.Revoked _ -> {}
+            case Event.Revoked _ -> hasRevocation = true;
+            // Each assignment comes with the current rights of its job.
+            case Event.AccessChanged _ -> {}
         }
     }
 

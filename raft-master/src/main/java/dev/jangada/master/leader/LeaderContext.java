@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
  * @param logClock the log time in milliseconds, which the entries of this leader carry
  * @param jobs is notified of job changes
  * @param fatal ends the process after an unrecoverable bug
+ * @param warehouse the location in which every user may create data sets; may be empty
  */
 public record LeaderContext(
         String self,
@@ -23,4 +24,19 @@ public record LeaderContext(
         LongSupplier clock,
         LongSupplier logClock,
         JobObserver jobs,
-        FatalErrorHandler fatal) {}
+        FatalErrorHandler fatal,
+        String warehouse) {
+
+    /** Creates the context of a cluster without a warehouse. */
+    public LeaderContext(
+            String self,
+            String clusterId,
+            String incarnation,
+            LeaderSettings settings,
+            LongSupplier clock,
+            LongSupplier logClock,
+            JobObserver jobs,
+            FatalErrorHandler fatal) {
+        this(self, clusterId, incarnation, settings, clock, logClock, jobs, fatal, "");
+    }
+}

@@ -1,5 +1,7 @@
 package dev.jangada.master.leader;
 
+import java.util.stream.Collectors;
+import java.util.Map;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.WorkerLoss;
@@ -87,7 +89,7 @@ public final class LeaderTerm {
         this.timekeeper = new Timekeeper(context.logClock().getAsLong());
         this.proposals = new CommandBatcher(term, core, pendingCommands, inbox);
         this.sessions =
-                new WorkerSessions(new WorkerSession.LeaderIdentity(term, context.clusterId()), core, pendingCommands);
+                new WorkerSessions(new WorkerSession.LeaderIdentity(term, context.clusterId(), context.warehouse()), core, pendingCommands);
         this.health = new WorkerHealth(term, core, soft, context);
         this.scheduler = new Scheduler(term, context, pendingCommands, soft, sessions, health);
         this.exits = new WorkerExits(term, core, context, soft, sessions, health, scheduler);
@@ -304,11 +306,13 @@ public final class LeaderTerm {
                 .send(LeaderMessage.newBuilder()
                         .setTerm(term)
                         .setWelcome(welcome)
+                        .putAllRevoked(revokedWorkers())
                         .build());
         sessions.registered(session, worker);
         health.attached(session);
         exits.changed();
         soft.heard(worker.worker(), true, clock.getAsLong());
+        soft.protects(worker.worker(), session.protection());
         toPlace.addAll();
         LOG.info(
                 "worker={} term={} is attached with {} slots",
@@ -403,6 +407,13 @@ public final class LeaderTerm {
         touched.suspected.forEach(this::suspected);
         touched.fenced.forEach(this::fenced);
         sessions.markDirty(touched);
+        if (touched.hasRevocation) {
+            LeaderMessage news = LeaderMessage.newBuilder()
+                    .setTerm(term)
+                    .putAllRevoked(revokedWorkers())
+                    .build();
+            sessions.registered().forEach(session -> session.channel().send(news));
+        }
         touched.ended.forEach(soft::ended);
         context.jobs().applied(applied);
         context.jobs().changed(touched.jobs, false);
@@ -458,5 +469,12 @@ public final class LeaderTerm {
     private void termEnded(LeaderEvent.TermEnded event) {
         LOG.info("term={} is over: {}", term, event.why());
         stop(new NotLeadingException(event.why()));
+    }
+
+    /** Returns the revocations that data ports enforce. */
+    private Map<String, Long> revokedWorkers() {
+        return core.read(state -> state.revocations().entrySet().stream()
+                .filter(each -> !each.getKey().startsWith("user/"))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.jangada.master.leader;
 
+import dev.jangada.core.access.Grants;
+import dev.jangada.core.policy.Protection;
 import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
@@ -89,6 +91,11 @@ final class Scheduler implements WorkerReports.Listener {
     private Exclusion exclusion = Exclusion.NONE;
     /** The availability from which {@link #exclusion} was computed. */
     private Availability availability = Availability.ALL;
+
+    /** The protections and the grants from which it was computed. */
+    private Map<WorkerId, Protection> protections = Map.of();
+
+    private Grants grants = Grants.NONE;
 
     private long graceUntil = Long.MIN_VALUE;
     private long cutOffUntil = Long.MIN_VALUE;
@@ -272,7 +279,16 @@ final class Scheduler implements WorkerReports.Listener {
 
     private void updateExclusion(ClusterState state) {
         availability = health.availability(state);
-        exclusion = Exclusion.of(state, logClock.getAsLong(), availability);
+        protections = soft.protections();
+        grants = state.grants();
+        exclusion = Exclusion.of(state, logClock.getAsLong(), availability, protections);
+    }
+
+    /** A worker that ignores grants must get no restricted job, not even until the next check of attempts. */
+    @SuppressWarnings("ReferenceEquality") // Both are replaced when they change.
+    private boolean isProtectionOutdated(ClusterState state) {
+        return (protections != soft.protections() || grants != state.grants())
+                && state.liveJobs().stream().anyMatch(job -> state.rightsOf(job).isPresent());
     }
 
     /** Adds the last reported log tails of the worker's attempts to a suspicion. */
@@ -326,7 +342,8 @@ final class Scheduler implements WorkerReports.Listener {
             return List.of();
         }
         if (!health.availability(state).unavailable().equals(availability.unavailable())
-                || exclusion.isOutdated(state)) {
+                || exclusion.isOutdated(state)
+                || isProtectionOutdated(state)) {
             updateExclusion(state);
         }
         List<Placement.FreeCapacity> open = new ArrayList<>();

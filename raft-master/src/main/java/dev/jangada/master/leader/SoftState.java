@@ -1,5 +1,7 @@
 package dev.jangada.master.leader;
 
+import java.util.Collections;
+import dev.jangada.core.policy.Protection;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
@@ -44,6 +46,7 @@ public final class SoftState {
     /** The log tails of live attempts, a few KB each. */
     private final Map<AttemptId, String> logs = new ConcurrentHashMap<>();
 
+    private volatile Map<WorkerId, Protection> protections = Map.of();
     private volatile Availability availability = Availability.ALL;
     private volatile List<StallDetector.Stall> stalls = List.of();
 
@@ -101,6 +104,25 @@ public final class SoftState {
     /** Returns the latest metrics of an attached worker. */
     public Optional<WorkerMetrics> metrics(WorkerId worker) {
         return Optional.ofNullable(metrics.get(worker));
+    }
+
+    /** Returns the protection of each worker that has been attached in this term. A change gives another map. */
+    public Map<WorkerId, Protection> protections() {
+        return protections;
+    }
+
+    /** Returns whether a worker is known to enforce the rights of users. */
+    public boolean enforcesGrants(WorkerId worker) {
+        return protections.getOrDefault(worker, Protection.NONE) != Protection.NONE;
+    }
+
+    void protects(WorkerId worker, Protection protection) {
+        if (protections.get(worker) != protection) {
+            Map<WorkerId, Protection> all = new HashMap<>(protections);
+            all.keySet().retainAll(contacts.keySet());
+            all.put(worker, protection);
+            protections = Collections.unmodifiableMap(all);
+        }
     }
 
     /** Calls that a worker refused at its data port. */

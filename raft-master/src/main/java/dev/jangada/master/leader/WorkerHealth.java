@@ -1,5 +1,6 @@
 package dev.jangada.master.leader;
 
+import dev.jangada.core.policy.Protection;
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.cause.ReleaseReason;
@@ -328,8 +329,16 @@ final class WorkerHealth {
         });
     }
 
-    /** Returns what to propose for a failed attempt. One that has lost its input with a worker is only released. */
-    Command judge(Command.FailAttempt failed) {
+    /**
+     * Returns what to propose for a failed attempt. One that has lost its input with a worker is only released.
+     *
+     * @param wasRefused whether the worker may not run the job
+     */
+    Command judge(Command.FailAttempt failed, boolean wasRefused) {
+        if (wasRefused && core.read(state -> Protection.isLastRefusal(state, failed.attempt()))) {
+            Failure last = new Failure(Failure.Kind.PERMANENT, failed.failure().message(), "");
+            return new Command.FailAttempt(failed.attempt(), failed.worker(), last);
+        }
         boolean isBlameless = failed.failure().kind() == Failure.Kind.FETCH
                 && core.read(state ->
                         OutputWait.explainsFailedFetch(state, failed.attempt().task()));

@@ -228,7 +228,9 @@ final class WorkerReports {
                                         outcome.getUsage())
                                 .decode());
             case FAILED ->
-                health.judge(new Command.FailAttempt(attempt, worker, Codecs.FAILURE.decode(outcome.getFailed())));
+                health.judge(
+                        new Command.FailAttempt(attempt, worker, Codecs.FAILURE.decode(outcome.getFailed())),
+                        outcome.getWasRefused());
             case RELEASED ->
                 new Command.ReleaseAttempt(
                         attempt,

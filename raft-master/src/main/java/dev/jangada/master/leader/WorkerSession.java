@@ -1,5 +1,9 @@
 package dev.jangada.master.leader;
 
+import dev.jangada.master.codec.RightsCodec;
+import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.core.access.Grants;
+import dev.jangada.core.policy.Protection;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
@@ -55,6 +59,7 @@ final class WorkerSession {
     private final long reportedEpoch;
     private final List<AttemptId> keptOutputs;
     private final Resources resources;
+    private final Protection protection;
     private final Set<AttemptId> given = new LinkedHashSet<>();
     /** The given attempts whose right to commit has been sent on this stream. */
     private final Set<AttemptId> granted = new HashSet<>();
@@ -80,6 +85,10 @@ final class WorkerSession {
         private boolean isDescribed;
         private boolean hasPlan;
         private int version;
+
+        /** The rights of the job in its description. */
+        private Optional<Grants.Rights> rights = Optional.empty();
+
         /** The number of the job's latest step when this one was described. It differs after a roll forward. */
         private int lastStep;
         /** The suspected workers that its readers know of; null if they may know of any. */
@@ -103,6 +112,11 @@ final class WorkerSession {
         this.keptOutputs = IdCodec.decode(hello.getKeptOutputsList());
         this.resources = hello.getResources();
         this.hasMoved = hello.getMoved();
+        this.protection = switch (hello.getProtection()) {
+            case PROTECTION_UNSPECIFIED -> Protection.NONE;
+            case PROTECTION_PATHS -> Protection.PATHS;
+            case PROTECTION_SANDBOX, UNRECOGNIZED -> Protection.SANDBOX;
+        };
         for (AttemptRef held : hello.getHeldList()) {
             given.add(IdCodec.decode(held));
         }
@@ -168,6 +182,10 @@ final class WorkerSession {
 
     WorkerProfile profile() {
         return profile;
+    }
+
+    Protection protection() {
+        return protection;
     }
 
     /** Returns the worker's disk and heap use at the time of its Hello. */
@@ -402,7 +420,7 @@ final class WorkerSession {
      *
      * @param term the leader's Raft term
      */
-    record LeaderIdentity(long term, String clusterId) {}
+    record LeaderIdentity(long term, String clusterId, String warehouse) {}
 
     private void assign(
             Attempt attempt, ClusterState state, MapOutputLists outputs, DirectiveBuilder out, LeaderIdentity terms) {
@@ -435,15 +453,21 @@ final class WorkerSession {
         boolean isPlanned = step.plan().isPresent();
         int version = step.job().resume().version();
         int lastStep = step.id().isFirst() ? 0 : step.job().taken().last();
+        Optional<Grants.Rights> rights = state.rightsOf(step.job());
         if (!known.isDescribed
+                || !known.rights.equals(rights)
                 || (isPlanned && !known.hasPlan)
                 || known.version != version
                 || known.lastStep != lastStep) {
+            known.rights = rights;
             known.version = version;
             known.lastStep = lastStep;
             known.isDescribed = true;
             known.hasPlan = isPlanned;
-            out.describe(JobMessages.describe(step, state, terms.clusterId()));
+            JobDescription.Builder description = JobMessages.describe(step, state, terms.clusterId()).toBuilder();
+            String principal = step.job().spec().origin().principal();
+            rights.ifPresent(own -> description.setRights(RightsCodec.encode(own, principal, terms.warehouse())));
+            out.describe(description.build());
         }
     }
 

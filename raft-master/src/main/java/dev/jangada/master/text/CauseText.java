@@ -98,6 +98,13 @@ public final class CauseText {
                 };
     }
 
+    /** Describes why a job stopped, beside its state. That of a cancelled job already says what happened. */
+    public static String reason(FailureCause cause) {
+        return cause.reason() instanceof StopReason.Cancelled cancelled && cause.isCancellation()
+                ? comment(cancelled)
+                : DETAILED.of(cause);
+    }
+
     /** Describes why a worker gets no tasks. */
     public String of(ExclusionReason reason) {
         return switch (reason) {
@@ -316,6 +323,8 @@ public final class CauseText {
             case STORAGE_UNREACHABLE -> "it cannot reach " + reason.location();
             case PATHS_UNSHARED -> "it does not share the job's paths";
             case SLOW_LINK -> "its network link is slow";
+            case NO_SANDBOX -> "it has no sandbox, and the job's submitter is not trusted";
+            case IGNORES_GRANTS -> "its release does not enforce grants, so upgrade it";
         };
         return "excluded from " + reason.job() + ": " + obstacle;
     }

@@ -1,5 +1,6 @@
 package dev.jangada.master.text;
 
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.journal.ClusterEvent;
 import dev.jangada.core.journal.JobChange;
 import dev.jangada.core.journal.Observation;
@@ -25,6 +26,8 @@ public final class JournalText {
                                 ? " is drained: nothing needs it any more."
                                 : " drains: it gets no new tasks.");
             case ClusterEvent.WorkerResumed it -> "Worker " + it.worker() + " gets tasks again.";
+            case ClusterEvent.AccessChanged it ->
+                it.operator() + (it.isGiven() ? " has granted: " : " has revoked: ") + of(it.grant()) + ".";
             case ClusterEvent.Observed it -> of(it.observation());
         };
     }
@@ -43,6 +46,16 @@ public final class JournalText {
                 "Master " + it.leader() + " is shutting down and transfers leadership.";
             case Observation.Revoked it -> it.user() + " has revoked " + it.holder() + ".";
         };
+    }
+
+    /** Returns a clause that says what a grant allows. */
+    public static String of(Grant grant) {
+        return grant.user() + " may "
+                + switch (grant.right()) {
+                    case READ, WRITE -> grant.right().word() + " " + grant.location();
+                    case TRUST -> "run code that workers cannot confine";
+                    case ALL -> "name any path and run any code";
+                };
     }
 
     private static String elected(ClusterEvent.Elected event) {

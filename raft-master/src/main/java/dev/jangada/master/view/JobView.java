@@ -296,11 +296,7 @@ public final class JobView {
     }
 
     private static void addFailure(JobInfo.Builder info, Job job, FailureCause cause) {
-        // The state of a cancelled job already says what happened.
-        String reason = cause.reason() instanceof StopReason.Cancelled cancelled && cause.isCancellation()
-                ? CauseText.comment(cancelled)
-                : CauseText.DETAILED.of(cause);
-        info.setReason(reason)
+        info.setReason(CauseText.reason(cause))
                 .setFailure(Codecs.FAILURE_CAUSE.encode(cause.withoutEvidence()))
                 .setFailureLogTail(cause.logTail());
         cause.task().ifPresent(task -> info.setTaskError(CauseText.DETAILED.of(task.cause())));

@@ -30,7 +30,7 @@ public final class WorkerView {
     public static List<WorkerInfo> all(ClusterState state, SoftState soft, long nowMillis, long logMillis) {
         Map<String, Integer> losses = recentLosses(state, logMillis);
         List<WorkerInfo> workers = new ArrayList<>();
-        Exclusion exclusion = Exclusion.of(state, logMillis, soft.availability());
+        Exclusion exclusion = Exclusion.of(state, logMillis, soft.availability(), soft.protections());
         for (Worker worker : state.workers()) {
             workers.add(one(worker, soft, nowMillis, exclusion)
                     .setRecentLosses(losses.getOrDefault("worker/" + worker.id(), 0))

@@ -3,6 +3,7 @@ package dev.jangada.master.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Optional;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.PeerGrpc;
@@ -59,7 +60,7 @@ class AccessTest {
         assertThatThrownBy(() -> ApiServer.start(
                         "m1",
                         new InetSocketAddress(0),
-                        new Authorization(Security.NONE, nobody -> false),
+                        new Authorization(Security.NONE, nobody -> false, job -> Optional.empty()),
                         new RefusalCounter(),
                         List.of(unlisted)))
                 .hasMessageContaining("New/Call has no rule");

@@ -2,6 +2,7 @@ package dev.jangada.master.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.Transport;
 import dev.jangada.security.Security;
@@ -21,7 +22,7 @@ class ApiServerIT {
         try (ApiServer server = ApiServer.start(
                         "m1",
                         new InetSocketAddress(loopback, 0),
-                        new Authorization(Security.NONE, nobody -> false),
+                        new Authorization(Security.NONE, nobody -> false, job -> Optional.empty()),
                         new RefusalCounter(),
                         List.of());
                 Socket silent = new Socket(loopback, server.port())) {

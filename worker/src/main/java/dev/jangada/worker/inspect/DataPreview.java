@@ -1,5 +1,7 @@
 package dev.jangada.worker.inspect;
 
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.worker.access.PathRights;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.jangada.data.DataSetAddress;
@@ -73,6 +75,10 @@ public final class DataPreview {
             if (query.hasWarehouse()) {
                 return answer.setDataSets(list(query)).build();
             }
+            Optional<String> refusal = query.hasRights() ? refusalByRights(query) : Optional.empty();
+            if (refusal.isPresent()) {
+                return refusal(ErrorCode.FORBIDDEN, refusal.get());
+            }
             DataSetRef dataSet = query.getDataSet();
             return query.hasDataSet()
                     ? preview(new DataSetAddress(dataSet.getWarehouse(), dataSet.getName()), query)
@@ -94,8 +100,29 @@ public final class DataPreview {
                 .replaceFirst("\\.$", "");
     }
 
+    /** Without rights, a user who is no operator may preview only what they own. With rights, those decide. */
     private static boolean mayRead(DataQuery query, String owner) {
-        return query.getPrincipal().isEmpty() || owner.isEmpty() || owner.equals(query.getPrincipal());
+        return query.hasRights()
+                || query.getPrincipal().isEmpty()
+                || owner.isEmpty()
+                || owner.equals(query.getPrincipal());
+    }
+
+    /** Returns why the grants and the owners keep the caller from the data of a preview. */
+    private static Optional<String> refusalByRights(DataQuery query) throws IOException {
+        PathRights rights = new PathRights(query.getRights());
+        try {
+            if (query.hasDataSet()) {
+                rights.checkDataSet(query.getDataSet());
+            }
+            rights.checkRead(query.hasDataSet() ? JobRequests.location(query.getDataSet()) : query.getPath());
+            return Optional.empty();
+        } catch (StorageException e) {
+            if (e.retryable()) {
+                throw e;
+            }
+            return Optional.of(message(e));
+        }
     }
 
     private static InspectionAnswer forbidden(String what, String owner) {
@@ -108,6 +135,7 @@ public final class DataPreview {
         SortedMap<String, Version> all = Warehouse.at(query.getWarehouse()).list();
         ListDataSetsResponse.Builder list =
                 ListDataSetsResponse.newBuilder().setMore(Math.max(0, all.size() - MAX_DATA_SETS));
+        PathRights rights = new PathRights(query.getRights());
         all.entrySet().stream().limit(MAX_DATA_SETS).forEach(each -> {
             Version version = each.getValue();
             list.addDataSetsBuilder()
@@ -120,7 +148,11 @@ public final class DataPreview {
                     .setRecords(version.records())
                     .setBytes(version.bytes())
                     .setRuns(version.runs().size())
-                    .setMayPreview(mayRead(query, version.owner()));
+                    .setMayPreview(
+                            query.hasRights()
+                                    ? version.owner().equals(query.getPrincipal())
+                                            || rights.isGrantedForReading(query.getWarehouse() + "/" + each.getKey())
+                                    : mayRead(query, version.owner()));
         });
         return list.build();
     }
@@ -153,7 +185,7 @@ public final class DataPreview {
         String path = query.getPath();
         Storage storage = Storages.byPath();
         Optional<JobIdentity> writer = storage.ancestors(path).get(0).publisher();
-        if (writer.isEmpty() && !query.getPrincipal().isEmpty()) {
+        if (writer.isEmpty() && !query.getPrincipal().isEmpty() && !query.hasRights()) {
             return refusal(
                     ErrorCode.WRONG_STATE,
                     "the output at " + path + " is gone, or has no manifest that names its owner. Only an operator may"

@@ -86,7 +86,7 @@ public final class Session implements AutoCloseable {
                 LeaderConnection.Backoff.of(
                         place.security().credentials().isPresent(),
                         () -> ThreadLocalRandom.current().nextLong(millis(ROUND_JITTER_MILLIS))),
-                message -> message.hasHello() ? telemetry.withHealth(message) : telemetry.withMetrics(message));
+                message -> message.hasHello() ? telemetry.withHealth(message, place.protection()) : telemetry.withMetrics(message));
         this.masters = List.copyOf(configuredMasters);
         this.telemetry = telemetry;
         this.reporter = new InboxReporter(core, inbox, this::finished, telemetry::measureDiskNow);
@@ -260,6 +260,9 @@ public final class Session implements AutoCloseable {
         if (message.getWelcome().getDateMillis() > 0) {
             Instant date = Instant.ofEpochMilli(message.getWelcome().getDateMillis());
             place.security().credentials().ifPresent(own -> own.setClusterDate(date));
+        }
+        if (message.hasWelcome() || message.getRevokedCount() > 0) {
+            place.revoke(message.getRevokedMap());
         }
         if (message.getMastersCount() > 0 || message.hasWelcome()) {
             masters = connection.masters();

@@ -3,7 +3,7 @@ package dev.jangada.worker.session;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.StorageQuery;
-import dev.jangada.worker.local.StorageQueryHandler;
+import dev.jangada.worker.access.StorageQueryHandler;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

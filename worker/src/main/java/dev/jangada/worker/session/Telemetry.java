@@ -1,5 +1,6 @@
 package dev.jangada.worker.session;
 
+import dev.jangada.protocol.v1.Protection;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.DiskProbe;
 import dev.jangada.protocol.HealthProbe;
@@ -194,9 +195,9 @@ public final class Telemetry implements AutoCloseable {
         status = now;
     }
 
-    WorkerMessage withHealth(WorkerMessage hello) {
+    WorkerMessage withHealth(WorkerMessage hello, Protection protection) {
         return hello.toBuilder()
-                .setHello(hello.getHello().toBuilder().setResources(resources))
+                .setHello(hello.getHello().toBuilder().setResources(resources).setProtection(protection))
                 .build();
     }
 

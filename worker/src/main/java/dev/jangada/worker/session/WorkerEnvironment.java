@@ -1,5 +1,7 @@
 package dev.jangada.worker.session;
 
+import java.util.Map;
+import dev.jangada.protocol.v1.Protection;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
@@ -47,4 +49,10 @@ public interface WorkerEnvironment {
 
     /** Returns the credentials with which the worker authenticates to the masters. */
     Security security();
+
+    /** Returns what the worker enforces for jobs that grants restrict. */
+    Protection protection();
+
+    /** Makes the data port refuse the certificates that each worker or pool got before a time. */
+    void revoke(Map<String, Long> issuedBeforeMillis);
 }

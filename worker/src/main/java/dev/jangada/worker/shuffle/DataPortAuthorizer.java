@@ -1,5 +1,9 @@
 package dev.jangada.worker.shuffle;
 
+import dev.jangada.security.Credentials;
+import javax.net.ssl.SSLSession;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import dev.jangada.protocol.ConnectionCounter;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.Transport;
@@ -21,11 +25,13 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * Sets up TLS on a data port's connections, and serves a job's outputs only to clients that have its job certificate.
+ * Sets up TLS on a data port's connections, and serves a job's outputs only to clients that have its job certificate. An
+ * open connection loses its access when that certificate expires, or when the worker that signed it is revoked.
  * Thread-safe.
  */
 public final class DataPortAuthorizer {
-    private static final AttributeKey<Identity> READER = AttributeKey.valueOf("reader");
+    private static final AttributeKey<Reader> READER = AttributeKey.valueOf("reader");
+    private static final long VERIFIED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Security security;
     private final RefusalCounter refusals;
@@ -36,11 +42,34 @@ public final class DataPortAuthorizer {
      */
     private final Optional<SSLContext> tls;
 
+    /** The time before which certificates are revoked, by worker or pool. */
+    private final Map<String, Long> revoked = new ConcurrentHashMap<>();
+
+    private volatile boolean awaitsRevocations;
+
+    /** The client of a connection, and the worker that has signed its certificate. */
+    private record Reader(Identity identity, Identity signer, long verifiedAtNanos) {}
+
     public DataPortAuthorizer(Security security, RefusalCounter refusals) {
         this.security = security;
         this.refusals = refusals;
         this.connections = new ConnectionCounter("data", refusals);
         this.tls = security.credentials().map(own -> Tls.server(own, true));
+    }
+
+    /** Makes the port serve no output until {@link #revoke} has said who is revoked. */
+    public void awaitRevocations() {
+        awaitsRevocations = encrypts();
+    }
+
+    /** Adds revocations. Like those of the masters, their times never decrease. */
+    public void revoke(Map<String, Long> issuedBeforeMillis) {
+        issuedBeforeMillis.forEach((subject, millis) -> revoked.merge(subject, millis, Math::max));
+        awaitsRevocations = false;
+    }
+
+    boolean awaitsRevocations() {
+        return awaitsRevocations;
     }
 
     boolean encrypts() {
@@ -90,16 +119,10 @@ public final class DataPortAuthorizer {
             return;
         }
         try {
-            Identity reader = connection.attr(READER).get();
-            if (reader == null) {
-                reader = security.credentials()
-                        .get()
-                        .verify(connection
-                                .pipeline()
-                                .get(SslHandler.class)
-                                .engine()
-                                .getSession());
-                connection.attr(READER).set(reader);
+            Reader known = verified(connection, security.credentials().get());
+            Identity reader = known.identity();
+            if (known.signer().issuedMillis() < revoked.getOrDefault(known.signer().toString(), 0L)) {
+                throw new CertificateException("the certificate of " + known.signer() + " is revoked");
             }
             Optional<String> refusal = Access.refusal(reader, Access.FETCH);
             if (refusal.isPresent() || !(step + "-").startsWith(reader.name() + "-")) {
@@ -111,6 +134,17 @@ public final class DataPortAuthorizer {
         } catch (CertificateException e) {
             throw refuse(connection, "unauthenticated", String.valueOf(e.getMessage()));
         }
+    }
+
+    private static Reader verified(Channel connection, Credentials own) throws CertificateException {
+        Reader reader = connection.attr(READER).get();
+        if (reader == null || System.nanoTime() - reader.verifiedAtNanos() > VERIFIED_NANOS) {
+            SSLSession session =
+                    connection.pipeline().get(SslHandler.class).engine().getSession();
+            reader = new Reader(own.verify(session), Credentials.holderOfKey(session), System.nanoTime());
+            connection.attr(READER).set(reader);
+        }
+        return reader;
     }
 
     private FetchException refuse(Channel connection, String reason, String why) {

@@ -1,5 +1,6 @@
 package dev.jangada.worker.shuffle;
 
+import io.netty.channel.Channel;
 import dev.jangada.protocol.v1.FetchAnswer;
 import dev.jangada.protocol.v1.FetchRequest;
 import dev.jangada.worker.attempt.Outcomes;
@@ -49,6 +50,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
         if (waiting.size() == MAX_WAITING) {
             throw FetchException.broken("more than " + MAX_WAITING + " segments are asked for at once", null);
         }
+        if (service.guard().awaitsRevocations() && !request.getProbe()) {
+            // A refusal would make the reader report the output as lost. After a broken connection it tries again.
+            throw FetchException.broken("no leader has welcomed this worker yet", null);
+        }
         waiting.add(request);
     }
 
@@ -92,7 +97,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
             ChannelFuture unused = context.write(Unpooled.wrappedBuffer(header));
             return context.write(
                     service.guard().encrypts()
-                            ? new SegmentChunks(found)
+                            ? new SegmentChunks(found, context.channel(), request.getMap().getJob())
                             : new DefaultFileRegion(found.file(), found.position(), found.length()));
         } catch (IOException e) {
             String reason = e instanceof FetchException ? String.valueOf(e.getMessage()) : e.toString();
@@ -142,15 +147,22 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
     }
 
     /**
-     * Reads a segment in chunks for TLS. Fails if the file has been truncated, where Netty would wait for more data.
+     * Reads a segment in chunks for TLS. Fails if the file has been truncated, where Netty would wait for more data,
+     * and once the reader has lost its access.
      */
-    private static final class SegmentChunks extends ChunkedNioFile {
-        SegmentChunks(ShuffleService.Found found) throws IOException {
+    private final class SegmentChunks extends ChunkedNioFile {
+        private final Channel connection;
+        private final String step;
+
+        SegmentChunks(ShuffleService.Found found, Channel connection, String step) throws IOException {
             super(found.file(), found.position(), found.length(), SMALL_BYTES);
+            this.connection = connection;
+            this.step = step;
         }
 
         @Override
         public @Nullable ByteBuf readChunk(ByteBufAllocator allocator) throws Exception {
+            service.guard().admit(connection, step);
             ByteBuf chunk = super.readChunk(allocator);
             if (chunk != null && !chunk.isReadable()) {
                 chunk.release();

@@ -1,5 +1,6 @@
 package dev.jangada.client.internal.shipping;
 
+import java.util.Optional;
 import dev.jangada.client.InterruptedCallException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.MasterClient;
@@ -78,6 +79,7 @@ final class PathSurvey {
     /** The workers that responded last. Only they are asked again, so an unresponsive worker costs one timeout. */
     private List<String> responsive = List.of();
 
+    private Optional<String> refusal = Optional.empty();
     private boolean isUnanswered;
     private int maxSilentTries = MAX_SILENT_TRIES;
 
@@ -209,6 +211,11 @@ final class PathSurvey {
         return rejected.stream().map(name -> ids.getOrDefault(name, name)).toList();
     }
 
+    /** Returns why the user may not read one of the inputs on the workers, which then show it as missing. */
+    Optional<String> refusal() {
+        return refusal;
+    }
+
     /** Returns the ids of the workers that responded to the last query. */
     List<String> responsive() {
         return responsive;
@@ -272,6 +279,7 @@ final class PathSurvey {
                     .toList();
             if (!answers.isEmpty()) {
                 responsive = answers.stream().map(StorageAnswer::getWorker).toList();
+                refusal = refusal.or(() -> Optional.of(answers.getFirst().getRefusal()).filter(why -> !why.isEmpty()));
                 return answers;
             }
             if (response.getSilent() == 0 || tries == maxSilentTries) {

@@ -224,6 +224,9 @@ public final class SharedPathCheck {
                 .filter(Storages::isLocal)
                 .toList();
         List<HostViews<InputFingerprint>> views = survey.inputs(inputs);
+        survey.refusal().ifPresent(why -> {
+            throw new PathMismatchException(why, null);
+        });
         for (int i = 0; i < inputs.size(); i++) {
             if (views.get(i).isStable() && !survey.choose(views.get(i)).allAgree()) {
                 throw new PathMismatchException(describeInput(inputs.get(i), views.get(i), true) + remedy, null);
@@ -416,15 +419,19 @@ public final class SharedPathCheck {
         } catch (StorageException e) {
             throw new PathMismatchException(
                     "Cannot upload the input " + name + " from this host (" + HostName.local() + ")"
-                            + (job.uploadsInputs()
+                            + (job.uploadsInputs() || survey.refusal().isPresent()
                                     ? ". "
                                     : ", and the workers do not have it (" + String.join(", ", survey.responsive())
                                             + "). ")
-                            + e.getMessage(),
+                            + e.getMessage()
+                            + survey.refusal().map(" "::concat).orElse(""),
                     e);
         }
+        String why = survey.refusal().isPresent()
+                ? ": you have no grant to read the files on the workers"
+                : ": only this host has the files";
         notices.accept("uploading " + (indexes.size() == 1 ? name : indexes.size() + " inputs") + " (" + upload.bytes()
-                + " bytes) with the job" + (job.uploadsInputs() ? "" : ": only this host has the files"));
+                + " bytes) with the job" + (job.uploadsInputs() ? "" : why));
         return new JobSubmission(request.build(), artifacts, submission.resultTypes());
     }
 }

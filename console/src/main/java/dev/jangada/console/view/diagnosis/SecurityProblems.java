@@ -1,5 +1,10 @@
 package dev.jangada.console.view.diagnosis;
 
+import dev.jangada.core.policy.Protection;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.state.Worker;
+import dev.jangada.master.grpc.service.GrantCalls;
+import dev.jangada.core.LogFormat;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.state.ClusterState;
@@ -53,14 +58,31 @@ final class SecurityProblems {
         if (masters.stream().noneMatch(MasterInfo::hasCertificate)) {
             return List.of(Security.NONE_WARNING);
         }
-        return Stream.concat(
+        return Stream.of(
+                        unenforced(state, soft),
                         exposed(state, soft, WorkerMetrics::getUnsandboxed, "can read their worker's key and files"),
                         exposed(
                                 state,
                                 soft,
                                 WorkerMetrics::getSharedCredentials,
                                 "get their worker's own storage credentials"))
+                .flatMap(Function.identity())
                 .toList();
+    }
+
+    private static Stream<String> unenforced(ClusterState state, SoftState soft) {
+        if (state.format() == LogFormat.FIRST) {
+            return Stream.of("The cluster is open: " + GrantCalls.NOT_UPGRADED + ".");
+        }
+        List<String> old = state.workers().stream()
+                .map(Worker::id)
+                .filter(id -> soft.isAttached(id) && soft.protections().get(id) == Protection.NONE)
+                .map(WorkerId::value)
+                .toList();
+        return old.isEmpty()
+                ? Stream.empty()
+                : Stream.of("Jobs that need grants wait for other workers than " + Phrases.list(old, old.size())
+                        + ", whose release does not enforce grants: upgrade them.");
     }
 
     private static Stream<String> exposed(
@@ -76,6 +98,6 @@ final class SecurityProblems {
                 .limit(3)
                 .map(each -> "Jobs on "
                         + Phrases.list(each.getValue(), each.getValue().size())
-                        + " " + consequence + ": " + each.getKey() + ".");
+                        + " " + consequence + ": " + each.getKey() + ". Only trusted users may run such jobs.");
     }
 }

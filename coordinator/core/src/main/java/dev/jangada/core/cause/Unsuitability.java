@@ -23,6 +23,10 @@ public record Unsuitability(JobId job, Kind kind, String location) {
         /** It sees other files at the job's paths than the client or the planner does. */
         PATHS_UNSHARED,
         /** Its network link is slow. */
-        SLOW_LINK
+        SLOW_LINK,
+        /** It has no sandbox, and the job has the code of a user who is not trusted. */
+        NO_SANDBOX,
+        /** Its release does not know grants. */
+        IGNORES_GRANTS
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.core.command;
 
+import dev.jangada.core.access.Grant;
 import dev.jangada.api.Priority;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
@@ -102,6 +103,9 @@ public sealed interface Command {
      * an operator.
      */
     record Revoke(String subject, long issuedBeforeMillis) implements Command {}
+
+    /** Gives a right, or takes it away. Sent by {@code operator}. */
+    record ChangeAccess(String operator, Grant grant, boolean isGiven) implements Command {}
 
     /**
      * Adds an event to the journal. The leader sends it for observations outside the replicated state, such as a full

@@ -55,6 +55,7 @@ public final class Coordinator {
             case Command.RecordTime it -> ClusterDecisions.recordTime(context, it);
             case Command.RecordEvent it -> ClusterDecisions.record(context, it);
             case Command.Revoke it -> ClusterDecisions.revoke(context, it);
+            case Command.ChangeAccess it -> AccessDecisions.change(context, it);
             case Command.BeginTerm it -> ClusterDecisions.beginTerm(context, it);
             case Command.RaiseFormat it -> ClusterDecisions.raiseFormat(context, it);
             case Command.BeginIncarnation it -> ClusterDecisions.beginIncarnation(context, it);

@@ -18,7 +18,7 @@ final class DiskDecisions {
 
     /** A held job keeps its files, so a job that blocks others fails, even if it is paused or held already. */
     static Reply reclaim(CommandContext context, Command.ReclaimDisk command) {
-        if (context.format() < LogFormat.DISKS) {
+        if (context.format() < LogFormat.SECOND) {
             return CommandContext.refused(Refusal.INVALID, "log format " + context.format() + " cannot reclaim a disk");
         }
         return JobDecisions.withJob(context, command.job(), job -> {
@@ -41,7 +41,7 @@ final class DiskDecisions {
      */
     static boolean holdsForStorage(CommandContext context, Attempt attempt, Failure failure) {
         Job job = context.job(attempt.id().task());
-        return context.format() >= LogFormat.DISKS
+        return context.format() >= LogFormat.SECOND
                 && failure.isStorageFull()
                 && !job.isSuspended()
                 && SuspensionDecisions.canBeHeld(job);

@@ -83,7 +83,7 @@ final class FetchFailureDecisions {
      */
     private static boolean outlivesReader(CommandContext context, Command.ReportOutputLost command, Attempt reader) {
         Job job = context.job(reader.id().task());
-        return context.format() >= LogFormat.DISKS
+        return context.format() >= LogFormat.SECOND
                 && command.errorKind() == FetchErrorKind.CUT_OFF
                 && reader.endCause().filter(Cause.ConsumedLostOutput.class::isInstance).isPresent()
                 && reader.task().attempts().getLast().equals(reader)

@@ -1,5 +1,6 @@
 package dev.jangada.core.event;
 
+import dev.jangada.core.access.Grant;
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
@@ -266,6 +267,9 @@ public sealed interface Event {
 
     /** Certificates of a subject were revoked. */
     record Revoked(String subject, long issuedBeforeMillis) implements Event {}
+
+    /** A right was given or taken away. */
+    record AccessChanged(String operator, Grant grant, boolean isGiven) implements Event {}
 
     /** An entry was added to the journal. */
     record EventRecorded(Observation observation) implements Event {}

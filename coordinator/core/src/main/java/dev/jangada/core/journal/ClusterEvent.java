@@ -1,5 +1,6 @@
 package dev.jangada.core.journal;
 
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.JobId;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
@@ -112,6 +113,19 @@ public sealed interface ClusterEvent {
         @Override
         public String subject() {
             return "worker/" + worker;
+        }
+    }
+
+    /** An operator has given a right, or has taken it away. */
+    record AccessChanged(String operator, Grant grant, boolean isGiven) implements ClusterEvent {
+        @Override
+        public EventKind kind() {
+            return EventKind.OPERATION;
+        }
+
+        @Override
+        public String subject() {
+            return "user/" + grant.user();
         }
     }
 

@@ -105,7 +105,7 @@ public final class DiskRelief {
         // One job at a time: its files may be what fills the other disks too.
         Optional<Command.ReclaimDisk> reclaim = due.stream()
                 .max(Comparator.comparingLong(Command.ReclaimDisk::heldBytes))
-                .filter(command -> state.format() >= LogFormat.DISKS);
+                .filter(command -> state.format() >= LogFormat.SECOND);
         if (reclaim.isPresent()) {
             latest.replaceAll((id, old) -> new History(old.roomBytes(), old.heldBytes(), NEVER));
         }

@@ -79,6 +79,12 @@ public final class Exclusion {
      * log entries.
      */
     public static Exclusion of(ClusterState state, long nowMillis, Availability availability) {
+        return of(state, nowMillis, availability, Map.of());
+    }
+
+    /** Also excludes workers from the jobs for which their protection is too weak. */
+    public static Exclusion of(
+            ClusterState state, long nowMillis, Availability availability, Map<WorkerId, Protection> protections) {
         Map<JobId, Map<WorkerId, Set<TaskId>>> evidence = new LinkedHashMap<>();
         Map<WorkerId, Set<JobId>> recentJobs = new TreeMap<>();
         for (Job job : state.jobs()) {
@@ -105,8 +111,27 @@ public final class Exclusion {
         Exclusion exclusion = evidence.isEmpty()
                 ? new Exclusion(Map.of(), Map.of(), availability)
                 : decide(state, evidence, recentJobs, availability);
-        state.liveJobs().forEach(job -> exclusion.excludeUnsuitable(state, job, nowMillis));
+        for (Job job : state.liveJobs()) {
+            Map<WorkerId, Unsuitability> weak = withoutProtection(state, job, protections);
+            weak.forEach((worker, reason) -> {
+                if (reason.kind() == Unsuitability.Kind.IGNORES_GRANTS) {
+                    exclusion.exclude(worker, reason);
+                }
+            });
+            exclusion.excludeUnsuitable(state, job, nowMillis);
+            exclusion.excludeUnlessLast(state, job, weak); // The last worker refuses the job, and says why.
+        }
         return exclusion;
+    }
+
+    private static Map<WorkerId, Unsuitability> withoutProtection(
+            ClusterState state, Job job, Map<WorkerId, Protection> protections) {
+        Map<WorkerId, Unsuitability> weak = new TreeMap<>();
+        state.rightsOf(job)
+                .ifPresent(rights -> protections.forEach((worker, protection) -> protection
+                        .obstacle(job, rights)
+                        .ifPresent(kind -> weak.put(worker, new Unsuitability(job.id(), kind, "")))));
+        return weak;
     }
 
     /** Excludes the workers that cannot use the job's storage, and then those with a slow link. */
@@ -179,9 +204,10 @@ public final class Exclusion {
                 || !availability.directoryOutages().isEmpty()
                 || !availability.slowLinks().isEmpty();
         return state.liveJobs().stream()
-                .anyMatch(job -> (hasFaults
-                                || !job.spec().origin().paths().workersWithout().isEmpty())
-                        && !considered.contains(job.id()));
+                .filter(job -> !considered.contains(job.id()))
+                .anyMatch(job -> hasFaults
+                        || !job.spec().origin().paths().workersWithout().isEmpty()
+                        || state.rightsOf(job).isPresent());
     }
 
     /** Returns why a worker's storage or link excludes it from a job, or empty if they do not. */

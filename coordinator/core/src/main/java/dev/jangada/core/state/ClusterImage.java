@@ -1,5 +1,6 @@
 package dev.jangada.core.state;
 
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.Blob;
 import dev.jangada.core.JobId;
 import dev.jangada.core.StableHash;
@@ -60,6 +61,8 @@ import java.util.Optional;
  * @param journal the journal entries, oldest first
  * @param usage the slot usage, sorted by hour
  * @param revocations the certificate revocations, sorted by subject
+ * @param grants the grants, in their order
+ * @param lastJobBeforeGrants the number of the last job that was submitted in the first log format; 0 in that format
  */
 public record ClusterImage(
         long timeMillis,
@@ -75,7 +78,9 @@ public record ClusterImage(
         long forgottenEpoch,
         List<Journal.Entry> journal,
         List<SlotUsage.Row> usage,
-        List<Revocation> revocations) {
+        List<Revocation> revocations,
+        List<Grant> grants,
+        long lastJobBeforeGrants) {
     public ClusterImage {
         terms = List.copyOf(terms);
         jobs = List.copyOf(jobs);
@@ -84,6 +89,7 @@ public record ClusterImage(
         journal = List.copyOf(journal);
         usage = List.copyOf(usage);
         revocations = List.copyOf(revocations);
+        grants = List.copyOf(grants);
     }
 
     /** Returns a hash of the whole state. It is equal on all replicas that have applied the same log. */

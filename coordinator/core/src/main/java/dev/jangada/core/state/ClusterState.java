@@ -1,5 +1,8 @@
 package dev.jangada.core.state;
 
+import dev.jangada.core.spec.JobOrigin;
+import dev.jangada.core.access.Grants;
+import dev.jangada.core.access.Grant;
 import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.EntryPosition;
@@ -46,6 +49,8 @@ public final class ClusterState {
     private final Journal journal = new Journal();
     private final SlotUsage usage = new SlotUsage();
     private final Map<String, Long> revoked = new TreeMap<>();
+    private Grants grants = Grants.NONE;
+    private long lastJobBeforeGrants;
     private long timeMillis;
     private DateOffsets dates = DateOffsets.NONE;
     private long jobsSubmitted;
@@ -96,6 +101,8 @@ public final class ClusterState {
         image.journal().forEach(state.journal::put);
         image.usage().forEach(state.usage::add);
         image.revocations().forEach(each -> state.revoke(each.subject(), each.issuedBeforeMillis()));
+        state.grants = new Grants(image.grants());
+        state.lastJobBeforeGrants = image.lastJobBeforeGrants();
         image.forgotten().forEach(job -> state.forgotten.put(job.token(), job));
         image.workers().forEach(worker -> state.workers.put(worker.ref().worker(), Worker.of(worker)));
         state.workers.values().forEach(state::index);
@@ -121,7 +128,9 @@ public final class ClusterState {
                 usage.rows(),
                 revoked.entrySet().stream()
                         .map(each -> new Revocation(each.getKey(), each.getValue()))
-                        .toList());
+                        .toList(),
+                grants.all(),
+                lastJobBeforeGrants);
     }
 
     /** Returns the {@link ClusterImage#hash} of the current state. */
@@ -157,6 +166,9 @@ public final class ClusterState {
     }
 
     void raiseFormat(int next) {
+        if (format == LogFormat.FIRST) {
+            lastJobBeforeGrants = lastJobNumber();
+        }
         format = next;
     }
 
@@ -200,6 +212,40 @@ public final class ClusterState {
 
     void revoke(String subject, long issuedBeforeMillis) {
         revoked.put(subject, issuedBeforeMillis);
+    }
+
+    /** Returns the time before which certificates are revoked, by subject. */
+    public Map<String, Long> revocations() {
+        return Collections.unmodifiableMap(revoked);
+    }
+
+    public Grants grants() {
+        return grants;
+    }
+
+    void changeAccess(Grant grant, boolean isGiven) {
+        grants = grants.with(grant, isGiven);
+    }
+
+    /**
+     * Returns the rights of a user who is no operator, or empty if nothing restricts them. Nothing does in the first log
+     * format, in which no operator could give a right.
+     */
+    public Optional<Grants.Rights> rightsOf(String user) {
+        return format == LogFormat.FIRST ? Optional.empty() : grants.rightsOf(user);
+    }
+
+    /**
+     * Returns the rights that apply to a job, or empty if nothing restricts it. A job from before the upgrade to grants
+     * finishes without them, unless it is resumed, which can give it other code.
+     */
+    public Optional<Grants.Rights> rightsOf(Job job) {
+        JobOrigin origin = job.spec().origin();
+        boolean isOlder =
+                job.id().number() <= lastJobBeforeGrants && job.resume().version() == 0;
+        return origin.principal().isEmpty() || origin.isOperator() || isOlder
+                ? Optional.empty()
+                : rightsOf(origin.submitter());
     }
 
     /** Returns the number of jobs ever submitted. */

@@ -115,6 +115,7 @@ final class EventApplier {
             case Event.EventRecorded it -> eventRecorded(it);
             case Event.TimeRecorded it -> timeRecorded(it);
             case Event.Revoked it -> revoked(it);
+            case Event.AccessChanged it -> cluster.changeAccess(it.grant(), it.isGiven());
             case Event.WorkerProfileChanged it -> workerProfileChanged(it);
             case Event.WorkerDraining it -> workerDraining(it);
             case Event.WorkerSuspected it -> workerSuspected(it);

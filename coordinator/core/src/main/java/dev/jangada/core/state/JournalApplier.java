@@ -30,6 +30,8 @@ final class JournalApplier {
             return election(List.copyOf(state.terms()));
         } else if (fact instanceof Event.FormatRaised raised) {
             return new ClusterEvent.FormatRaised(raised.format());
+        } else if (fact instanceof Event.AccessChanged changed) {
+            return new ClusterEvent.AccessChanged(changed.operator(), changed.grant(), changed.isGiven());
         } else if (fact instanceof Event.JobSubmitted submitted) {
             return of(state.job(submitted.job()).orElseThrow(), new JobChange.Submitted());
         } else if (fact instanceof Event.JobStateChanged moved) {

@@ -56,7 +56,7 @@ class DiskReliefTest {
     }
 
     private void upgrade() {
-        world.apply(new Command.RaiseFormat(LogFormat.DISKS));
+        world.apply(new Command.RaiseFormat(LogFormat.SECOND));
     }
 
     /** Lets time pass, and returns the commands that were due. */

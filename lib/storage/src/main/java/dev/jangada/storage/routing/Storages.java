@@ -1,5 +1,6 @@
 package dev.jangada.storage.routing;
 
+import java.util.Optional;
 import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
@@ -69,23 +70,31 @@ public final class Storages {
             throw StorageException.permanent("Cannot use " + e.getInput() + ": " + e.getReason() + ".");
         }
         String scheme = matcher.group(1).toLowerCase(Locale.ROOT);
-        for (StorageProvider provider : Providers.ALL) {
-            if (provider.schemes().contains(scheme)) {
-                return provider.storage();
-            }
-        }
-        if (matcher.group(2) == null) {
+        Optional<StorageProvider> provider = providerOf(path);
+        if (provider.isPresent()) {
+            return provider.get().storage();
+        } else if (matcher.group(2) == null) {
             return LocalStorage.INSTANCE;
-        }
-        for (StorageProvider provider : Providers.ALL) {
-            if (provider.servesOtherSchemes()) {
-                return provider.storage();
-            }
         }
         throw StorageException.permanent("Cannot use " + path + ": there is no storage for " + scheme
                 + ": here; give a path that every worker sees, or add the storage's jar, such as"
                 + " jangada-storage-s3, to the"
                 + " class path of this program.");
+    }
+
+    /** Returns the provider that serves the scheme of a URI. Returns empty for a local path. */
+    public static Optional<StorageProvider> providerOf(String path) {
+        Matcher matcher = SCHEME.matcher(path);
+        if (!matcher.matches() || matcher.group(1).equalsIgnoreCase("file")) {
+            return Optional.empty();
+        }
+        String scheme = matcher.group(1).toLowerCase(Locale.ROOT);
+        return Providers.ALL.stream()
+                .filter(provider -> provider.schemes().contains(scheme))
+                .findFirst()
+                .or(() -> Providers.ALL.stream()
+                        .filter(provider -> matcher.group(2) != null && provider.servesOtherSchemes())
+                        .findFirst());
     }
 
     /**

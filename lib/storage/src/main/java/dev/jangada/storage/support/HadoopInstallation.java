@@ -139,11 +139,14 @@ public final class HadoopInstallation {
         return new MapReduce(expand(entries), version.get());
     }
 
+    /** Returns the directory of the site files, if the environment names one. */
+    public Optional<String> configuration() {
+        return variable("HADOOP_CONF_DIR").or(() -> home().map(directory -> directory + "/etc/hadoop"));
+    }
+
     private List<String> namedEntries() {
         List<String> entries = new ArrayList<>();
-        variable("HADOOP_CONF_DIR")
-                .or(() -> home().map(directory -> directory + "/etc/hadoop"))
-                .ifPresent(entries::add);
+        configuration().ifPresent(entries::add);
         entries.addAll(split(environment.getOrDefault(CLASS_PATH, "")));
         return entries;
     }

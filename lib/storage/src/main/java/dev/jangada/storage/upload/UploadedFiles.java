@@ -92,6 +92,8 @@ public final class UploadedFiles extends ForwardingStorage {
         List<Entry> entries = index().inputs.get(new Input(pattern, displayAs));
         if (entries == null) {
             throw unknown(pattern);
+        } else if (!entries.stream().map(Entry::path).allMatch(UploadedFiles::isUploaded)) {
+            throw unknown(pattern); // A client writes the index, so it must not lead to the worker's own files.
         }
         return entries.stream()
                 .map(entry -> new InputFile(

@@ -1,5 +1,7 @@
 package dev.jangada.storage.hadoop;
 
+import java.util.Optional;
+import java.util.List;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageProvider;
@@ -33,6 +35,13 @@ public final class HadoopProvider implements StorageProvider {
             storage = new HadoopStorage(HadoopClassLoader.paths(installation));
         }
         return storage;
+    }
+
+    /** Hadoop has no credentials that are limited to some paths, so the code of every job could use the worker's. */
+    @Override
+    public Optional<String> exposure(List<String> locations) throws StorageException {
+        Optional<String> ofJob = StorageProvider.super.exposure(locations);
+        return ofJob.isPresent() ? ofJob : HadoopIdentity.exposure(System.getenv(), installation.configuration());
     }
 
     @Override

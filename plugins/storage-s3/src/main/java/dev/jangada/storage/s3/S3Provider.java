@@ -90,6 +90,19 @@ public final class S3Provider implements StorageProvider {
         }
     }
 
+    @Override
+    public Optional<String> exposure(List<String> locations) throws StorageException {
+        Map<String, String> own = System.getenv();
+        if (own.containsKey("AWS_CONTAINER_CREDENTIALS_FULL_URI")
+                && own.keySet().stream().noneMatch(name -> name.startsWith("AWS_CONTAINER_AUTHORIZATION_TOKEN"))) {
+            return Optional.of("Code could get the worker's credentials from the server in"
+                    + " AWS_CONTAINER_CREDENTIALS_FULL_URI: let that server require a token");
+        }
+        return SessionPolicy.isNeededFor(new Storage.Access(locations, List.of(), List.of()))
+                ? credentials().withoutLimits()
+                : Optional.empty();
+    }
+
     private synchronized CredentialServer credentials() throws StorageException {
         if (credentials == null) {
             credentials = CredentialServer.start(TokenService.create(), CredentialServer.REUSE);

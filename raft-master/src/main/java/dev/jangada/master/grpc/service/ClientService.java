@@ -1,5 +1,8 @@
 package dev.jangada.master.grpc.service;
 
+import dev.jangada.protocol.v1.GrantsResponse;
+import dev.jangada.protocol.v1.ChangeGrantRequest;
+import dev.jangada.protocol.v1.ListGrantsRequest;
 import dev.jangada.api.Priority;
 import dev.jangada.api.internal.Causes;
 import dev.jangada.core.JobId;
@@ -106,6 +109,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     private final RequestGuard guard;
     private final StateQueries queries;
     private final StorageRelay storage;
+    private final GrantCalls grants;
     private final ArtifactTransfers artifacts;
     private final JobWatches watches;
     private final MembershipChanges changes;
@@ -116,10 +120,12 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             ArtifactTransfers artifacts,
             JobWatches watches,
             MembershipChanges changes,
-            WorkerQueries logs) {
+            WorkerQueries logs,
+            String warehouse) {
         this.guard = guard;
         this.queries = new StateQueries(guard, peers);
-        this.storage = new StorageRelay(guard, logs);
+        this.storage = new StorageRelay(guard, logs, warehouse);
+        this.grants = new GrantCalls(guard, queries, warehouse);
         this.artifacts = artifacts;
         this.watches = watches;
         this.changes = changes;
@@ -185,8 +191,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Optional<Identity> caller = Authorization.caller();
         return job.toBuilder()
                 .setSubmitter(caller.map(Identity::name).orElse(job.getSubmitter()))
-                .setPrincipal(
-                        caller.map(user -> user.name() + "@" + user.domain()).orElse(""))
+                .setPrincipal(caller.map(Identity::principal).orElse(""))
                 .setOperator(caller.filter(user -> user.role() == Role.OPERATE).isPresent())
                 .build();
     }
@@ -622,6 +627,16 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                             .setHeader(guard.header())
                             .build());
         });
+    }
+
+    @Override
+    public void listGrants(ListGrantsRequest request, StreamObserver<GrantsResponse> call) {
+        Responses.answer(guard, call, () -> grants.list(request));
+    }
+
+    @Override
+    public void changeGrant(ChangeGrantRequest request, StreamObserver<GrantsResponse> call) {
+        Responses.answer(guard, call, () -> grants.change(request));
     }
 
     /** Decodes a master that an operator wants to add. */

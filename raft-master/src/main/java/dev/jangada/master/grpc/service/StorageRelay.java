@@ -1,5 +1,6 @@
 package dev.jangada.master.grpc.service;
 
+import dev.jangada.master.leader.SoftState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.grpc.RequestGuard;
@@ -20,27 +21,32 @@ final class StorageRelay {
 
     private final RequestGuard guard;
     private final WorkerQueries sessions;
+    private final String warehouse;
 
-    StorageRelay(RequestGuard guard, WorkerQueries sessions) {
+    StorageRelay(RequestGuard guard, WorkerQueries sessions, String warehouse) {
+        this.warehouse = warehouse;
         this.guard = guard;
         this.sessions = sessions;
     }
 
     CompletableFuture<QueryStorageResponse> ask(QueryStorageRequest request) throws MalformedMessageException {
-        guard.leader(request.getHeader());
+        SoftState soft = guard.leader(request.getHeader()).soft();
         check(request);
+        StorageQuery.Builder query = request.getQuery().toBuilder().clearRights();
+        GrantCalls.ofCaller(guard, warehouse).ifPresent(query::setRights);
         Set<String> wanted = Set.copyOf(request.getWorkersList());
         Map<String, String> hostIds = guard.core().read(state -> {
             Map<String, String> active = new TreeMap<>();
             state.workers().stream()
                     .filter(worker -> worker.state() == WorkerState.ACTIVE)
+                    .filter(worker -> !query.hasRights() || soft.enforcesGrants(worker.id()))
                     .filter(worker ->
                             wanted.isEmpty() || wanted.contains(worker.id().value()))
                     .forEach(worker ->
                             active.put(worker.id().value(), worker.profile().hostId()));
             return active;
         });
-        return sessions.ask(hostIds.keySet(), request.getQuery()).thenApply(answers -> {
+        return sessions.ask(hostIds.keySet(), query.build()).thenApply(answers -> {
             QueryStorageResponse.Builder response = QueryStorageResponse.newBuilder()
                     .setHeader(guard.header())
                     .setSilent(hostIds.size() - answers.size());

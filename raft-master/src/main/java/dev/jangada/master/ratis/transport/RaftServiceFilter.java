@@ -1,5 +1,7 @@
 package dev.jangada.master.ratis.transport;
 
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener;
+import java.util.concurrent.TimeUnit;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Access;
 import dev.jangada.security.Credentials;
@@ -43,7 +45,8 @@ final class RaftServiceFilter implements ServerInterceptor {
                 && security.secret().isEmpty()
                 && RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(
                         call.getMethodDescriptor().getServiceName())) {
-            return next.startCall(call, headers);
+            ServerCall.Listener<Q> service = next.startCall(call, headers);
+            return security.credentials().map(own -> whileValid(own, call, service)).orElse(service);
         }
         String message = "this is the raft port of master " + self
                 + ", which only other masters may use: connect to its API port "
@@ -54,6 +57,27 @@ final class RaftServiceFilter implements ServerInterceptor {
                         + call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) + ": " + stranger.orElse(message));
         call.close(Status.PERMISSION_DENIED.withDescription(stranger.orElse(message)), new Metadata());
         return new ServerCall.Listener<>() {};
+    }
+
+    /** Ends a stream of log entries whose sender's certificate has expired or lost its CA. It checks once a second. */
+    private static <Q> ServerCall.Listener<Q> whileValid(
+            Credentials own, ServerCall<Q, ?> call, ServerCall.Listener<Q> service) {
+        return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(service) {
+            private long checkedAt = System.nanoTime();
+
+            @Override
+            public void onMessage(Q message) {
+                if (System.nanoTime() - checkedAt > TimeUnit.SECONDS.toNanos(1)) {
+                    Optional<String> refusal = refusal(own, call);
+                    if (refusal.isPresent()) {
+                        // The transport then resets the stream, and the service sees a cancellation.
+                        throw Status.PERMISSION_DENIED.withDescription(refusal.get()).asRuntimeException();
+                    }
+                    checkedAt = System.nanoTime();
+                }
+                super.onMessage(message);
+            }
+        };
     }
 
     private static Optional<String> refusal(Credentials own, ServerCall<?, ?> call) {

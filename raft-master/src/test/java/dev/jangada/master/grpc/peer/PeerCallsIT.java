@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import java.util.Optional;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.grpc.ApiServer;
 import dev.jangada.master.grpc.Authorization;
@@ -53,7 +54,7 @@ class PeerCallsIT {
         return ApiServer.start(
                 id,
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new Authorization(Security.NONE, nobody -> false),
+                new Authorization(Security.NONE, nobody -> false, job -> Optional.empty()),
                 new RefusalCounter(),
                 List.of(new Described(id, delay)));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import java.util.Optional;
 import com.google.protobuf.ByteString;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
@@ -119,9 +120,9 @@ class ApiIT {
         server = ApiServer.start(
                 "m1",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new Authorization(Security.NONE, nobody -> false),
+                new Authorization(Security.NONE, nobody -> false, job -> Optional.empty()),
                 gate.refusals(),
-                List.of(new ClientService(gate, peers, artifacts, watches, changes, workers.logs()), workers));
+                List.of(new ClientService(gate, peers, artifacts, watches, changes, workers.logs(), ""), workers));
         channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
                 .usePlaintext()
                 .build();

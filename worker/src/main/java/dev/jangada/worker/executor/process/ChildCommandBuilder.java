@@ -1,5 +1,6 @@
 package dev.jangada.worker.executor.process;
 
+import java.util.function.Predicate;
 import dev.jangada.engine.runtime.TaskJvms;
 import dev.jangada.storage.MountNamespace;
 import dev.jangada.storage.StorageProvider;
@@ -167,7 +168,10 @@ public final class ChildCommandBuilder {
             List<String> arguments)
             throws IOException {
         Map<String, String> variables = new HashMap<>(System.getenv());
+        boolean isUntrusted = scope != null && scope.isUntrusted();
+        Predicate<String> isWithheld = name -> isUntrusted && ChildEnvironment.isCredential(name, System.getenv(name));
         ChildEnvironment.filter(variables, environment);
+        variables.keySet().removeIf(isWithheld);
         String mounts = "-D" + MountNamespace.PROPERTY + "=" + MountNamespace.name();
         List<String> command;
         if (own == null) {
@@ -193,9 +197,10 @@ public final class ChildCommandBuilder {
                 storage.shareSettings(Objects.requireNonNull(own).jars(), variables);
                 revocations.add(storage.grant(Optional.ofNullable(scope).map(JobScope::access), variables));
             }
-            // The operator can pass credentials by naming them.
+            // The operator can pass credentials to trusted code by naming them.
             environment.stream()
                     .filter(System.getenv()::containsKey)
+                    .filter(isWithheld.negate())
                     .forEach(name -> variables.putIfAbsent(name, System.getenv(name)));
             ChildProcess child = ChildProcess.start(command, variables, log);
             revocations.forEach(child::afterExit);

@@ -1,5 +1,6 @@
 package dev.jangada.worker.executor.process;
 
+import java.util.regex.Pattern;
 import dev.jangada.storage.routing.Storages;
 import java.util.Map;
 import java.util.Set;
@@ -11,7 +12,18 @@ final class ChildEnvironment {
 
     private static final String LOCALE = "LC_";
 
+    private static final Pattern CREDENTIAL_NAME =
+            Pattern.compile("(?i)PASS(WORD|WD|PHRASE)|SECRET|CREDENTIAL|APIKEY|(^|_)(TOKEN|KEY|PASS|PWD|AUTH)(_|$)");
+
+    private static final Pattern CREDENTIAL_VALUE = Pattern.compile("(?i)://[^/:@]*:[^/@]+@|(password|pwd|secret)=");
+
     private ChildEnvironment() {}
+
+    /** Returns whether a variable seems to hold a credential, which the code of an untrusted user must not get. */
+    static boolean isCredential(String name, String value) {
+        return CREDENTIAL_NAME.matcher(name).find()
+                || CREDENTIAL_VALUE.matcher(value).find();
+    }
 
     /** Removes all variables except common ones, storage settings, and those in {@code named}. */
     static void filter(Map<String, String> environment, Set<String> named) {

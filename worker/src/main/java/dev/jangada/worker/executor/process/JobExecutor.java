@@ -81,6 +81,9 @@ final class JobExecutor implements ChildProcess.Owner {
     /** Whether the child was launched for a built-in job, and is not confined. */
     private boolean isChildShareable;
 
+    /** Whether grants have restricted the job at any time. It then stays confined, as its child may be. */
+    private boolean wasRestricted;
+
     private boolean closing;
     /** The number of former children that have not yet exited or returned to the pool. */
     private int retiring;
@@ -129,6 +132,7 @@ final class JobExecutor implements ChildProcess.Owner {
             JobLauncher launcher) {
         this.launcher = launcher;
         this.description = description;
+        this.wasRestricted = description.hasRights();
         this.resources = resources;
         this.listener = listener;
         steps.put(description.getJob(), new StepState(description));
@@ -140,6 +144,7 @@ final class JobExecutor implements ChildProcess.Owner {
         launcher.keepFor(this);
         StepState step = stepOf(attempt);
         JobExecutor one = new JobExecutor(step.description(), ownResources, ownListener, launcher);
+        one.wasRestricted |= wasRestricted;
         one.mapOutputs(step.outputs().snapshot());
         return one;
     }
@@ -150,6 +155,7 @@ final class JobExecutor implements ChildProcess.Owner {
 
     synchronized void describe(JobDescription newer) {
         description = newer;
+        wasRestricted |= newer.hasRights();
         steps.merge(newer.getJob(), new StepState(newer), (known, next) -> new StepState(newer, known.outputs()));
         send(ExecutorCommand.newBuilder().setDescribe(newer).build());
     }
@@ -219,7 +225,7 @@ final class JobExecutor implements ChildProcess.Owner {
     }
 
     synchronized boolean isConfined() {
-        return JobScope.confines(resources.commandBuilder().sandbox(), description.getRequest());
+        return JobScope.confines(resources.commandBuilder().sandbox(), description.getRequest(), wasRestricted);
     }
 
     /** Returns whether the worker must prepare the job's output before an attempt can start in a child. */
@@ -256,13 +262,15 @@ final class JobExecutor implements ChildProcess.Owner {
     private void launch() {
         try {
             JobDescription described;
+            boolean isConfined;
             synchronized (this) {
                 described = description;
+                isConfined = isConfined();
                 // The mounts of a confined child fit no other job.
-                isChildShareable = !isConfined() && JobLoader.isBuiltIn(described.getRequest());
+                isChildShareable = !isConfined && JobLoader.isBuiltIn(described.getRequest());
                 number = resources.children().incrementAndGet();
             }
-            JobLauncher.Launched launched = launcher.launch(this, resources, described, executorLog());
+            JobLauncher.Launched launched = launcher.launch(this, resources, described, isConfined, executorLog());
             attach(launched.child(), launched.setup());
             noticeIdle();
         } catch (IOException | IllegalArgumentException e) {

@@ -53,12 +53,13 @@ final class JobLauncher {
     }
 
     /** Takes a spare child or starts one. Blocks while the job's artifacts are fetched. */
-    Launched launch(JobExecutor user, ChildExecutor.Resources resources, JobDescription step, Path log)
+    Launched launch(
+            JobExecutor user, ChildExecutor.Resources resources, JobDescription step, boolean isConfined, Path log)
             throws IOException {
         JobRequest request = step.getRequest();
         List<Path> jars = resources.artifacts().paths(request.getArtifactsList());
         Sandbox sandbox = resources.commandBuilder().sandbox();
-        JobScope scope = JobScope.confines(sandbox, request) ? JobScope.of(step, sandbox, context) : null;
+        JobScope scope = isConfined ? JobScope.of(step, sandbox, context) : null;
         synchronized (this) {
             users.add(user);
             ChildProcess child = directory == null && scope == null ? adoptSpare(resources, request, log) : null;

@@ -1,5 +1,8 @@
 package dev.jangada.worker.executor.process;
 
+import dev.jangada.worker.access.Confinement;
+import dev.jangada.worker.access.PathRights;
+import dev.jangada.worker.access.InputTargets;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
@@ -77,17 +80,22 @@ final class JobScope {
     private final MountTable table = new MountTable();
     private final List<Path> hidden;
     private final Storage.Access access;
+    private final Optional<PathRights> rights;
     private Optional<Path> cache = Optional.empty();
 
-    private JobScope(List<Path> hidden, Storage.Access access) {
+    private JobScope(List<Path> hidden, Storage.Access access, Optional<PathRights> rights) {
+        this.rights = rights;
         this.hidden = hidden;
         this.access = access;
     }
 
-    /** Returns whether a job is confined. A built-in job and a removal are not, because they run no user code. */
-    static boolean confines(Sandbox sandbox, JobRequest request) {
+    /**
+     * Returns whether a job is confined. A removal is not, because it runs no user code. Neither is a built-in job,
+     * unless grants restrict it: a link that appears after the check of its inputs must lead nowhere.
+     */
+    static boolean confines(Sandbox sandbox, JobRequest request, boolean isRestricted) {
         return sandbox.isEnabled()
-                && !JobLoader.isBuiltIn(request)
+                && (isRestricted || !JobLoader.isBuiltIn(request))
                 && !request.getProgram().hasRemoval();
     }
 
@@ -166,15 +174,23 @@ final class JobScope {
                 .map(JobCache::directory)
                 .filter(directory -> prepareCache(directory, sandbox, context));
         granted = granted.plus(new Storage.Access(List.of(), results.stream().toList(), List.of()));
-        JobScope scope =
-                new JobScope(hidden(sandbox, context), granted.plus(new Storage.Access(inputs, List.of(), List.of())));
+        Storage.Access access = granted.plus(new Storage.Access(inputs, List.of(), List.of()));
+        Optional<PathRights> rights = Optional.of(step.getRights()).filter(any -> step.hasRights()).map(PathRights::new);
+        if (rights.isPresent()) {
+            rights.get().checkInputRoots(request);
+        }
+        if (Confinement.isRequiredBy(step)) {
+            access = access.within(Stream.concat(rights.orElseThrow().readable().stream(), granted.reads().stream())
+                    .toList());
+        }
+        JobScope scope = new JobScope(hidden(sandbox, context), access, rights);
         for (String input : inputs) {
             if (isLocal(input)) {
                 scope.addInput(input);
             }
         }
         for (Path directory : scope.table.widen(MAX_INPUT_MOUNTS)) {
-            scope.checkInput("list", directory);
+            scope.checkInput("list, which has more than " + MAX_INPUT_MOUNTS + " separate paths,", directory);
         }
         scope.add(granted.reads(), Kind.READ);
         scope.add(granted.writes(), Kind.WRITE);
@@ -231,70 +247,33 @@ final class JobScope {
 
     /** Adds the files of an input, and the targets of the links among them. */
     private void addInput(String input) throws IOException {
-        Deque<Path> open = new ArrayDeque<>(matches(input));
-        Set<Path> seen = new HashSet<>();
-        while (!open.isEmpty()) {
-            Optional<Path> real = table.add(open.pop(), Kind.READ).filter(seen::add);
+        InputTargets.visit(input, path -> {
+            Optional<Path> real = table.add(path, Kind.READ);
             if (real.isPresent()) {
                 checkInput(input, real.get());
-                findLinks(real.get(), open);
             }
-        }
+            return real;
+        });
     }
 
     private void checkInput(String input, Path real) throws StorageException {
+        if (rights.isPresent()) {
+            rights.get().checkTarget(input, real);
+        }
         if (NO_INPUT.matcher(real.toString()).matches() || hidden.stream().anyMatch(real::startsWith)) {
             throw StorageException.permanent("The input " + input + " leads to " + real
                     + ", which the sandbox hides from jobs; choose another.");
         }
     }
 
-    private static List<Path> matches(String input) throws StorageException {
-        Path literal = Storages.localPath(input);
-        if (Files.exists(literal) || !GlobPattern.isGlob(input)) {
-            return List.of(literal);
-        }
-        List<InputFile> files = List.of();
-        try {
-            files = Storages.byPath().list(input, input);
-        } catch (StorageException e) {
-            if (e.retryable()) {
-                throw e;
-            }
-        }
-        // If no file was listed, the executor must see the directory to tell an empty input from an invalid one.
-        return files.isEmpty()
-                ? List.of(Storages.localPath(GlobPattern.base(input)))
-                : files.stream().map(file -> Path.of(file.path())).toList();
-    }
-
-    private static void findLinks(Path root, Deque<Path> links) throws IOException {
-        Files.walkFileTree(root, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                return directory.equals(root) || !GlobPattern.hidden(directory.getFileName())
-                        ? FileVisitResult.CONTINUE
-                        : FileVisitResult.SKIP_SUBTREE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (attributes.isSymbolicLink() && !GlobPattern.hidden(file.getFileName())) {
-                    links.add(file);
-                }
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) {
-                return FileVisitResult.CONTINUE; // The executor reports it when it reads the input.
-            }
-        });
-    }
-
     /** Returns the locations in all storages that the job may use. */
     Storage.Access access() {
         return access;
+    }
+
+    /** Returns whether the job has the code of a user who is not trusted. */
+    boolean isUntrusted() {
+        return access.bounds().isPresent();
     }
 
     /** Returns the directory of the job's packed environment, if it has one. */
@@ -319,7 +298,9 @@ final class JobScope {
             }
         }
         programs.add(System.getProperty("user.home") + "/.local/lib"); // The packages of pip install --user.
-        programs.add("/tmp/krb5cc_" + Files.getAttribute(own.jars(), "unix:uid")); // The Kerberos ticket for HDFS.
+        if (!isUntrusted()) {
+            programs.add("/tmp/krb5cc_" + Files.getAttribute(own.jars(), "unix:uid")); // The Kerberos ticket for HDFS.
+        }
         add(programs, Kind.READ);
         table.add(own.jars(), Kind.READ);
         table.add(own.writable(), Kind.WRITE);

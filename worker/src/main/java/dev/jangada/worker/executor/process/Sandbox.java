@@ -286,9 +286,10 @@ public final class Sandbox {
             mounts.put(code, List.of("--ro-bind", code.toString()));
         }
         // Make hidden paths unreadable rather than empty, or a job would read no input there and succeed. Paths that no
-        // longer exist, such as the directory of a replaced master, need no hiding.
+        // longer exist, such as the directory of a replaced master, need no hiding. Nor do those that the worker cannot
+        // reach itself.
         for (Path path : Stream.concat(hidden.stream(), view.hidden().stream())
-                .filter(each -> !Files.notExists(each))
+                .filter(Files::exists)
                 .toList()) {
             boolean isPassed = view.hidden().stream().anyMatch(own -> own.startsWith(path));
             mounts.put(

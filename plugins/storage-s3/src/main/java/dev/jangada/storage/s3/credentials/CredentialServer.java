@@ -83,6 +83,11 @@ public final class CredentialServer {
         return service.warning();
     }
 
+    /** Returns why the credentials of a job cannot be limited to its paths, with the remedy. */
+    public Optional<String> withoutLimits() throws StorageException {
+        return service.withoutLimits();
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             Grant grant = grants.get(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));

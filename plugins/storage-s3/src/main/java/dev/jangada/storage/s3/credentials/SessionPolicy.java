@@ -1,5 +1,6 @@
 package dev.jangada.storage.s3.credentials;
 
+import java.util.function.Predicate;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.s3.client.S3Location;
@@ -23,7 +24,7 @@ public final class SessionPolicy {
     static final int MAX_LENGTH = 2_048;
 
     /** A reader checks a listing against these objects, which may be above its input. */
-    private static final List<String> MARKERS = List.of("*/_claim", "*/_manifest", "*/_SUCCESS");
+    private static final List<String> MARKERS = List.of("_claim", "_manifest", "_SUCCESS");
 
     /**
      * The publisher trusts these objects. A job that wrote them could forge an owner, or have other objects deleted.
@@ -32,12 +33,14 @@ public final class SessionPolicy {
             List.of("*/_claim", "*/_manifest", "*/.jangada-*/job", "*/.jangada-*/replaced/*", "*/.jangada-after-*");
 
     private final String arn;
+    private final boolean isBounded;
     private final List<String> statements = new ArrayList<>();
 
     /** The prefixes that may be listed, by bucket. */
     private final Map<String, Set<String>> listed = new TreeMap<>();
 
-    private SessionPolicy(String partition) {
+    private SessionPolicy(String partition, boolean isBounded) {
+        this.isBounded = isBounded;
         this.arn = "arn:" + partition + ":s3:::";
     }
 
@@ -51,7 +54,8 @@ public final class SessionPolicy {
     }
 
     /**
-     * Returns the policy. If it would be too long, it lets the job read the directories above its inputs.
+     * Returns the policy. If it would be too long, it lets the job read the directories above its inputs, but
+     * nothing outside the {@linkplain Storage.Access#bounds bounds}.
      *
      * @param partition the partition of AWS, such as {@code aws} or {@code aws-cn}
      * @param usesKms whether objects may be encrypted with keys of AWS KMS
@@ -62,26 +66,71 @@ public final class SessionPolicy {
     static String of(Storage.Access access, String partition, boolean usesKms, int wantedLength)
             throws StorageException {
         List<S3Location> reads = locations(access.reads());
+        Predicate<S3Location> isInBounds = inBounds(access);
+        Optional<S3Location> outside = reads.stream().filter(isInBounds.negate()).findFirst();
+        if (outside.isPresent()) {
+            throw StorageException.permanent("Cannot limit the job's credentials to " + outside.get()
+                    + ", because a policy cannot express all of its characters; choose another name.");
+        }
         while (true) {
-            String policy = new SessionPolicy(partition)
+            String policy = new SessionPolicy(partition, access.bounds().isPresent())
                     .write(reads, literal(access.writes()), literal(access.uploads()), usesKms);
             if (policy.length() <= MAX_LENGTH) {
-                Optional<S3Location> shared = policy.length() <= wantedLength ? Optional.empty() : deepestShared(reads);
+                Optional<S3Location> shared = policy.length() <= wantedLength ? Optional.empty() : deepestShared(reads, isInBounds);
                 if (shared.isEmpty()) {
                     return policy;
                 }
                 widen(reads, shared.get());
                 continue;
-            } else if (reads.stream().allMatch(read -> read.key().isEmpty())) {
-                throw StorageException.permanent("The job's locations in S3 do not fit into the policy of its temporary"
-                        + " credentials; choose a shorter output path, or use fewer buckets.");
             }
-            S3Location longest = Collections.max(
-                    reads, Comparator.comparingInt(read -> read.key().length()));
-            String parent = longest.key()
-                    .substring(0, longest.key().lastIndexOf('/', longest.key().length() - 2) + 1);
-            widen(reads, longest.with(parent));
+            S3Location longest = reads.stream()
+                    .filter(read -> !read.key().isEmpty() && isInBounds.test(parent(read)))
+                    .max(Comparator.comparingInt(read -> read.key().length()))
+                    .orElseThrow(() -> StorageException.permanent(
+                            "The job's locations in S3 do not fit into the policy of its temporary credentials;"
+                                    + " choose a shorter output path, or use fewer buckets"
+                                    + (access.bounds().isPresent()
+                                            ? ", or ask for a grant of a directory above the inputs."
+                                            : ".")));
+            widen(reads, parent(longest));
         }
+    }
+
+    private static S3Location parent(S3Location location) {
+        String key = location.key();
+        return location.with(key.substring(0, key.lastIndexOf('/', key.length() - 2) + 1));
+    }
+
+    /** Returns the test whether all that a policy allows for a location is within the bounds. */
+    private static Predicate<S3Location> inBounds(Storage.Access access) throws StorageException {
+        if (access.bounds().isEmpty()) {
+            return read -> true;
+        }
+        List<S3Location> bounds = locations(access.bounds().get());
+        return read -> {
+            String start = literalStart(read.key());
+            S3Location widest = read.with(start.equals(read.key()) ? read.directory() : start);
+            return bounds.stream().anyMatch(bound -> isBelow(widest, bound.with(bound.directory())));
+        };
+    }
+
+    /** Returns the part of a key before the first character that becomes a wildcard in a policy. */
+    private static String literalStart(String key) {
+        return key.replaceFirst("(?s)[*?\\[{\\\\$].*", "");
+    }
+
+    /** A manifest names the partitions of its output, so untrusted code gets only those on the way to its input. */
+    private Stream<String> markers(String key) {
+        List<String> directories = new ArrayList<>();
+        String start = literalStart(key);
+        for (int slash = start.indexOf('/'); slash >= 0; slash = start.indexOf('/', slash + 1)) {
+            directories.add(start.substring(0, slash + 1));
+        }
+        if (!start.equals(key)) {
+            directories.add(start + "*/");
+        }
+        return (isBounded ? directories : List.of("*/"))
+                .stream().flatMap(directory -> MARKERS.stream().map(directory::concat));
     }
 
     private static void widen(List<S3Location> reads, S3Location directory) {
@@ -94,7 +143,7 @@ public final class SessionPolicy {
     }
 
     /** Returns the deepest directory, other than a bucket, that holds several of the locations. */
-    private static Optional<S3Location> deepestShared(List<S3Location> reads) {
+    private static Optional<S3Location> deepestShared(List<S3Location> reads, Predicate<S3Location> isInBounds) {
         Map<S3Location, Integer> counts = new LinkedHashMap<>();
         for (S3Location read : reads) {
             for (int slash = read.key().indexOf('/');
@@ -105,6 +154,7 @@ public final class SessionPolicy {
         }
         counts.values().removeIf(count -> count == 1);
         return counts.keySet().stream()
+                .filter(isInBounds)
                 .max(Comparator.comparingInt(each -> each.key().length()));
     }
 
@@ -135,7 +185,7 @@ public final class SessionPolicy {
             // A policy has only the wildcards * and ?. The others become *, which matches more.
             String key = read.key().replaceAll("(?s)[\\[{\\\\].*|\\$", "*");
             String below = key.endsWith("*") ? key : read.with(key).directory() + "*";
-            Stream.concat(Stream.of(below, key.isEmpty() || key.endsWith("/") ? below : key), MARKERS.stream())
+            Stream.concat(Stream.of(below, key.isEmpty() || key.endsWith("/") ? below : key), markers(key))
                     .forEach(each -> readable.add(read.bucket() + "/" + each));
             Set<String> prefixes = listed.computeIfAbsent(read.bucket(), bucket -> new TreeSet<>());
             prefixes.add(below);

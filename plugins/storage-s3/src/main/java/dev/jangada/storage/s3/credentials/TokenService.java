@@ -34,6 +34,9 @@ public final class TokenService {
     /** The longest session that AWS gives a caller who has itself assumed a role. */
     static final Duration LIFETIME = Duration.ofHours(1);
 
+    private static final String NO_LIMITS = "S3 issues no credentials that are limited to the job: set " + ROLE
+            + " on the worker to a role that it may assume";
+
     private static final String SESSION = "jangada-job";
     private static final Storage.Access PROBE = new Storage.Access(List.of("s3://jangada/probe"), List.of(), List.of());
 
@@ -81,14 +84,26 @@ public final class TokenService {
         return warning;
     }
 
+    /** Returns why the credentials of a job cannot be limited to its paths, with the remedy. */
+    Optional<String> withoutLimits() throws StorageException {
+        try {
+            return role.equals("none") || issuer() == null ? Optional.of(NO_LIMITS) : Optional.empty();
+        } catch (SdkException e) {
+            throw unavailable(e);
+        }
+    }
+
     /**
-     * Returns credentials with the given access. They are the worker's own if it is empty, or if the store has no STS.
+     * Returns credentials with the given access. They are the worker's own if it is empty, or if the store has no STS
+     * and the code is trusted.
      */
     AwsCredentials issue(Optional<Storage.Access> access) throws StorageException {
         try {
             AwsCredentials worker = own.resolveCredentials();
             Function<String, Credentials> call = access.isEmpty() || role.equals("none") ? null : issuer();
-            if (call == null) {
+            if (call == null && access.flatMap(Storage.Access::bounds).isPresent()) {
+                throw StorageException.permanent(NO_LIMITS + ".");
+            } else if (call == null) {
                 return worker;
             }
             Credentials issued = limited(call, access.orElseThrow());
@@ -107,11 +122,15 @@ public final class TokenService {
                             + " or use fewer and shorter paths.",
                     e);
         } catch (SdkException e) {
-            throw StorageException.temporary(
-                    "Cannot get temporary credentials for S3: " + e.getMessage() + "; check the worker's credentials, "
-                            + ROLE + ", AWS_ENDPOINT_URL_STS and AWS_CA_BUNDLE.",
-                    e);
+            throw unavailable(e);
         }
+    }
+
+    private static StorageException unavailable(SdkException e) {
+        return StorageException.temporary(
+                "Cannot get temporary credentials for S3: " + e.getMessage() + "; check the worker's credentials, "
+                        + ROLE + ", AWS_ENDPOINT_URL_STS and AWS_CA_BUNDLE.",
+                e);
     }
 
     /**
@@ -172,7 +191,7 @@ public final class TokenService {
         if (warning.isEmpty()) {
             warning = "S3 issues no temporary credentials (its STS responded with " + status + "); set " + ROLE
                     + " to a role that the worker may assume";
-            LoggerFactory.getLogger(TokenService.class).warn("Jobs get this worker's own credentials: {}.", warning);
+            LoggerFactory.getLogger(TokenService.class).warn("The jobs of trusted users get this worker's own credentials: {}.", warning);
         }
         return null;
     }

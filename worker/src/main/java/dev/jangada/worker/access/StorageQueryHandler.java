@@ -1,5 +1,6 @@
-package dev.jangada.worker.local;
+package dev.jangada.worker.access;
 
+import dev.jangada.worker.local.UntrustedFiles;
 import com.google.protobuf.ByteString;
 import dev.jangada.protocol.v1.DataFileRange;
 import dev.jangada.protocol.v1.StorageAnswer;
@@ -27,8 +28,8 @@ import java.util.regex.Pattern;
  *
  * <p>This code runs in the worker, outside the job sandbox, for any user who may submit jobs. It therefore writes
  * nothing, and returns the content only of files that are named like a data set's versions and tables, and of results
- * whose secret the client knows. It never follows
- * a link with such a name.
+ * whose secret the client knows. It never follows a link with such a name. A path that the caller may not read looks
+ * like a missing one.
  */
 public final class StorageQueryHandler {
     /** Keeps a response small enough not to delay the heartbeats behind it. */
@@ -45,16 +46,20 @@ public final class StorageQueryHandler {
     /** Answers a query, and reports any failure in the answer. May block for as long as the storage does. */
     public static StorageAnswer answer(StorageQuery query) {
         StorageAnswer.Builder answer = StorageAnswer.newBuilder();
+        QueryRights caller = new QueryRights(Optional.of(query.getRights()).filter(any -> query.hasRights()));
         try {
             switch (query.getQuestionCase()) {
                 case INPUTS -> {
                     for (String path : query.getInputs().getPathsList()) {
-                        answer.addViews(
-                                ByteString.copyFrom(InputFingerprint.of(path).encode()));
+                        Optional<String> refusal = caller.refusalToRead(path);
+                        refusal.ifPresent(answer::setRefusal);
+                        InputFingerprint view = refusal.isEmpty() ? InputFingerprint.of(path) : InputFingerprint.UNLISTED;
+                        answer.addViews(ByteString.copyFrom(view.encode()));
                     }
                 }
                 case DIRECTORIES -> {
                     for (String path : query.getDirectories().getPathsList()) {
+                        caller.checkDirectory(path);
                         answer.addViews(ByteString.copyFrom(
                                 DirectoryFingerprint.of(path).encode()));
                         answer.addWritable(DirectoryFingerprint.isWritable(path));
@@ -62,18 +67,20 @@ public final class StorageQueryHandler {
                 }
                 case OUTPUTS -> {
                     for (String path : query.getOutputs().getPathsList()) {
-                        answer.addViews(ByteString.copyFromUtf8(Storages.publisherTag(path)));
+                        answer.addViews(ByteString.copyFromUtf8(caller.maySeeOutput(path) ? Storages.publisherTag(path) : ""));
                     }
                 }
                 case VERSIONS -> {
                     for (String path : query.getVersions().getPathsList()) {
                         ByteBuffer view = ByteBuffer.allocate(Long.BYTES);
-                        Storages.versionSum(path).ifPresent(view::putLong);
+                        if (caller.refusalToRead(path).isEmpty()) {
+                            Storages.versionSum(path).ifPresent(view::putLong);
+                        }
                         answer.addViews(ByteString.copyFrom(view.flip()));
                     }
                 }
-                case READ -> read(query.getRead()).map(ByteString::copyFrom).ifPresent(answer::setContent);
-                case LIST -> answer.addAllNames(list(query.getList()));
+                case READ -> read(query.getRead(), caller).map(ByteString::copyFrom).ifPresent(answer::setContent);
+                case LIST -> answer.addAllNames(list(query.getList(), caller));
                 case QUESTION_NOT_SET -> answer.setError("This worker does not support the query: upgrade it.");
             }
         } catch (StorageException e) {
@@ -84,7 +91,7 @@ public final class StorageQueryHandler {
         return answer.setId(query.getId()).build();
     }
 
-    private static Optional<byte[]> read(DataFileRange range) throws IOException {
+    private static Optional<byte[]> read(DataFileRange range, QueryRights caller) throws IOException {
         String path = range.getPath();
         boolean isResult = !range.getResultSecret().isEmpty() && ResultPaths.isPart(path, range.getResultSecret());
         boolean isVersion = VERSION.matcher(path).matches();
@@ -93,6 +100,9 @@ public final class StorageQueryHandler {
                 || range.getLength() < 0) {
             throw StorageException.permanent(
                     path + " is not a file of a data set, so workers do not read it for clients.");
+        }
+        if (!isResult) {
+            caller.checkFileOfDataSet(path);
         }
         int length = Math.min(MAX_READ_BYTES, range.getLength());
         if (Storages.isLocal(path)) {
@@ -121,7 +131,8 @@ public final class StorageQueryHandler {
     }
 
     /** Lists a directory. On a local file system, returns only the names of versions and data sets. */
-    private static List<String> list(String directory) throws StorageException {
+    private static List<String> list(String directory, QueryRights caller) throws IOException {
+        caller.checkListing(directory);
         List<String> names = Storages.byPath().metadata(directory).names(directory);
         if (Storages.isLocal(directory)) {
             Path parent = Storages.localPath(directory);

@@ -1,4 +1,4 @@
-package dev.jangada.worker.local;
+package dev.jangada.worker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
