@@ -227,7 +227,7 @@ public final class Sandbox {
             String said = new String(trial.getInputStream().readNBytes(120), StandardCharsets.UTF_8).strip();
             return trial.exitValue() == 0
                     ? new Sandbox(wrapper, "", true, List.of(), Storage.Access.NONE)
-                    : none("allow user namespaces for bubblewrap (" + said + ")");
+                    : none(SandboxRemedy.ofThisHost().describe(said));
         } catch (IOException e) {
             return none("bubblewrap can't be started (" + e + ")");
         } catch (InterruptedException e) {
