@@ -55,6 +55,8 @@
       <outputDirectory>debian</outputDirectory>
       <includes>
         <include>*.service</include>
+        <include>jangada-worker.apparmor</include>
+        <include>load-profile.sh</include>
         <include>DEBIAN/postinst</include>
       </includes>
     </fileSet>
