@@ -40,6 +40,9 @@ masters:
   tolerations: []
   affinity: {}
   priorityClassName: ""
+  # A field here replaces that of the chart, and null removes it. The chart's meet the standard "restricted".
+  podSecurityContext: {}
+  securityContext: {}
 
 workers:
   # Bounds for the autoscaler. Set max to 0 to use only preemptible workers.
@@ -58,7 +61,15 @@ workers:
   # The disruption budget: how many workers may be evicted at once.
   maxUnavailable: 1
   # The keys from sandbox to volumeMounts apply to the preemptible workers too.
+  # Unless this is none, the pod's seccompProfile and appArmorProfile are Unconfined, so that the sandbox can start.
   sandbox: auto
+  # For nodes with Ubuntu 24.04 or later: {appArmorProfile: {type: Localhost, localhostProfile: jangada-worker}}
+  podSecurityContext: {}
+  # With {procMount: Unmasked} and hostUsers: false, a job cannot see the processes of other jobs.
+  securityContext: {}
+  hostUsers: true
+  # The Secret of each user, such as {ana: ana-secrets}. Each of its keys is a secret that the user's jobs can name.
+  secrets: {}
   # For example: {memory-per-slot: 1GiB, disks: [/mnt/a, /mnt/b]}
   settings: {}
   podLabels: {}
@@ -90,6 +101,8 @@ preemptible:
   maxUnavailable: 25%
   # The keys from settings to volumeMounts are added to those of the workers.
   settings: {}
+  podSecurityContext: {}
+  securityContext: {}
   podLabels: {}
   podAnnotations: {}
   env: []
@@ -121,6 +134,8 @@ console:
   tolerations: []
   affinity: {}
   priorityClassName: ""
+  podSecurityContext: {}
+  securityContext: {}
 
 # The Job that restarts the masters and then the workers after a change. It runs on the nodes of the masters.
 upgrade:
@@ -129,6 +144,8 @@ upgrade:
   podLabels: {}
   podAnnotations: {}
   resources: {}
+  podSecurityContext: {}
+  securityContext: {}
 
 # These need the Prometheus Operator. The labels are those by which your Prometheus selects its objects.
 monitoring:
@@ -144,6 +161,11 @@ networkPolicy:
   monitoring: []
   # May reach the console, such as an ingress controller.
   console: []
+  # Keeps workers and their jobs from the cloud's metadata service, even if enabled is false. Workers then cannot use
+  # the role of their node. It allows all other outgoing traffic, also if another policy would deny it.
+  blockMetadata: false
+  # The address of most clouds, that of GKE's metadata server, and the IPv6 addresses of AWS and Google Cloud.
+  metadataAddresses: [169.254.169.254/32, 169.254.169.252/32, "fd00:ec2::254/128", "fd20:ce::254/128"]
 
 data:
   # Size of a shared volume that all workers mount at /data. Set to "" to create no volume.

@@ -217,14 +217,14 @@ spec:
       labels: {"app":"jangada-console","app.kubernetes.io/instance":"jangada"}
     spec:
       enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
-      securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
+      securityContext: {"fsGroup":7100,"fsGroupChangePolicy":"OnRootMismatch","runAsGroup":7100,"runAsNonRoot":true,"runAsUser":7100,"seccompProfile":{"type":"RuntimeDefault"}}
       serviceAccountName: jangada-worker
       automountServiceAccountToken: false
       containers:
         - name: console
           image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
-          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}
           resources: {}
           args:
             - console
@@ -269,7 +269,7 @@ spec:
       labels: {"app":"jangada-master","app.kubernetes.io/instance":"jangada","master":"m1"}
     spec:
       enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
-      securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
+      securityContext: {"fsGroup":7100,"fsGroupChangePolicy":"OnRootMismatch","runAsGroup":7100,"runAsNonRoot":true,"runAsUser":7100,"seccompProfile":{"type":"RuntimeDefault"}}
       automountServiceAccountToken: false
       topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {"matchLabels":{"app":"jangada-master"}}}
@@ -278,7 +278,7 @@ spec:
         - name: master
           image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
-          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"500m"}}
           args:
             - master
@@ -319,7 +319,7 @@ spec:
       labels: {"app":"jangada-master","app.kubernetes.io/instance":"jangada","master":"m2"}
     spec:
       enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
-      securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
+      securityContext: {"fsGroup":7100,"fsGroupChangePolicy":"OnRootMismatch","runAsGroup":7100,"runAsNonRoot":true,"runAsUser":7100,"seccompProfile":{"type":"RuntimeDefault"}}
       automountServiceAccountToken: false
       topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {"matchLabels":{"app":"jangada-master"}}}
@@ -328,7 +328,7 @@ spec:
         - name: master
           image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
-          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"500m"}}
           args:
             - master
@@ -369,7 +369,7 @@ spec:
       labels: {"app":"jangada-master","app.kubernetes.io/instance":"jangada","master":"m3"}
     spec:
       enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
-      securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
+      securityContext: {"fsGroup":7100,"fsGroupChangePolicy":"OnRootMismatch","runAsGroup":7100,"runAsNonRoot":true,"runAsUser":7100,"seccompProfile":{"type":"RuntimeDefault"}}
       automountServiceAccountToken: false
       topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {"matchLabels":{"app":"jangada-master"}}}
@@ -378,7 +378,7 @@ spec:
         - name: master
           image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
-          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"500m"}}
           args:
             - master
@@ -420,7 +420,7 @@ spec:
       labels: {"app":"jangada-worker","app.kubernetes.io/instance":"jangada"}
     spec:
       enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
-      securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
+      securityContext: {"appArmorProfile":{"type":"Unconfined"},"fsGroup":7100,"fsGroupChangePolicy":"OnRootMismatch","runAsGroup":7100,"runAsNonRoot":true,"runAsUser":7100,"seccompProfile":{"type":"Unconfined"}}
       serviceAccountName: jangada-worker
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 330 # the worker drains on SIGTERM
@@ -428,7 +428,7 @@ spec:
         - name: worker
           image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
-          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}
           resources: {"limits":{"memory":"3Gi"},"requests":{"cpu":"2"}}
           args:
             - worker
@@ -461,7 +461,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: jangada-upgrade-56a99309
+  name: jangada-upgrade-ca49e12f
   labels: {app: jangada-upgrade}
 spec:
   activeDeadlineSeconds: 21600
@@ -470,14 +470,14 @@ spec:
       labels: {"app":"jangada-upgrade","app.kubernetes.io/instance":"jangada"}
     spec:
       enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
-      securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
+      securityContext: {"fsGroup":7100,"fsGroupChangePolicy":"OnRootMismatch","runAsGroup":7100,"runAsNonRoot":true,"runAsUser":7100,"seccompProfile":{"type":"RuntimeDefault"}}
       serviceAccountName: jangada-upgrade
       restartPolicy: OnFailure
       containers:
         - name: upgrade
           image: "jangada:0.0.0"
           imagePullPolicy: IfNotPresent
-          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}
           resources: {"limits":{"memory":"256Mi"},"requests":{"cpu":"50m"}}
           command: [tini, -g, --, bash, /upgrade/upgrade.sh, jangada-master, jangada-worker, jangada-worker-preemptible]
           volumeMounts: [{name: scripts, mountPath: /upgrade}]

@@ -22,18 +22,53 @@ job="jangada"{{ if .Values.monitoring.serviceMonitor.enabled }},release="{{ .Rel
 {{- end }}
 
 {{/*
+The security contexts and the annotations of a pod, as JSON with the keys pod, container and annotations.
+The arguments are those of "jangada.pod".
+*/}}
+{{- define "jangada.security" -}}
+{{- $pod := dict "runAsNonRoot" true "runAsUser" 7100 "runAsGroup" 7100 "fsGroup" 7100 "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
+{{- $container := dict "allowPrivilegeEscalation" false "capabilities" (dict "drop" (list "ALL")) }}
+{{- $annotations := deepCopy (.role.podAnnotations | default dict) }}
+{{- $annotation := printf "container.apparmor.security.beta.kubernetes.io/%s" (.command | default "upgrade") }}
+{{- /* The runtime's profiles forbid new namespaces and mounts. Other pods name no AppArmor profile, because a node without AppArmor would reject them. */}}
+{{- if .hasSandbox }}
+{{- $_ := set $pod "seccompProfile" (dict "type" "Unconfined") }}
+{{- if not (hasKey $annotations $annotation) }}{{ $_ := set $pod "appArmorProfile" (dict "type" "Unconfined") }}{{ end }}
+{{- end }}
+{{- range $key, $value := .role.podSecurityContext }}{{ $_ := set $pod $key $value }}{{ end }}
+{{- range $key, $value := .role.securityContext }}{{ $_ := set $container $key $value }}{{ end }}
+{{- if and (eq (toString $container.procMount) "Unmasked") (ne (toString .role.hostUsers) "false") }}
+{{- fail "procMount: Unmasked is only for workers, and needs workers.hostUsers=false" }}
+{{- end }}
+{{- /* Before Kubernetes 1.30, an annotation selects the AppArmor profile. */}}
+{{- if semverCompare "<1.30.0-0" .root.Capabilities.KubeVersion.Version }}
+{{- with $container.appArmorProfile | default $pod.appArmorProfile }}
+{{- $_ := set $annotations $annotation (get (dict "Unconfined" "unconfined" "RuntimeDefault" "runtime/default" "Localhost" (print "localhost/" .localhostProfile)) .type) }}
+{{- end }}
+{{- $_ := unset $pod "appArmorProfile" }}
+{{- $_ := unset $container "appArmorProfile" }}
+{{- end }}
+{{- toJson (dict "pod" $pod "container" $container "annotations" $annotations) }}
+{{- end }}
+
+{{/*
 The metadata of a pod, and the fields of its spec that all pods have.
 root: the chart's context. role: the values of the pod's role. labels: the labels that selectors need.
+hasSandbox: whether the pod runs bubblewrap.
 */}}
 {{- define "jangada.pod" -}}
+{{- $security := include "jangada.security" . | fromJson -}}
     metadata:
       labels: {{ merge (dict "app.kubernetes.io/instance" .root.Release.Name) .labels .role.podLabels | toJson }}
-      {{- with .role.podAnnotations }}
+      {{- with $security.annotations }}
       annotations: {{ toJson . }}
       {{- end }}
     spec:
       enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
-      securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
+      securityContext: {{ toJson $security.pod }}
+      {{- if eq (toString .role.hostUsers) "false" }}
+      hostUsers: false
+      {{- end }}
       {{- with .root.Values.imagePullSecrets }}
       imagePullSecrets: {{ toJson . }}
       {{- end }}
@@ -51,7 +86,7 @@ command: the subcommand of jangada. settings, env, resources: the chart's own, w
 {{- define "jangada.container" -}}
           image: {{ quote .root.Values.image }}
           imagePullPolicy: {{ .root.Values.imagePullPolicy }}
-          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          securityContext: {{ (include "jangada.security" . | fromJson).container | toJson }}
           resources: {{ mergeOverwrite (.resources | default dict) (deepCopy (.role.resources | default dict)) | toJson }}
           {{- if .command }}
           args:

@@ -14,6 +14,21 @@
 {{- range $key := list "env" "envFrom" "volumes" "volumeMounts" }}
 {{- $_ := set $pool $key (concat (get $workers $key) (get $pool $key)) }}
 {{- end }}
+{{- range $key := list "podSecurityContext" "securityContext" }}
+{{- $fields := deepCopy (get $workers $key | default dict) }}
+{{- range $field, $value := get $pool $key | default dict }}{{ $_ := set $fields $field $value }}{{ end }}
+{{- $_ := set $pool $key $fields }}
+{{- end }}
+{{- $_ := set $pool "hostUsers" $workers.hostUsers }}
+{{- end }}
+{{- /* No job can name an input in /run. A Secret is optional, so that a missing one fails only the jobs of its user. */}}
+{{- range $user, $secret := $workers.secrets }}
+{{- if $secret }}
+{{- $volume := printf "secrets-%s" (sha256sum $user | trunc 16) }}
+{{- $_ := set $settings "secrets" "/run/jangada-secrets" }}
+{{- $_ := set $pool "volumes" (append $pool.volumes (dict "name" $volume "secret" (dict "secretName" $secret "defaultMode" 288 "optional" true))) }}
+{{- $_ := set $pool "volumeMounts" (append $pool.volumeMounts (dict "name" $volume "mountPath" (print "/run/jangada-secrets/" $user) "readOnly" true)) }}
+{{- end }}
 {{- end }}
 {{- $env := dict "JANGADA_MASTERS" (include "jangada.addresses" (list $name "masters") | fromYaml) }}
 {{- range $variable, $field := dict "JANGADA_ID" "metadata.name" "JANGADA_ADVERTISED_HOST" "status.podIP" }}
@@ -21,7 +36,7 @@
 {{- end }}
 {{- $resources := dict "requests" (dict "cpu" (toJson $pool.slots)) "limits" (dict "memory" $pool.memory) }}
 {{- if eq $pool.disk.kind "node" }}{{ $_ := set $resources.requests "ephemeral-storage" $pool.disk.size }}{{ end }}
-{{- $pod := dict "root" $root "role" $pool "labels" (dict "app" $app) "secret" "worker" "hasData" true "command" "worker" "settings" $settings "env" $env "resources" $resources -}}
+{{- $pod := dict "root" $root "role" $pool "labels" (dict "app" $app) "secret" "worker" "hasData" true "hasSandbox" (ne $workers.sandbox "none") "command" "worker" "settings" $settings "env" $env "resources" $resources -}}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: {{ $app }}}

@@ -19,3 +19,26 @@ spec:
     - {ports: [{port: 7100}], from: {{ toJson . }}}
     {{- end }}
 {{- end }}
+{{- if $policy.blockMetadata }}
+{{- $blocked := dict "0.0.0.0/0" list "::/0" list }}
+{{- range required "set networkPolicy.metadataAddresses to the addresses to block" $policy.metadataAddresses }}
+{{- $all := ternary "::/0" "0.0.0.0/0" (contains ":" .) }}
+{{- $_ := set $blocked $all (append (get $blocked $all) .) }}
+{{- end }}
+---
+# A policy can only allow traffic, so this one allows every destination but the metadata services.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: {{ $name }}-metadata}
+spec:
+  podSelector:
+    matchExpressions: [{key: app, operator: In, values: [{{ $name }}-worker, {{ $name }}-worker-preemptible]}]
+  policyTypes: [Egress]
+  egress:
+    - to:
+        - {namespaceSelector: {}} # with Cilium, an ipBlock matches no pod
+        {{- range $all, $addresses := $blocked }}
+        - {ipBlock: {cidr: {{ quote $all }}{{ with $addresses }}, except: {{ toJson . }}{{ end }}}}
+        {{- end }}
+    - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]} # Google's name server has the metadata address
+{{- end }}

@@ -17,7 +17,12 @@ masters:
       requiredDuringSchedulingIgnoredDuringExecution:
         nodeSelectorTerms: [{matchExpressions: [{key: spot, operator: DoesNotExist}]}]
   priorityClassName: master-priority
+  podSecurityContext: {fsGroup: null}
 workers:
+  podSecurityContext: {appArmorProfile: {type: Localhost, localhostProfile: jangada-worker}}
+  securityContext: {procMount: Unmasked}
+  hostUsers: false
+  secrets: {ana: ana-secrets, Bo_2: bo-secrets}
   disk: {kind: persistent, size: 500Gi, storageClass: worker-class}
   maxUnavailable: 2
   settings: {memory-per-slot: 1GiB, disks: [/mnt/a, /mnt/b], json-logs: true}
@@ -31,6 +36,7 @@ preemptible:
   disk: {kind: node, size: 30Gi}
   settings: {json-logs: false}
   nodeSelector: {kind: spot}
+  podSecurityContext: {supplementalGroups: [44]}
 console:
   ingress: {enabled: true, host: console.example.org, className: proxy, tlsSecret: console-tls}
 monitoring:
@@ -38,6 +44,7 @@ monitoring:
   alerts: {enabled: true}
 networkPolicy:
   enabled: true
+  blockMetadata: true
   clients: [{namespaceSelector: {matchLabels: {team: data}}}]
   monitoring: [{namespaceSelector: {matchLabels: {team: operations}}}]
 data: {s3Secret: aws}

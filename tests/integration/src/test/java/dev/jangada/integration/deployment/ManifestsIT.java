@@ -103,12 +103,65 @@ class ManifestsIT {
     }
 
     @Test
+    void onlyWorkersWithASandboxAreUnconfined() throws Exception {
+        String plain = Files.readString(PLAIN);
+        assertThat(find(plain, "StatefulSet", "jangada-worker"))
+                .contains(
+                        "\"seccompProfile\":{\"type\":\"Unconfined\"}", "\"appArmorProfile\":{\"type\":\"Unconfined\"}")
+                .contains("\"runAsNonRoot\":true", "\"drop\":[\"ALL\"]")
+                .doesNotContain("hostUsers", "secrets", "apparmor.security");
+        assertThat(find(plain, "StatefulSet", "jangada-m1")).contains("RuntimeDefault");
+        assertThat(plain).containsOnlyOnce("appArmorProfile").doesNotContain("NetworkPolicy");
+        assertThat(render("workers.sandbox=none")).doesNotContain("Unconfined");
+    }
+
+    @Test
+    void oldKubernetesGetsTheAppArmorProfileAsAnAnnotation() throws Exception {
+        String annotation = "\"container.apparmor.security.beta.kubernetes.io/worker\":";
+        assertThat(helm(0, "--kube-version", "1.29.9-gke.1"))
+                .containsOnlyOnce(annotation + "\"unconfined\"")
+                .doesNotContain("appArmorProfile");
+        assertThat(helm(0, "--kube-version=1.27.0", "--values=" + EVERY_VALUE))
+                .contains(annotation + "\"localhost/jangada-worker\"")
+                .doesNotContain("appArmorProfile");
+    }
+
+    @Test
+    void bothPoolsGetTheSecurityContextsTheSecretsAndTheMetadataPolicy() throws Exception {
+        String all = helm(0, "--values", EVERY_VALUE);
+        for (String pool : List.of("jangada-worker", "jangada-worker-preemptible")) {
+            assertThat(find(all, "StatefulSet", pool))
+                    .contains("\"localhostProfile\":\"jangada-worker\"", "\"hostUsers\":false", "Unmasked")
+                    .contains("\"runAsUser\":7100", "--secrets=/run/jangada-secrets", "ana-secrets", "bo-secrets")
+                    .containsPattern("\"/run/jangada-secrets/Bo_2\",\"name\":\"[a-z0-9-]+\",\"readOnly\":true");
+            assertThat(find(all, "NetworkPolicy", "jangada-metadata")).contains('"' + pool + '"');
+        }
+        assertThat(find(all, "StatefulSet", "jangada-worker-preemptible")).contains("\"supplementalGroups\":[44]");
+        assertThat(find(all, "StatefulSet", "jangada-m1"))
+                .contains("\"fsGroup\":null", "RuntimeDefault")
+                .doesNotContain("Unconfined", "hostUsers", "secrets");
+        assertThat(find(all, "Deployment", "jangada-console")).doesNotContain("secrets");
+        assertThat(find(all, "NetworkPolicy", "jangada-metadata"))
+                .contains(
+                        "\"0.0.0.0/0\",\"except\":[\"169.254.169.254/32\"",
+                        "\"::/0\",\"except\":[\"fd00:ec2::254/128\"")
+                .contains("Egress", "namespaceSelector", "\"port\":53");
+    }
+
+    @Test
     void unknownKeysAndWrongValuesAreRefused() throws Exception {
-        for (String value :
-                List.of("imag=x", "workers.disk.clas=x", "masters.members.m1.zon=a", "workers.disk.kind=ssd")) {
+        for (String value : List.of(
+                "imag=x",
+                "workers.disk.clas=x",
+                "masters.members.m1.zon=a",
+                "workers.disk.kind=ssd",
+                "workers.secrets.a/b=x",
+                "workers.podSecurityContext.appArmorProfile.type=Localhost")) {
             assertThat(helm(1, "--set", value)).as(value).contains("schema");
         }
         assertThat(helm(1, "--set", "console.ingress.enabled=true")).contains("console.ingress.host");
+        assertThat(helm(1, "--set", "workers.securityContext.procMount=Unmasked"))
+                .contains("workers.hostUsers=false");
     }
 
     /** Otherwise a dead master could not be replaced, because the upgrade Job would wait for it. */
