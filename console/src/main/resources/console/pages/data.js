@@ -60,6 +60,6 @@ export function Data({ filters: { id } }) {
           ['owner', (each) => each.owner.split('@')[0] || null, 'long'],
         ]} />
         ${more > 0 && html`<p class="quiet">jangada data list lists the other ${number(more)}.</p>`}
-        ${dataSets.some((each) => !each.mayPreview) && html`<p class="quiet">Only its owner and operators may preview a data set.</p>`}
+        ${dataSets.some((each) => !each.mayPreview) && html`<p class="quiet">Only its owner, operators and users with a grant may preview a data set.</p>`}
       <//>`}`;
 }

@@ -14,8 +14,8 @@ import java.util.Set;
  * time of a first call goes into class loading, which this moves to another core.
  */
 final class ConnectionWarmUp {
-    private static final Set<String> CLUSTER_COMMANDS =
-            Set.of("run", "stream", "jobs", "output", "uploads", "access", "workers", "masters", "status", "top", "events");
+    private static final Set<String> CLUSTER_COMMANDS = Set.of(
+            "run", "stream", "jobs", "output", "uploads", "access", "workers", "masters", "status", "top", "events");
     private static final String OPTION = "--masters";
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 

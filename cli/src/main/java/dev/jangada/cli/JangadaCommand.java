@@ -1,8 +1,8 @@
 package dev.jangada.cli;
 
-import dev.jangada.cli.admin.AccessCommand;
 import dev.jangada.api.internal.Platform;
 import dev.jangada.api.internal.plugin.JobCommand;
+import dev.jangada.cli.admin.AccessCommand;
 import dev.jangada.cli.admin.ClusterCommand;
 import dev.jangada.cli.admin.DoctorCommand;
 import dev.jangada.cli.admin.EventsCommand;

@@ -1,14 +1,13 @@
 package dev.jangada.master;
 
-import dev.jangada.master.codec.MalformedMessageException;
-import dev.jangada.master.codec.IdCodec;
-import dev.jangada.core.state.ClusterState;
-import java.util.Optional;
 import dev.jangada.core.journal.Observation;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.artifact.ArtifactCollector;
 import dev.jangada.master.artifact.ArtifactLimits;
 import dev.jangada.master.artifact.ArtifactStore;
 import dev.jangada.master.artifact.UploadSpace;
+import dev.jangada.master.codec.IdCodec;
+import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.grpc.ApiServer;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.InProcessServer;
@@ -48,6 +47,7 @@ import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -204,7 +204,8 @@ public final class Master implements AutoCloseable {
         parts.push(artifacts);
         WorkerService workers = new WorkerService(guard, artifacts, peers);
         MembershipChanges changes = new MembershipChanges(replica, replica, peers, workers::broadcastMasters);
-        ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs(), configuration.warehouse());
+        ClientService clients =
+                new ClientService(guard, peers, artifacts, watches, changes, workers.logs(), configuration.warehouse());
         PeerService peer = new PeerService(guard, peers::describeSelf, artifacts, replica::answer);
         MasterExtension extension = extend.apply(new MasterParts(
                 configuration, guard, callers, peers, workers.logs(), replica::lastIndex, replica.commitTimes()));

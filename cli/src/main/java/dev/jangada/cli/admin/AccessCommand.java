@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
 public final class AccessCommand {
     private static final String USER = "the name of a user, or everyone";
     private static final String RIGHT = "read, write, or all, which allows any path and includes trust";
-    private static final String PATH = "for read and write: an absolute path, a URI or data:NAME, with all that is below it";
+    private static final String PATH =
+            "for read and write: an absolute path, a URI or data:NAME, with all that is below it";
 
     private final Terminal terminal;
 
@@ -51,7 +52,9 @@ public final class AccessCommand {
         }
     }
 
-    @Command(name = "grant", description = "Let a user read a path, or create outputs there. Writing does not include reading.")
+    @Command(
+            name = "grant",
+            description = "Let a user read a path, or create outputs there. Writing does not include reading.")
     void grant(
             @Parameters(paramLabel = "USER", description = USER) String user,
             @Parameters(paramLabel = "RIGHT", description = RIGHT) String right,
@@ -73,7 +76,8 @@ public final class AccessCommand {
 
     @Command(
             name = "trust",
-            description = "Run a user's code also on workers that cannot confine it. It can then use the worker's identity.")
+            description =
+                    "Run a user's code also on workers that cannot confine it. It can then use the worker's identity.")
     void trust(
             @Parameters(paramLabel = "USER", description = USER) String user,
             @Mixin ClusterOptions options,
@@ -100,7 +104,11 @@ public final class AccessCommand {
     }
 
     private static GrantFact fact(String user, GrantFact.Right right, String path) {
-        return GrantFact.newBuilder().setUser(user).setRight(right).setLocation(path).build();
+        return GrantFact.newBuilder()
+                .setUser(user)
+                .setRight(right)
+                .setLocation(path)
+                .build();
     }
 
     /** Prints the grants that the user then has, with those of everyone. */
@@ -108,7 +116,10 @@ public final class AccessCommand {
         try (MasterClient client = options.client(terminal)) {
             GrantsResponse after = client.ask(
                     ClientGrpc.getChangeGrantMethod(),
-                    ChangeGrantRequest.newBuilder().setGrant(grant).setRemove(removes).build());
+                    ChangeGrantRequest.newBuilder()
+                            .setGrant(grant)
+                            .setRemove(removes)
+                            .build());
             form.print(
                     terminal,
                     after,

@@ -1,8 +1,5 @@
 package dev.jangada.console.http;
 
-import java.util.stream.Collectors;
-import dev.jangada.security.Identity;
-import java.util.function.Supplier;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.ProtoJson;
@@ -12,6 +9,7 @@ import dev.jangada.protocol.v1.EventInfo;
 import dev.jangada.protocol.v1.GetStatusRequest;
 import dev.jangada.protocol.v1.ListEventsRequest;
 import dev.jangada.protocol.v1.StatusResponse;
+import dev.jangada.security.Identity;
 import io.grpc.StatusRuntimeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +21,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -59,7 +59,12 @@ final class EventStream implements AutoCloseable {
         /** The sequence number of the last event sent, or -1 to start with the next event. */
         private long sequence;
 
-        Reader(Response response, Callback end, long sequence, Supplier<Optional<Identity>> admit, Optional<Identity> person) {
+        Reader(
+                Response response,
+                Callback end,
+                long sequence,
+                Supplier<Optional<Identity>> admit,
+                Optional<Identity> person) {
             this.person = person;
             this.admit = admit;
             this.response = response;
@@ -134,7 +139,9 @@ final class EventStream implements AutoCloseable {
         try {
             send(person, own);
         } catch (StatusRuntimeException e) {
-            if (Errors.detailOf(e).filter(why -> OF_ONE_USER.contains(why.getCode())).isEmpty()) {
+            if (Errors.detailOf(e)
+                    .filter(why -> OF_ONE_USER.contains(why.getCode()))
+                    .isEmpty()) {
                 throw e;
             }
         }

@@ -57,7 +57,10 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
                     ClientGrpc.getGetMetricHistoryMethod(),
                     "Get the recent values of the cluster's metrics"),
             get("/v1/caller", ClientGrpc.getGetCallerMethod(), "Get the name, role and allowed calls of the caller"),
-            get("/v1/grants", ClientGrpc.getListGrantsMethod(), "List what users may read and write, and who is trusted"),
+            get(
+                    "/v1/grants",
+                    ClientGrpc.getListGrantsMethod(),
+                    "List what users may read and write, and who is trusted"),
             get("/v1/workers", ClientGrpc.getListWorkersMethod(), "List workers"),
             get("/v1/masters", ClientGrpc.getListMastersMethod(), "List masters"),
             post("/v1/jobs/{job}/cancel", ClientGrpc.getCancelJobMethod(), "Cancel a job"),

@@ -1,12 +1,11 @@
 package dev.jangada.console.query;
 
-import dev.jangada.core.WorkerId;
-import dev.jangada.master.grpc.service.GrantCalls;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.console.view.LogView;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.WorkerId;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.plan.PlanOutline;
 import dev.jangada.core.plan.PlanSummary;
@@ -19,6 +18,7 @@ import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.SummaryCodec;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
+import dev.jangada.master.grpc.service.GrantCalls;
 import dev.jangada.master.grpc.service.StateQueries;
 import dev.jangada.master.grpc.service.WorkerQueries;
 import dev.jangada.master.leader.LeaderSession;

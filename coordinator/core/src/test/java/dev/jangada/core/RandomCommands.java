@@ -2,6 +2,7 @@ package dev.jangada.core;
 
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ReleaseReason;
@@ -483,6 +484,9 @@ final class RandomCommands {
     private Command ofOperator() {
         if (random.nextInt(4) == 0) {
             return new Command.Revoke("user/u" + random.nextInt(3), random.nextInt(9) - 1);
+        } else if (random.nextInt(4) == 0) {
+            Grant grant = new Grant("u" + random.nextInt(3), Grant.Right.READ, random.nextBoolean() ? "/in" : "in");
+            return new Command.ChangeAccess("operator", grant, random.nextBoolean());
         }
         List<EventKind> kinds = List.of(EventKind.values());
         return random.nextBoolean()

@@ -2,6 +2,7 @@ package dev.jangada.core;
 
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ReleaseReason;
@@ -74,6 +75,11 @@ final class TranscriptCommands {
             case "begin-incarnation" -> new Command.BeginIncarnation(rest.get(0));
             case "drain" -> new Command.DrainWorker(new WorkerId(rest.get(0)));
             case "revoke" -> new Command.Revoke(rest.get(0), Long.parseLong(rest.get(1)));
+            case "grant", "ungrant" ->
+                new Command.ChangeAccess(
+                        "olga",
+                        new Grant(rest.get(0), Grant.Right.valueOf(rest.get(1)), text(rest, 2)),
+                        words.get(0).equals("grant"));
             case "resume" -> new Command.ResumeWorker(new WorkerId(rest.get(0)));
             case "record" ->
                 new Command.RecordEvent(

@@ -168,7 +168,8 @@ public interface Storage {
 
         /** Returns the union with another access, with the bounds of this one. */
         public Access plus(Access other) {
-            return new Access(join(reads, other.reads), join(writes, other.writes), join(uploads, other.uploads), bounds);
+            return new Access(
+                    join(reads, other.reads), join(writes, other.writes), join(uploads, other.uploads), bounds);
         }
 
         private static List<String> join(List<String> first, List<String> second) {

@@ -1,7 +1,5 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.protocol.v1.GrantFact;
-import dev.jangada.core.access.Grant;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.jangada.api.Priority;
@@ -11,6 +9,7 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.FailureCause;
@@ -49,6 +48,7 @@ import dev.jangada.protocol.v1.CheckOutcome;
 import dev.jangada.protocol.v1.CommitAttemptCommand;
 import dev.jangada.protocol.v1.FailureFact;
 import dev.jangada.protocol.v1.FollowingStep;
+import dev.jangada.protocol.v1.GrantFact;
 import dev.jangada.protocol.v1.HistoryFact;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobOptions;

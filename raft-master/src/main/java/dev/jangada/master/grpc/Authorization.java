@@ -1,22 +1,15 @@
 package dev.jangada.master.grpc;
 
-import dev.jangada.protocol.v1.GrantFact;
-import dev.jangada.core.Limits;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.TextFormat;
-import dev.jangada.protocol.v1.ChangeGrantRequest;
-import dev.jangada.protocol.v1.ClientGrpc;
-import dev.jangada.master.privacy.Redaction;
-import java.util.function.Function;
 import com.google.protobuf.Message;
 import dev.jangada.core.state.Job;
+import dev.jangada.master.privacy.Redaction;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.Transport;
+import dev.jangada.protocol.v1.ChangeGrantRequest;
+import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.ErrorCode;
-import dev.jangada.protocol.v1.ExplainJobResponse;
-import dev.jangada.protocol.v1.JobInfo;
-import dev.jangada.protocol.v1.JobResponse;
-import dev.jangada.protocol.v1.ListJobsResponse;
+import dev.jangada.protocol.v1.GrantFact;
 import dev.jangada.protocol.v1.NewMaster;
 import dev.jangada.security.Access;
 import dev.jangada.security.Identity;
@@ -44,8 +37,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,5 @@
 package dev.jangada.master.leader;
 
-import java.util.stream.Collectors;
-import java.util.Map;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.WorkerLoss;
@@ -27,10 +25,12 @@ import dev.jangada.protocol.v1.Welcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,8 +88,10 @@ public final class LeaderTerm {
                 context.settings().isSchedulingStopped());
         this.timekeeper = new Timekeeper(context.logClock().getAsLong());
         this.proposals = new CommandBatcher(term, core, pendingCommands, inbox);
-        this.sessions =
-                new WorkerSessions(new WorkerSession.LeaderIdentity(term, context.clusterId(), context.warehouse()), core, pendingCommands);
+        this.sessions = new WorkerSessions(
+                new WorkerSession.LeaderIdentity(term, context.clusterId(), context.warehouse()),
+                core,
+                pendingCommands);
         this.health = new WorkerHealth(term, core, soft, context);
         this.scheduler = new Scheduler(term, context, pendingCommands, soft, sessions, health);
         this.exits = new WorkerExits(term, core, context, soft, sessions, health, scheduler);

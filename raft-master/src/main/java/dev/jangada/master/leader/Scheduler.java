@@ -1,7 +1,5 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.access.Grants;
-import dev.jangada.core.policy.Protection;
 import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
@@ -10,6 +8,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.access.Grants;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.decide.StateQuota;
 import dev.jangada.core.lifecycle.JobState;
@@ -21,6 +20,7 @@ import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.policy.Liveness;
 import dev.jangada.core.policy.OutputWait;
 import dev.jangada.core.policy.Placement;
+import dev.jangada.core.policy.Protection;
 import dev.jangada.core.policy.QueueDepth;
 import dev.jangada.core.policy.Retention;
 import dev.jangada.core.policy.ShareTracker;

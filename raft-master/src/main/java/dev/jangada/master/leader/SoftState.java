@@ -1,7 +1,5 @@
 package dev.jangada.master.leader;
 
-import java.util.Collections;
-import dev.jangada.core.policy.Protection;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
@@ -9,6 +7,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.policy.Availability;
+import dev.jangada.core.policy.Protection;
 import dev.jangada.core.policy.StallDetector;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.replication.NodeClocks;
@@ -17,6 +16,7 @@ import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.RefusedCalls;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

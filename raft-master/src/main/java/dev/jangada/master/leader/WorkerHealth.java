@@ -1,6 +1,5 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.policy.Protection;
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.cause.ReleaseReason;
@@ -11,6 +10,7 @@ import dev.jangada.core.policy.DirectoryTable;
 import dev.jangada.core.policy.DiskRelief;
 import dev.jangada.core.policy.DiskSpace;
 import dev.jangada.core.policy.OutputWait;
+import dev.jangada.core.policy.Protection;
 import dev.jangada.core.policy.StorageOutage;
 import dev.jangada.core.policy.link.Endpoint;
 import dev.jangada.core.policy.link.LinkSpeeds;

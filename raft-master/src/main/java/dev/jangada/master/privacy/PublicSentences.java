@@ -31,7 +31,8 @@ final class PublicSentences {
         try {
             switch (message) {
                 case JobInfo.Builder job when job.hasFailure() -> addFailure(job);
-                case ResumeOutcome.Builder it -> it.setMessage(ResumeText.of(Codecs.RESUME_ANSWER.decode(it.getAnswer())));
+                case ResumeOutcome.Builder it ->
+                    it.setMessage(ResumeText.of(Codecs.RESUME_ANSWER.decode(it.getAnswer())));
                 case AttemptInfo.Builder it
                 when it.hasEndCause() -> it.setEndReason(CauseText.DETAILED.of(Codecs.CAUSE.decode(it.getEndCause())));
                 case HistoryEntry.Builder it -> it.setText(history(it));

@@ -67,8 +67,8 @@ final class PublicText {
             .collect(Collectors.toUnmodifiableMap(parts -> parts[0], parts -> Set.of(parts[1].split(" "))));
 
     /** The engine's own counters. The name of any other may hold a key, a column or a value. */
-    private static final Pattern COUNTER = Pattern.compile(
-            "(map|combine|reduce|spilled|sorted|shuffle|output)(\\.(input|output|batched|encoded))?"
+    private static final Pattern COUNTER =
+            Pattern.compile("(map|combine|reduce|spilled|sorted|shuffle|output)(\\.(input|output|batched|encoded))?"
                     + "\\.(records|bytes|groups|keys)"
                     + "|jangada\\.(records\\.skipped|loops\\.unconverged|data\\.fetched\\.bytes"
                     + "|storage\\.(throttled|failed|waited\\.millis))");

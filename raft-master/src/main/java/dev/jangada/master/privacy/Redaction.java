@@ -99,7 +99,8 @@ public final class Redaction {
                         field,
                         ((List<?>) value)
                                 .stream()
-                                        .filter(entry -> PublicText.hasCounter((String) ((MapEntry<?, ?>) entry).getKey()))
+                                        .filter(entry ->
+                                                PublicText.hasCounter((String) ((MapEntry<?, ?>) entry).getKey()))
                                         .toList());
             } else if (isText(field) && !PublicText.has(field)) {
                 shown.clearField(field);

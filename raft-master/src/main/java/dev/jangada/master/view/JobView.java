@@ -3,7 +3,6 @@ package dev.jangada.master.view;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.core.Blob;
 import dev.jangada.core.cause.FailureCause;
-import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.plan.PlanSummary;

@@ -12,6 +12,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.InputNotice;
 import dev.jangada.core.cause.ReleaseReason;
@@ -119,6 +120,7 @@ public final class SampleCommands {
                 new Command.RegisterWorker(WORKER, "incarnation", profile(), 3, List.of(MAP_ATTEMPT)),
                 new Command.DrainWorker(WORKER),
                 new Command.Revoke("user/ana", 1_700_000_000_000L),
+                new Command.ChangeAccess("olga", new Grant("ana", Grant.Right.READ, "s3://shop/sales"), true),
                 new Command.ResumeWorker(WORKER),
                 new Command.RecordEvent(new Observation.ProblemEnded(EventKind.DISK_FULL, "worker/w1")),
                 new Command.SuspectWorker(REF, WorkerLoss.silentFor(5_000), List.of(new LogTail(MAP_ATTEMPT, "tail"))),

@@ -3,7 +3,6 @@ package dev.jangada.master.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Optional;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.PeerGrpc;
@@ -19,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

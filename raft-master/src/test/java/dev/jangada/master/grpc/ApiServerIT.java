@@ -2,7 +2,6 @@ package dev.jangada.master.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.Transport;
 import dev.jangada.security.Security;
@@ -12,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 @LongForm

@@ -82,7 +82,9 @@ public final class Admission implements Executor {
         } else if (waiting.add(attempt)) {
             Question question = new Question(
                     JobRuntime.owner(step), step.getVersion(), step.getRequest(), step.getRights(), need.get());
-            checks.keySet().removeIf(old -> old.job.equals(question.job) && old.need == question.need && !old.equals(question));
+            checks.keySet()
+                    .removeIf(
+                            old -> old.job.equals(question.job) && old.need == question.need && !old.equals(question));
             var unused = checks.computeIfAbsent(
                             question,
                             first -> CompletableFuture.supplyAsync(
@@ -185,7 +187,8 @@ public final class Admission implements Executor {
                 .forEach(this::stop);
         steps.remove(job);
         checks.keySet()
-                .removeIf(question -> steps.values().stream().map(JobRuntime::owner).noneMatch(question.job::equals));
+                .removeIf(question ->
+                        steps.values().stream().map(JobRuntime::owner).noneMatch(question.job::equals));
         return executor.closeJob(job);
     }
 

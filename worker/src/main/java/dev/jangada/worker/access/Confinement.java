@@ -39,10 +39,11 @@ public final class Confinement {
      */
     public static boolean isRequiredBy(JobDescription step) {
         JobRequest request = step.getRequest();
-        boolean hasOnlyOurCode = (request.getProgram().hasBuiltIn()
-                        || request.getProgram().hasRemoval())
-                && request.getArtifactsCount() == JobRequests.workerOptions(request).getUploadArtifacts()
-                && step.getVersion() == 0;
+        boolean hasOnlyOurCode =
+                (request.getProgram().hasBuiltIn() || request.getProgram().hasRemoval())
+                        && request.getArtifactsCount()
+                                == JobRequests.workerOptions(request).getUploadArtifacts()
+                        && step.getVersion() == 0;
         return step.hasRights() && !step.getRights().getTrusted() && !hasOnlyOurCode;
     }
 

@@ -87,7 +87,10 @@ final class MetadataService {
         return ask(
                         "GET",
                         "/latest/meta-data/iam/security-credentials/",
-                        token.hasContent() ? Map.of("X-aws-ec2-metadata-token", token.body().strip()) : Map.of())
+                        token.hasContent()
+                                ? Map.of(
+                                        "X-aws-ec2-metadata-token", token.body().strip())
+                                : Map.of())
                 .hasContent();
     }
 
@@ -118,7 +121,8 @@ final class MetadataService {
                 InputStream body =
                         status == HttpURLConnection.HTTP_OK ? connection.getInputStream() : connection.getErrorStream();
                 return new Answer(
-                        status, body == null ? "" : new String(body.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8));
+                        status,
+                        body == null ? "" : new String(body.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8));
             } finally {
                 connection.disconnect();
             }

@@ -49,8 +49,9 @@ public final class PathRights {
     public PathRights(Rights rights) {
         this.rights = rights;
         this.ownership = new Ownership(rights.getPrincipal());
-        this.warehouse =
-                Optional.of(rights.getWarehouse()).filter(path -> !path.isEmpty()).flatMap(Locations::resolve);
+        this.warehouse = Optional.of(rights.getWarehouse())
+                .filter(path -> !path.isEmpty())
+                .flatMap(Locations::resolve);
         this.writable = resolved(rights.getWritesList());
         this.readable = new ArrayList<>(resolved(rights.getReadsList()));
     }
@@ -188,9 +189,8 @@ public final class PathRights {
             if (isInWarehouse(dataSet)) {
                 var unused = address(dataSet).open(Storages.byPath()).snapshot(); // It throws if there is none.
             }
-            String name = isInWarehouse(dataSet)
-                    ? DataSetNames.PREFIX + dataSet.getName()
-                    : JobRequests.location(dataSet);
+            String name =
+                    isInWarehouse(dataSet) ? DataSetNames.PREFIX + dataSet.getName() : JobRequests.location(dataSet);
             require(false, "read", name);
         }
     }
@@ -244,7 +244,8 @@ public final class PathRights {
     private boolean isResult(String resolved) {
         return warehouse
                 .filter(resolved::startsWith)
-                .filter(root -> RESULT.matcher(resolved.substring(root.length())).matches())
+                .filter(root ->
+                        RESULT.matcher(resolved.substring(root.length())).matches())
                 .isPresent();
     }
 

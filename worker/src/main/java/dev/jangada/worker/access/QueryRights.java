@@ -39,7 +39,9 @@ final class QueryRights {
     }
 
     boolean maySeeOutput(String path) throws IOException {
-        return rights.isEmpty() || rights.get().mayWrite(path) || refusalToRead(path).isEmpty();
+        return rights.isEmpty()
+                || rights.get().mayWrite(path)
+                || refusalToRead(path).isEmpty();
     }
 
     void checkDirectory(String path) throws IOException {

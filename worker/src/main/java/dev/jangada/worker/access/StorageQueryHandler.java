@@ -1,6 +1,5 @@
 package dev.jangada.worker.access;
 
-import dev.jangada.worker.local.UntrustedFiles;
 import com.google.protobuf.ByteString;
 import dev.jangada.protocol.v1.DataFileRange;
 import dev.jangada.protocol.v1.StorageAnswer;
@@ -11,6 +10,7 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.DirectoryFingerprint;
 import dev.jangada.storage.fingerprint.InputFingerprint;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -53,7 +53,8 @@ public final class StorageQueryHandler {
                     for (String path : query.getInputs().getPathsList()) {
                         Optional<String> refusal = caller.refusalToRead(path);
                         refusal.ifPresent(answer::setRefusal);
-                        InputFingerprint view = refusal.isEmpty() ? InputFingerprint.of(path) : InputFingerprint.UNLISTED;
+                        InputFingerprint view =
+                                refusal.isEmpty() ? InputFingerprint.of(path) : InputFingerprint.UNLISTED;
                         answer.addViews(ByteString.copyFrom(view.encode()));
                     }
                 }
@@ -67,7 +68,8 @@ public final class StorageQueryHandler {
                 }
                 case OUTPUTS -> {
                     for (String path : query.getOutputs().getPathsList()) {
-                        answer.addViews(ByteString.copyFromUtf8(caller.maySeeOutput(path) ? Storages.publisherTag(path) : ""));
+                        answer.addViews(
+                                ByteString.copyFromUtf8(caller.maySeeOutput(path) ? Storages.publisherTag(path) : ""));
                     }
                 }
                 case VERSIONS -> {
@@ -79,7 +81,8 @@ public final class StorageQueryHandler {
                         answer.addViews(ByteString.copyFrom(view.flip()));
                     }
                 }
-                case READ -> read(query.getRead(), caller).map(ByteString::copyFrom).ifPresent(answer::setContent);
+                case READ ->
+                    read(query.getRead(), caller).map(ByteString::copyFrom).ifPresent(answer::setContent);
                 case LIST -> answer.addAllNames(list(query.getList(), caller));
                 case QUESTION_NOT_SET -> answer.setError("This worker does not support the query: upgrade it.");
             }

@@ -1,7 +1,5 @@
 package dev.jangada.worker.inspect;
 
-import dev.jangada.protocol.JobRequests;
-import dev.jangada.worker.access.PathRights;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.jangada.data.DataSetAddress;
@@ -18,6 +16,7 @@ import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.formats.RowView;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.DataQuery;
 import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.ErrorCode;
@@ -30,6 +29,7 @@ import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.worker.access.PathRights;
 import dev.jangada.worker.attempt.Outcomes;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -86,7 +86,9 @@ public final class Session implements AutoCloseable {
                 LeaderConnection.Backoff.of(
                         place.security().credentials().isPresent(),
                         () -> ThreadLocalRandom.current().nextLong(millis(ROUND_JITTER_MILLIS))),
-                message -> message.hasHello() ? telemetry.withHealth(message, place.protection()) : telemetry.withMetrics(message));
+                message -> message.hasHello()
+                        ? telemetry.withHealth(message, place.protection())
+                        : telemetry.withMetrics(message));
         this.masters = List.copyOf(configuredMasters);
         this.telemetry = telemetry;
         this.reporter = new InboxReporter(core, inbox, this::finished, telemetry::measureDiskNow);

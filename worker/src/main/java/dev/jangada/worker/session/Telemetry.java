@@ -1,6 +1,5 @@
 package dev.jangada.worker.session;
 
-import dev.jangada.protocol.v1.Protection;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.DiskProbe;
 import dev.jangada.protocol.HealthProbe;
@@ -17,6 +16,7 @@ import dev.jangada.protocol.v1.LogQuery;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.ProbeRequest;
 import dev.jangada.protocol.v1.ProbeResults;
+import dev.jangada.protocol.v1.Protection;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.WorkerMessage;

@@ -1,17 +1,17 @@
 package dev.jangada.worker.session;
 
-import java.util.Map;
-import dev.jangada.protocol.v1.Protection;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.Protection;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.security.Security;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.executor.Executor;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

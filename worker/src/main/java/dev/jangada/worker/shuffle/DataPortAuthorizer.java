@@ -1,13 +1,10 @@
 package dev.jangada.worker.shuffle;
 
-import dev.jangada.security.Credentials;
-import javax.net.ssl.SSLSession;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import dev.jangada.protocol.ConnectionCounter;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.Transport;
 import dev.jangada.security.Access;
+import dev.jangada.security.Credentials;
 import dev.jangada.security.Identity;
 import dev.jangada.security.Security;
 import dev.jangada.security.Tls;
@@ -18,11 +15,14 @@ import io.netty.util.AttributeKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.CertificateException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
 
 /**
  * Sets up TLS on a data port's connections, and serves a job's outputs only to clients that have its job certificate. An
@@ -121,7 +121,8 @@ public final class DataPortAuthorizer {
         try {
             Reader known = verified(connection, security.credentials().get());
             Identity reader = known.identity();
-            if (known.signer().issuedMillis() < revoked.getOrDefault(known.signer().toString(), 0L)) {
+            if (known.signer().issuedMillis()
+                    < revoked.getOrDefault(known.signer().toString(), 0L)) {
                 throw new CertificateException("the certificate of " + known.signer() + " is revoked");
             }
             Optional<String> refusal = Access.refusal(reader, Access.FETCH);

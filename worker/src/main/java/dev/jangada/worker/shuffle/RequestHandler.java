@@ -1,12 +1,12 @@
 package dev.jangada.worker.shuffle;
 
-import io.netty.channel.Channel;
 import dev.jangada.protocol.v1.FetchAnswer;
 import dev.jangada.protocol.v1.FetchRequest;
 import dev.jangada.worker.attempt.Outcomes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.DefaultFileRegion;
@@ -97,7 +97,8 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
             ChannelFuture unused = context.write(Unpooled.wrappedBuffer(header));
             return context.write(
                     service.guard().encrypts()
-                            ? new SegmentChunks(found, context.channel(), request.getMap().getJob())
+                            ? new SegmentChunks(
+                                    found, context.channel(), request.getMap().getJob())
                             : new DefaultFileRegion(found.file(), found.position(), found.length()));
         } catch (IOException e) {
             String reason = e instanceof FetchException ? String.valueOf(e.getMessage()) : e.toString();

@@ -1,6 +1,5 @@
 package dev.jangada.client.internal.shipping;
 
-import java.util.Optional;
 import dev.jangada.client.InterruptedCallException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.MasterClient;
@@ -23,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -279,7 +279,8 @@ final class PathSurvey {
                     .toList();
             if (!answers.isEmpty()) {
                 responsive = answers.stream().map(StorageAnswer::getWorker).toList();
-                refusal = refusal.or(() -> Optional.of(answers.getFirst().getRefusal()).filter(why -> !why.isEmpty()));
+                refusal = refusal.or(
+                        () -> Optional.of(answers.getFirst().getRefusal()).filter(why -> !why.isEmpty()));
                 return answers;
             }
             if (response.getSilent() == 0 || tries == maxSilentTries) {

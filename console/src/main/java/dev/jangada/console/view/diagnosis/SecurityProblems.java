@@ -1,13 +1,13 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.core.policy.Protection;
+import dev.jangada.console.view.Problems;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.journal.EventKind;
+import dev.jangada.core.policy.Protection;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.grpc.service.GrantCalls;
-import dev.jangada.core.LogFormat;
-import dev.jangada.console.view.Problems;
-import dev.jangada.core.journal.EventKind;
-import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.v1.CertificateInfo;

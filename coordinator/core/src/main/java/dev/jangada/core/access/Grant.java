@@ -58,7 +58,8 @@ public record Grant(String user, Right right, String location) implements Compar
         } else if (location.length() > Limits.GRANT_LOCATION_LENGTH) {
             return Optional.of("the path of a grant may have at most " + Limits.GRANT_LOCATION_LENGTH + " characters");
         }
-        return ABSOLUTE.matcher(location).matches() && !UNCLEAR.matcher(location).find()
+        return ABSOLUTE.matcher(location).matches()
+                        && !UNCLEAR.matcher(location).find()
                 ? Optional.empty()
                 : Optional.of("a grant needs an absolute path or a URI without wildcards, '..' and passwords, such as"
                         + " /data/sales or s3://shop/sales. It covers all that is below");

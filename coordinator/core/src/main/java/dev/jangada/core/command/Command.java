@@ -1,6 +1,5 @@
 package dev.jangada.core.command;
 
-import dev.jangada.core.access.Grant;
 import dev.jangada.api.Priority;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
@@ -9,6 +8,7 @@ import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.ReleaseReason;
 import dev.jangada.core.cause.WorkerLoss;

@@ -85,7 +85,9 @@ final class FetchFailureDecisions {
         Job job = context.job(reader.id().task());
         return context.format() >= LogFormat.SECOND
                 && command.errorKind() == FetchErrorKind.CUT_OFF
-                && reader.endCause().filter(Cause.ConsumedLostOutput.class::isInstance).isPresent()
+                && reader.endCause()
+                        .filter(Cause.ConsumedLostOutput.class::isInstance)
+                        .isPresent()
                 && reader.task().attempts().getLast().equals(reader)
                 && job.state() == JobState.RUNNING
                 && !job.isSuspended()

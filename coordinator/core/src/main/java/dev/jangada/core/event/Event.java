@@ -1,6 +1,5 @@
 package dev.jangada.core.event;
 
-import dev.jangada.core.access.Grant;
 import dev.jangada.api.Priority;
 import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
@@ -11,6 +10,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.FailureCause;

@@ -1,9 +1,9 @@
 package dev.jangada.core.journal;
 
-import dev.jangada.core.access.Grant;
 import dev.jangada.core.JobId;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.cause.WorkerLoss;
 
 /** An entry of the cluster's event journal. */

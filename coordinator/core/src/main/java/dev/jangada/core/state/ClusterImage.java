@@ -1,11 +1,11 @@
 package dev.jangada.core.state;
 
-import dev.jangada.core.access.Grant;
 import dev.jangada.core.Blob;
 import dev.jangada.core.JobId;
 import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.access.Grant;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.cause.FailureCause;

@@ -1,8 +1,5 @@
 package dev.jangada.core.state;
 
-import dev.jangada.core.spec.JobOrigin;
-import dev.jangada.core.access.Grants;
-import dev.jangada.core.access.Grant;
 import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.EntryPosition;
@@ -15,6 +12,8 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.access.Grant;
+import dev.jangada.core.access.Grants;
 import dev.jangada.core.cluster.DateOffsets;
 import dev.jangada.core.cluster.ForgottenJob;
 import dev.jangada.core.cluster.Incarnation;
@@ -24,6 +23,7 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.retry.DeathCount;
+import dev.jangada.core.spec.JobOrigin;
 import dev.jangada.core.spec.JobSpec;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -162,6 +162,30 @@ final class TestCluster {
         origin = new JobOrigin("", new TreeMap<>(), "", false, 0, Priority.NORMAL, paths);
     }
 
+    /** Submits a job with code, for a user whom a certificate names. */
+    JobId submitCode(String user, boolean isOperator) {
+        JobId job = state().nextJobId();
+        JobSpec spec = new JobSpec(
+                "own",
+                new JobSpec.Program.UserClass("Own"),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                JobSpec.Options.DEFAULT,
+                Blob.EMPTY,
+                new JobOrigin(
+                        user,
+                        new TreeMap<>(),
+                        user + "@blue",
+                        isOperator,
+                        0,
+                        Priority.NORMAL,
+                        JobOrigin.Paths.UNKNOWN));
+        apply(new Command.SubmitJob(job.value(), spec));
+        return job;
+    }
+
     /** Sets the needs of the map tasks of later jobs. */
     void planWith(Resources ofMaps) {
         needs = List.of(ofMaps);

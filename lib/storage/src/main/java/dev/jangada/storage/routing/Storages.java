@@ -1,6 +1,5 @@
 package dev.jangada.storage.routing;
 
-import java.util.Optional;
 import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
@@ -14,6 +13,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.regex.Matcher;

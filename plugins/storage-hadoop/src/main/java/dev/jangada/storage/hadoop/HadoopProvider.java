@@ -1,11 +1,11 @@
 package dev.jangada.storage.hadoop;
 
-import java.util.Optional;
-import java.util.List;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageProvider;
 import dev.jangada.storage.support.HadoopInstallation;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

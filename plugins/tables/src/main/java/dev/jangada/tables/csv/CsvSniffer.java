@@ -253,7 +253,9 @@ public final class CsvSniffer {
     private void addReadings(CsvDialect options, String separators, List<Reading> readings) throws IOException {
         for (int i = 0; i < separators.length(); i++) {
             char separator = separators.charAt(i);
-            if (separator != options.separator() && options.allowsSeparator(separator) && head.hasNearStart(separator)) {
+            if (separator != options.separator()
+                    && options.allowsSeparator(separator)
+                    && head.hasNearStart(separator)) {
                 read(options.withSeparator(separator))
                         .filter(reading -> reading.isDivided() || reading.hasRowNames())
                         .ifPresent(readings::add);

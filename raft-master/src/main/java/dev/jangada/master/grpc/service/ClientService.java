@@ -1,8 +1,5 @@
 package dev.jangada.master.grpc.service;
 
-import dev.jangada.protocol.v1.GrantsResponse;
-import dev.jangada.protocol.v1.ChangeGrantRequest;
-import dev.jangada.protocol.v1.ListGrantsRequest;
 import dev.jangada.api.Priority;
 import dev.jangada.api.internal.Causes;
 import dev.jangada.core.JobId;
@@ -36,6 +33,7 @@ import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.CancelJobRequest;
+import dev.jangada.protocol.v1.ChangeGrantRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
 import dev.jangada.protocol.v1.ChangeMastersResponse;
 import dev.jangada.protocol.v1.ClientGrpc;
@@ -48,9 +46,11 @@ import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
+import dev.jangada.protocol.v1.GrantsResponse;
 import dev.jangada.protocol.v1.JobPriority;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.JobResponse;
+import dev.jangada.protocol.v1.ListGrantsRequest;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.ListMastersRequest;

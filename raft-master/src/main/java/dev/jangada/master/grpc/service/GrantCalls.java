@@ -82,7 +82,8 @@ public final class GrantCalls {
         if (problem.isPresent()) {
             throw new MalformedMessageException(problem.get());
         }
-        queries.readApplied(leader, at -> unenforced(at.state(), caller).or(() -> stillAllowed(at.state(), grant, request)))
+        queries.readApplied(
+                        leader, at -> unenforced(at.state(), caller).or(() -> stillAllowed(at.state(), grant, request)))
                 .ifPresent(why -> {
                     throw Errors.exception(ErrorCode.WRONG_STATE, why);
                 });

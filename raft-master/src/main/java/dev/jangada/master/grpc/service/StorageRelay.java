@@ -1,9 +1,9 @@
 package dev.jangada.master.grpc.service;
 
-import dev.jangada.master.leader.SoftState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.grpc.RequestGuard;
+import dev.jangada.master.leader.SoftState;
 import dev.jangada.protocol.v1.QueryStorageRequest;
 import dev.jangada.protocol.v1.QueryStorageResponse;
 import dev.jangada.protocol.v1.StorageQuery;

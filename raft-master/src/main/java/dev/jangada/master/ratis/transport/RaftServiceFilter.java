@@ -1,7 +1,5 @@
 package dev.jangada.master.ratis.transport;
 
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener;
-import java.util.concurrent.TimeUnit;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Access;
 import dev.jangada.security.Credentials;
@@ -9,8 +7,10 @@ import dev.jangada.security.Security;
 import java.security.cert.CertificateException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -46,7 +46,9 @@ final class RaftServiceFilter implements ServerInterceptor {
                 && RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(
                         call.getMethodDescriptor().getServiceName())) {
             ServerCall.Listener<Q> service = next.startCall(call, headers);
-            return security.credentials().map(own -> whileValid(own, call, service)).orElse(service);
+            return security.credentials()
+                    .map(own -> whileValid(own, call, service))
+                    .orElse(service);
         }
         String message = "this is the raft port of master " + self
                 + ", which only other masters may use: connect to its API port "
@@ -71,7 +73,9 @@ final class RaftServiceFilter implements ServerInterceptor {
                     Optional<String> refusal = refusal(own, call);
                     if (refusal.isPresent()) {
                         // The transport then resets the stream, and the service sees a cancellation.
-                        throw Status.PERMISSION_DENIED.withDescription(refusal.get()).asRuntimeException();
+                        throw Status.PERMISSION_DENIED
+                                .withDescription(refusal.get())
+                                .asRuntimeException();
                     }
                     checkedAt = System.nanoTime();
                 }

@@ -12,7 +12,9 @@ import dev.jangada.integration.jobs.IncidentJobs;
 import dev.jangada.integration.jobs.SlowJobs;
 import dev.jangada.integration.support.Browser;
 import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.integration.support.Grants;
 import dev.jangada.integration.support.OperatorSession;
+import dev.jangada.protocol.v1.GrantFact;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.LoginToken;
@@ -353,6 +355,7 @@ class JobViewsIT {
     void buttonsAndPreviewsFollowTheRoleAndTheOwner() throws IOException {
         gated = "owned";
         Path ana = person("ana/submit");
+        new Grants(cluster.masterAddresses()).give("ana", GrantFact.Right.ALL, "");
         String id;
         try (Jangada client = Jangada.connect(
                 ana + "@" + cluster.cluster().master(cluster.leader()).api())) {
@@ -423,7 +426,7 @@ class JobViewsIT {
 
         browser.open(link(person("gil/submit"), id));
         browser.click("Data");
-        browser.sees("main", "counts", "Only its owner and operators may preview");
+        browser.sees("main", "counts", "Only its owner, operators and users with a grant may preview");
         assertThat(status(browser, "data/counts")).isEqualTo("403");
     }
 

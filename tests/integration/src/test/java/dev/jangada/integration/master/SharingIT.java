@@ -16,6 +16,7 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.RefusedException;
 import dev.jangada.integration.jobs.IncidentJobs;
 import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.integration.support.Grants;
 import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.testsupport.Timeouts;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,6 +42,11 @@ class SharingIT {
             JangadaCluster.of(3, 1).slots(3).secured().ownDisks();
 
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
+
+    @BeforeEach
+    void shareData() {
+        new Grants(cluster.masterAddresses()).share(cluster.data());
+    }
 
     private static String profile(String user) {
         Path directory = cluster.data().resolve("user-" + user);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.cli.TestTerminal;
+import dev.jangada.integration.support.Grants;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Tool;
@@ -41,6 +42,7 @@ class PackedEnvironmentIT {
     @BeforeEach
     void writeInput() throws IOException {
         Tool.FLOCK.require();
+        new Grants(cluster.masterAddresses()).share(cluster.data());
         directory = Files.createTempDirectory(cluster.data(), "test");
         Files.writeString(directory.resolve("input"), "a\nb\n");
     }

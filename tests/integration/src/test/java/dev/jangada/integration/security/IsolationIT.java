@@ -20,6 +20,7 @@ import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.shipping.JobSubmission;
 import dev.jangada.data.Warehouse;
 import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.integration.support.Grants;
 import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.protocol.v1.JobRequest;
@@ -40,6 +41,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -56,6 +58,11 @@ class IsolationIT {
 
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
     private static final Map<String, Path> PROFILES = new HashMap<>();
+
+    @BeforeEach
+    void shareData() {
+        new Grants(cluster.masterAddresses()).share(cluster.data());
+    }
 
     /** Caches the lengths of lines. */
     public static final class Lengths implements JobDefinition {

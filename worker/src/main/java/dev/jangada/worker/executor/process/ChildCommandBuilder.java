@@ -1,6 +1,5 @@
 package dev.jangada.worker.executor.process;
 
-import java.util.function.Predicate;
 import dev.jangada.engine.runtime.TaskJvms;
 import dev.jangada.storage.MountNamespace;
 import dev.jangada.storage.StorageProvider;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

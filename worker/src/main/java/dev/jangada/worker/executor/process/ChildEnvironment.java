@@ -1,9 +1,9 @@
 package dev.jangada.worker.executor.process;
 
-import java.util.regex.Pattern;
 import dev.jangada.storage.routing.Storages;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Selects the environment variables that user code can see. The worker's own environment may contain secrets. */
 final class ChildEnvironment {

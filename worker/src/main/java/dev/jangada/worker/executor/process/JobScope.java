@@ -1,19 +1,17 @@
 package dev.jangada.worker.executor.process;
 
-import dev.jangada.worker.access.Confinement;
-import dev.jangada.worker.access.PathRights;
-import dev.jangada.worker.access.InputTargets;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.storage.CacheFiles;
-import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.routing.Storages;
-import dev.jangada.storage.support.GlobPattern;
 import dev.jangada.storage.upload.UploadedFiles;
+import dev.jangada.worker.access.Confinement;
+import dev.jangada.worker.access.InputTargets;
+import dev.jangada.worker.access.PathRights;
 import dev.jangada.worker.executor.process.MountTable.Kind;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobCache;
@@ -23,20 +21,13 @@ import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PackedEnvironments;
 import dev.jangada.worker.local.SandboxDirectory;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -175,7 +166,8 @@ final class JobScope {
                 .filter(directory -> prepareCache(directory, sandbox, context));
         granted = granted.plus(new Storage.Access(List.of(), results.stream().toList(), List.of()));
         Storage.Access access = granted.plus(new Storage.Access(inputs, List.of(), List.of()));
-        Optional<PathRights> rights = Optional.of(step.getRights()).filter(any -> step.hasRights()).map(PathRights::new);
+        Optional<PathRights> rights =
+                Optional.of(step.getRights()).filter(any -> step.hasRights()).map(PathRights::new);
         if (rights.isPresent()) {
             rights.get().checkInputRoots(request);
         }

@@ -1,12 +1,10 @@
 package dev.jangada.storage.s3.credentials;
 
-import java.util.function.Predicate;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.s3.client.S3Location;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -67,7 +66,8 @@ public final class SessionPolicy {
             throws StorageException {
         List<S3Location> reads = locations(access.reads());
         Predicate<S3Location> isInBounds = inBounds(access);
-        Optional<S3Location> outside = reads.stream().filter(isInBounds.negate()).findFirst();
+        Optional<S3Location> outside =
+                reads.stream().filter(isInBounds.negate()).findFirst();
         if (outside.isPresent()) {
             throw StorageException.permanent("Cannot limit the job's credentials to " + outside.get()
                     + ", because a policy cannot express all of its characters; choose another name.");
@@ -76,7 +76,8 @@ public final class SessionPolicy {
             String policy = new SessionPolicy(partition, access.bounds().isPresent())
                     .write(reads, literal(access.writes()), literal(access.uploads()), usesKms);
             if (policy.length() <= MAX_LENGTH) {
-                Optional<S3Location> shared = policy.length() <= wantedLength ? Optional.empty() : deepestShared(reads, isInBounds);
+                Optional<S3Location> shared =
+                        policy.length() <= wantedLength ? Optional.empty() : deepestShared(reads, isInBounds);
                 if (shared.isEmpty()) {
                     return policy;
                 }

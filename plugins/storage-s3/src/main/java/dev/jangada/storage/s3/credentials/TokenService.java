@@ -191,7 +191,8 @@ public final class TokenService {
         if (warning.isEmpty()) {
             warning = "S3 issues no temporary credentials (its STS responded with " + status + "); set " + ROLE
                     + " to a role that the worker may assume";
-            LoggerFactory.getLogger(TokenService.class).warn("The jobs of trusted users get this worker's own credentials: {}.", warning);
+            LoggerFactory.getLogger(TokenService.class)
+                    .warn("The jobs of trusted users get this worker's own credentials: {}.", warning);
         }
         return null;
     }
