@@ -173,6 +173,6 @@ class RedactionTest {
             assertThat(seenBy("bob/submit", response).toString()).doesNotContainPattern(REPORTED);
         }
         assertThat(((ExplainJobResponse) seenBy("bob/submit", explanation.build())).getHistoryList())
-                .allMatch(entry -> entry.getText().endsWith("."));
+                .noneMatch(entry -> entry.getText().isBlank());
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.integration.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,7 +14,11 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.Stage;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.core.LogFormat;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.ListEventsRequest;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
 import dev.jangada.testsupport.LongForm;
@@ -127,7 +132,23 @@ class ReleaseUpgradeIT {
                 WORKERS.size(),
                 "--slots",
                 SLOTS);
-        try (Jangada client = Jangada.connect(masters);
+        String profile = jangada(
+                oldHome,
+                "security",
+                "issue",
+                "user",
+                "ana",
+                "--role=submit",
+                "--ca",
+                directory.resolve("cluster/security"));
+        String ana = profile + "@"
+                + jangadaJson("masters", "list").at("/masters/0/apiAddress").asText();
+        boolean hadGrants =
+                jangadaJson("masters", "list").at("/masters/0/agreedFormat").asInt() > 1;
+        if (hadGrants) {
+            grantAll();
+        }
+        try (Jangada client = Jangada.connect(ana);
                 MasterClient cluster = new MasterClient(MasterAddresses.parse(masters), Timeouts.MEDIUM);
                 TaskGate open = new TaskGate();
                 TaskGate gate = new TaskGate()) {
@@ -138,6 +159,8 @@ class ReleaseUpgradeIT {
                             .state())
                     .isEqualTo(JobState.SUCCEEDED);
 
+            List<JobInfo> history = cluster.jobs(10);
+            List<String> events = jobEvents(cluster);
             JobHandle job = client.submit(job(gate, "upgraded"));
             upgrade(cluster, gate, job);
             awaitVersion(cluster, newVersion);
@@ -158,8 +181,46 @@ class ReleaseUpgradeIT {
                         .as("the job, as the client in %s sees it", home)
                         .isEqualTo(job.id());
             }
+            assertThat(cluster.masterList().getMastersList())
+                    .extracting(MasterInfo::getAgreedFormat)
+                    .containsOnly(LogFormat.latest());
+            assertThat(cluster.jobs(10).subList(1, 2))
+                    .map(ReleaseUpgradeIT::summary)
+                    .isEqualTo(history.stream().map(ReleaseUpgradeIT::summary).toList());
+            assertThat(jobEvents(cluster)).containsAll(events).hasSizeGreaterThan(events.size());
+            if (!hadGrants) {
+                assertThatThrownBy(() -> client.run(job(open, "refused")))
+                        .hasMessageContaining("jangada access grant everyone all");
+                grantAll();
+            }
+            client.run(job(open, "afterwards"));
+            assertThat(Outputs.parts(directory.resolve("afterwards")))
+                    .isEqualTo(Outputs.parts(directory.resolve("undisturbed")));
             System.out.println("upgraded from " + oldVersion + " to " + newVersion + ": " + end.attempts());
         }
+    }
+
+    private void grantAll() throws Exception {
+        jangada(newHome, "access", "grant", "everyone", "all", "--masters", masters);
+    }
+
+    private JsonNode jangadaJson(String... words) throws Exception {
+        Stream<String> line = Stream.concat(Stream.of(words), Stream.of("--json", "--masters", masters));
+        return new ObjectMapper().readTree(jangada(oldHome, line.toArray()));
+    }
+
+    private static List<String> jobEvents(MasterClient cluster) {
+        return cluster
+                .ask(ClientGrpc.getListEventsMethod(), ListEventsRequest.getDefaultInstance())
+                .getEventsList()
+                .stream()
+                .filter(event -> event.getFact().hasOfJob())
+                .map(event -> event.getKind() + " " + event.getFact())
+                .toList();
+    }
+
+    private static List<Object> summary(JobInfo job) {
+        return List.of(job.getId(), job.getSubmitter(), job.getState(), job.getOutput(), job.getCountersMap());
     }
 
     /** Follows the routine. Some tasks finish after each of its steps. */
