@@ -82,6 +82,7 @@ nav:
           - guides/hdfs.md
           - guides/data-sets.md
           - guides/databases.md
+          - guides/secrets.md
       - Keep finished work:
           - guides/resume.md
           - guides/cache.md

@@ -1,6 +1,4 @@
 import dev.jangada.api.*;
-import dev.jangada.api.annotation.Check;
-import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
@@ -25,38 +23,42 @@ public class CustomerTotals implements JobDefinition {
 
     record Total(String customer, long orders, BigDecimal amount) {}
 
+    /** The password is a secret, because the masters store a job's arguments. */
+    record Database(String url, Secret password) {
+
+        Connection connect() throws SQLException {
+            Connection connection = DriverManager.getConnection(url, null, password.get());
+            connection.setAutoCommit(false);
+            return connection;
+        }
+    }
+
     @Override
     public void define(JobBuilder job) {
         String url = job.arguments().required("url", "jdbc:postgresql://HOST/DATABASE?user=NAME");
+        Database database = new Database(url, job.secret("warehouse-password"));
         // Orders up to this id never change, so every attempt of a task reads the same rows.
         long lastId = job.arguments().longValue("last-id");
         int tasks = job.arguments().intValue("tasks", 4, 1, 1_000);
 
         job.generate(tasks)
-                .transform(Type.record(Purchase.class), () -> new Source(url, lastId, lastId / tasks + 1))
+                .transform(Type.record(Purchase.class), () -> new Source(database, lastId, lastId / tasks + 1))
                 .keyBy(Purchase::customer)
                 .aggregate(Total.class, all -> all.count().sum(Purchase::amount))
-                .transform(Type.LONG, () -> new Sink(url))
+                .transform(Type.LONG, () -> new Sink(database))
                 .discard();
-    }
-
-    /** Takes the password from the worker's environment, because all users of a cluster can see a job's arguments. */
-    private static @SuppressCheck(Check.HOST) Connection connect(String url) throws SQLException {
-        Connection connection = DriverManager.getConnection(url, null, System.getenv("PGPASSWORD"));
-        connection.setAutoCommit(false);
-        return connection;
     }
 
     /** Receives the number of a task, and emits the orders in that task's range of ids. */
     static final class Source implements Operator<Long, Purchase> {
 
-        private final String url;
+        private final Database database;
         private final long lastId;
         private final long idsPerTask;
         private Collector<Purchase> out;
 
-        Source(String url, long lastId, long idsPerTask) {
-            this.url = url;
+        Source(Database database, long lastId, long idsPerTask) {
+            this.database = database;
             this.lastId = lastId;
             this.idsPerTask = idsPerTask;
         }
@@ -70,7 +72,7 @@ public class CustomerTotals implements JobDefinition {
         public void accept(Long task) throws SQLException {
             // Without ORDER BY, two attempts could emit the rows in different orders.
             String sql = "SELECT customer, amount FROM orders WHERE id BETWEEN ? AND ? ORDER BY id";
-            try (Connection connection = connect(url);
+            try (Connection connection = database.connect();
                     PreparedStatement query = connection.prepareStatement(sql)) {
                 query.setLong(1, task == 0 ? Long.MIN_VALUE : task * idsPerTask);
                 query.setLong(2, Math.min(lastId, (task + 1) * idsPerTask - 1));
@@ -90,20 +92,20 @@ public class CustomerTotals implements JobDefinition {
         private static final String UPSERT = "INSERT INTO totals (customer, orders, amount) VALUES (?, ?, ?)"
                 + " ON CONFLICT (customer) DO UPDATE SET orders = excluded.orders, amount = excluded.amount";
 
-        private final String url;
+        private final Database database;
         private TaskContext context;
         private Connection connection;
         private PreparedStatement upsert;
         private int pending;
 
-        Sink(String url) {
-            this.url = url;
+        Sink(Database database) {
+            this.database = database;
         }
 
         @Override
         public void open(TaskContext context, Collector<Long> out) throws SQLException {
             this.context = context;
-            connection = connect(url);
+            connection = database.connect();
             upsert = connection.prepareStatement(UPSERT);
         }
 

@@ -35,7 +35,7 @@ export interface Settings {
 
 /**
  * A job. Its functions travel as their source text, so they cannot use the variables around them. They can use
- * `require`, `context`, and `count(name, amount)`, which adds to a counter. They may return promises.
+ * `require`, `context`, `secret(name)`, and `count(name, amount)`, which adds to a counter. They may return promises.
  *
  * `In` is the type of the stored values, `Mid` that of the values from `map`, and `Out` that of the results.
  */
@@ -60,6 +60,8 @@ export interface Exec<In = any, Mid = any, Out = any> extends Settings {
   context?: Json;
   /** Files and directories for the functions, each as PATH or PATH#NAME, such as `['stem.js', 'node_modules']`. */
   files?: string[];
+  /** The names of your secrets whose values the functions get from `secret(name)`. */
+  secrets?: string[];
   /** Whether to return the result, which may have 64 MiB. Set it to false for a larger result that goes to `out`. */
   collect?: boolean;
   /** Set it to false if `map` may return other pairs when it runs again, as with web requests or random numbers. */

@@ -12,7 +12,7 @@ const SHIPPED = '.jangada-node';
 const FUNCTIONS = ['map', 'compact', 'reduce'];
 const SETTINGS = ['masters', 'warehouse', 'node', 'priority', 'token', 'clientTimeout', 'options'];
 const PARAMETERS = [...FUNCTIONS, ...SETTINGS,
-  'data', 'keys', 'out', 'memory', 'rounds', 'context', 'files', 'collect', 'deterministic', 'name'];
+  'data', 'keys', 'out', 'memory', 'rounds', 'context', 'files', 'collect', 'deterministic', 'name', 'secrets'];
 const MAX_ERROR_LENGTH = 16 << 10;
 
 /** Reports that a job has failed or was refused. */
@@ -154,6 +154,7 @@ function checkParameters(config) {
       typeof config.data !== 'string' ? 'needs the name of a data set: pass data, or call group(name).mr.exec' :
       config.keys != null && !Array.isArray(config.keys) ? 'needs an array as keys' :
       config.files != null && !Array.isArray(config.files) ? 'needs an array as files' :
+      config.secrets != null && !Array.isArray(config.secrets) ? 'needs an array of names as secrets' :
       config.compact && !config.reduce ? 'needs reduce as well as compact, because compact sees only some values of a key' :
       !Number.isInteger(config.rounds ?? 1) || (config.rounds ?? 1) < 1 ? 'needs a positive integer as rounds' :
       config.collect === false && !config.out ? 'needs out if collect is false' : '';
@@ -175,7 +176,9 @@ async function execute(config) {
   } else {
     plan.write(node);
   }
-  const flags = {in_memory: Boolean(config.memory), non_deterministic: config.deterministic === false};
+  const flags = {
+    in_memory: Boolean(config.memory), non_deterministic: config.deterministic === false, secrets: config.secrets ?? [],
+  };
   const {context = null, files} = config;
   const job = await submit(plan, config, {sources, context, files, flags, collect: !config.out});
   const pairs = config.out && config.collect !== false ? await read(config.out, null, config) : job.pairs;

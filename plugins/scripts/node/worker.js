@@ -279,7 +279,7 @@ function isolate(job) {
   }));
 }
 
-const state = {record: -1, key: undefined, isBusy: false, counters: new Map()};
+const state = {record: -1, key: undefined, isBusy: false, counters: new Map(), secrets: {}};
 let onIdle = () => fail(new Error('a function returned a promise that is never settled'));
 
 function count(name, amount = 1) {
@@ -289,9 +289,17 @@ function count(name, amount = 1) {
   state.counters.set(name, (state.counters.get(name) ?? 0) + amount);
 }
 
+function secret(name) {
+  if (!Object.hasOwn(state.secrets, name)) {
+    throw new TypeError(`the job has no secret ${values.describe(name)}: list it in the parameter secrets`);
+  }
+  return state.secrets[name];
+}
+
 function load(header) {
+  state.secrets = header.secrets;
   const job = JSON.parse(fs.readFileSync(path.join(__dirname, 'job.json'), 'utf8'));
-  const scope = {require: createRequire(path.resolve('job.js')), context: job.context, count};
+  const scope = {require: createRequire(path.resolve('job.js')), context: job.context, count, secret};
   const functions = Object.fromEntries(Object.entries(job.sources).map(([name, text]) => [name, compile(name, text, scope)]));
   if (job.isChecked && header.functions.includes('compact')) functions.isolated = isolate(job);
   const output = new Output();

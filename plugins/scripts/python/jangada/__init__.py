@@ -29,7 +29,7 @@ from ._errors import DefinitionError, JobFailed
 from ._launch._session import JobHandle, Session, connect
 from ._launch._submit import Result, run, submit
 from ._operators._calls import Options
-from ._operators._task import Counter
+from ._operators._task import Counter, Secret
 
 __version__ = "0.0.0"
 
@@ -48,6 +48,7 @@ __all__ = [
     "KeyedJoined",
     "Options",
     "Result",
+    "Secret",
     "Session",
     "connect",
     "run",

@@ -291,6 +291,7 @@ def main(settings: dict) -> int:
     for _, payload in iter(engine.receive, (b"", b"")):
         header = json.loads(payload)
         task = _task.Task(engine.store, instances, header["code"])
+        task.secrets = header["secrets"]
         reads = ""
         try:
             if job is None:

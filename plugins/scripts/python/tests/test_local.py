@@ -26,6 +26,28 @@ def shuffled(function):
     )
 
 
+class SecretsTest(unittest.TestCase):
+    @staticmethod
+    def define(job):
+        token = job.secret("token")
+        job.read_text().map(lambda line: f"{token} {token.get()}").write_text()
+
+    def test_only_get_shows_the_value(self):
+        self.assertEqual(run_local(self.define, "a", secrets={"token": "v1"}).output, ["<secret token> v1"])
+
+    def test_missing_secret_fails_the_run(self):
+        with self.assertRaisesRegex(DefinitionError, "the secret 'token': pass it in secrets"):
+            run_local(self.define, "a", secrets={"other": "v1"})
+
+    def test_define_cannot_read_the_value(self):
+        with self.assertRaisesRegex(DefinitionError, "only in a task"):
+            run_local(lambda job: job.secret("token").get(), secrets={"token": "v1"})
+
+    def test_name_cannot_be_a_path(self):
+        with self.assertRaisesRegex(DefinitionError, "not a valid name"):
+            run_local(lambda job: job.secret("../bob/token"))
+
+
 class SilentMistakesTest(unittest.TestCase):
     def test_variable_of_a_for_loop_must_be_bound(self):
         def define(job, binds=False):

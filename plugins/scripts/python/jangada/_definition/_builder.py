@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import os
+import re
 from typing import (
     TYPE_CHECKING,
     Any,
@@ -21,7 +22,7 @@ from typing import (
 from .._errors import DefinitionError, describe
 from .._operators import _calls, _checks, _functions, _task
 from .._operators._functions import Function
-from .._operators._task import Counter
+from .._operators._task import Counter, Secret
 from .._records import _values
 from . import _plan, _tables
 from ._graph import DataSet, KeyedDataSet, WriteOptions, names_of
@@ -122,7 +123,7 @@ class Sources:
     """
 
     def __init__(self) -> None:
-        self._options: dict[str, bool] = {}
+        self._options: dict[str, Any] = {}
         self._suppressed: set[str] = set()
         self._loop: Node | None = None
 
@@ -405,6 +406,19 @@ class Sources:
             raise DefinitionError(f"the name of a counter must have 1 to 100 characters, unlike {describe(name)}")
         return Counter(name)
 
+    def secret(self, name: str) -> Secret:
+        """Returns a secret of the submitter, such as a password. Functions call its method ``get``.
+
+        The job fails before any task runs if no worker has the secret. A new value invalidates no cache.
+        """
+        if not isinstance(name, str) or not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9._-]{0,99}", name):
+            raise DefinitionError(
+                f"{describe(name)} is not a valid name for a secret: use up to 100 letters, digits, dots, hyphens and"
+                " underscores, and start with a letter or a digit"
+            )
+        self._options["secrets"] = sorted({*self._options.get("secrets", ()), name})
+        return Secret(name)
+
     def non_deterministic(self: T) -> T:
         """Declares that functions may give other results when they run again, as with random numbers or a service."""
         self._options["non_deterministic"] = True  # type: ignore[attr-defined]
@@ -425,8 +439,8 @@ class Sources:
 
     def __reduce__(self) -> tuple:
         raise DefinitionError(
-            f"a function uses the {type(self).__name__}, which tasks do not have: get arguments and counters outside"
-            " the function"
+            f"a function uses the {type(self).__name__}, which tasks do not have: get arguments, counters and"
+            " secrets outside the function"
         )
 
 
@@ -526,7 +540,7 @@ class JobBuilder(Sources):
         self._sinks.append(sink(output))
 
 
-def build(define: Callable[[JobBuilder], object], arguments: Mapping[str, str]) -> tuple[_plan.Plan, dict[str, bool]]:
+def build(define: Callable[[JobBuilder], object], arguments: Mapping[str, str]) -> tuple[_plan.Plan, dict[str, Any]]:
     """Calls a definition, checks that it has used all arguments and data sets, and returns its plan and its options."""
     job = JobBuilder(arguments)
     define(job)

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import getpass
 import io
 import itertools
 import os
 import pickle
 import random
+import re
 from typing import Any, Callable, Iterable, Mapping, NamedTuple
 
 from .._code import _modules
@@ -42,6 +44,7 @@ def run_local(
     inputs: Mapping[str, Any] | None = None,
     args: Mapping[str, object] | None = None,
     data: Mapping[str, Mapping[Any, Any]] | None = None,
+    secrets: Mapping[str, str] | None = None,
 ) -> LocalResult:
     """Runs a job and returns what it wrote.
 
@@ -52,15 +55,33 @@ def run_local(
         inputs: The named inputs, in the same forms.
         args: The job's arguments. They are converted to strings.
         data: The named data sets that the job loads or appends to.
+        secrets: The values of the job's secrets, by their names. They are not masked.
 
     Raises:
-        DefinitionError: If the definition is invalid, or an input is missing.
+        DefinitionError: If the definition is invalid, or an input or a secret is missing.
     """
     sources = {**(inputs or {}), **({} if input is None else {"": input})}
     arguments = {name: str(value) for name, value in (args or {}).items()}
-    plan, _ = _builder.build(define, arguments)
+    plan, options = _builder.build(define, arguments)
+    try:
+        values = {name: ({} if secrets is None else secrets)[name] for name in options.get("secrets", ())}
+    except KeyError as missing:
+        raise DefinitionError(f"the job uses the secret {missing}: pass it in secrets") from None
     _values.register(_shipping.Shipment(plan, []).definitions)
-    return _Interpreter(plan, sources, data or {}).run()
+    return _Interpreter(plan, sources, data or {}, values).run()
+
+
+class SecretFiles(dict):
+    """The secrets of the local user, from the files that an embedded cluster would read."""
+
+    def __missing__(self, name: str) -> str:
+        directory = os.environ.get("JANGADA_SECRETS") or os.path.expanduser("~/.jangada/secrets")
+        path = os.path.join(directory, getpass.getuser(), name)
+        try:
+            with open(path, encoding="utf-8", newline="") as file:
+                return re.sub(r"\r?\n\Z", "", file.read())
+        except FileNotFoundError:
+            raise DefinitionError(f"the secret {name} is missing: put its value into the file {path}") from None
 
 
 def _copy(chain: Any) -> Any:
@@ -119,7 +140,10 @@ class _Interpreter:
     A part is a list of encoded records, and the input of one task.
     """
 
-    def __init__(self, plan: _plan.Plan, sources: Mapping[str, Any], data: Mapping[str, Mapping]) -> None:
+    def __init__(
+        self, plan: _plan.Plan, sources: Mapping[str, Any], data: Mapping[str, Mapping], secrets: Mapping[str, str]
+    ) -> None:
+        self._secrets = secrets
         self._plan = plan
         self._sources = {
             name: each if isinstance(each, (str, Mapping, os.PathLike)) else list(each)
@@ -186,6 +210,7 @@ class _Interpreter:
             if not instances:
                 chain = _copy(self._plan.chains[node["functions"]])
             task = _task.Task(self._store, instances, node["code"])
+            task.secrets = self._secrets
             task.file = getattr(part, "file", None)
             _task.enter(task)
             try:

@@ -14,7 +14,7 @@ from .. import _package, _worker
 from .._code import _identity, _modules, _restore, _usage
 from .._definition import _plan
 from .._errors import DefinitionError
-from .._operators import _calls
+from .._operators import _calls, _task
 from .._operators._functions import Chain
 from .._records import _text
 from .._records._values import cloudpickle
@@ -136,7 +136,7 @@ class Shipment:
         self,
         directory: str,
         name: str,
-        options: Mapping[str, bool],
+        options: Mapping[str, Any],
         words: list[str],
         is_remote: bool,
         session_cache: str | None = None,
@@ -147,7 +147,8 @@ class Shipment:
         python = (take(words, "--python") or ["" if is_elsewhere else sys.executable])[-1]
         is_same = not is_elsewhere and python == sys.executable
         if is_remote:
-            self._check_variables([each.partition("=")[0] for each in take(words, "--env", removes=False)])
+            passed = [*take(words, "--env", removes=False), *take(words, "--secret", removes=False)]
+            self._check_variables([each.partition("=")[0] for each in passed])
         files = os.path.join(directory, "files")
         own = os.path.join(files, ".jangada")
         os.makedirs(own)
@@ -188,6 +189,7 @@ class Shipment:
             "context": {},
             "nodes": self._plan.nodes,
             **options,
+            "secrets": _task.secrets_in(self.pickle, options.get("secrets", ())),
         }
         shipped = [f"--file={os.path.join(files, each)}#{each}" for each in sorted(os.listdir(files))]
         return ["--plan", _write(directory, "plan.json", _text.dumps(plan)), *shipped, *words]
@@ -219,7 +221,8 @@ class Shipment:
                 if name in os.environ and name not in passed and not _usage.OF_THE_MACHINE.fullmatch(name):
                     raise DefinitionError(
                         f"{usage.environment} reads the environment variable {name}, which tasks on a cluster do not"
-                        f" get from you: read it outside the function, or add --env {name} to use the worker's value"
+                        f" get from you: read it outside the function, add --env {name} to use the worker's value, or"
+                        " use job.secret() for a password"
                     )
 
     def _link_modules(self, files: str) -> None:

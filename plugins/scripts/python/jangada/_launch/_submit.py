@@ -145,7 +145,7 @@ def _arguments(words: list[str]) -> dict[str, str]:
 
 
 def _debug(define: Any, words: list[str]) -> None:
-    from ._local import run_local
+    from ._local import SecretFiles, run_local
     from ._shipping import take
 
     arguments = _arguments(words)
@@ -157,7 +157,7 @@ def _debug(define: Any, words: list[str]) -> None:
         name, equals, path = word.partition("=")
         is_named = equals and name.replace("-", "_").isidentifier() and not os.path.exists(word)
         inputs.setdefault(name if is_named else "", []).append(pathlib.Path(path if is_named else word))
-    result = run_local(define, inputs=inputs, args=arguments)
+    result = run_local(define, inputs=inputs, args=arguments, secrets=SecretFiles())
     for name, records in {"": result.output, **result.outputs}.items():
         print("".join(f"{name}{name and ': '}{record}\n" for record in records[:_SHOWN_RECORDS]), end="")
     print("--debug has written nothing", file=sys.stderr)

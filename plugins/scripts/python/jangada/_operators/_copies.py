@@ -82,6 +82,9 @@ class Copier:
         if kind in _values.IMMUTABLE:
             self.contents.append(value)
             return value
+        if kind is _task.Secret:
+            self.contents.append(repr(value))
+            return value
         if kind in (tuple, frozenset):
             self.contents.append(len(value))
             return kind([self.copy(item) for item in value])

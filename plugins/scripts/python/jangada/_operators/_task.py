@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import operator
 import threading
-from typing import Any, Callable, Iterator, NamedTuple, Optional, Sequence
+from typing import Any, Callable, Iterator, Mapping, NamedTuple, Optional, Sequence
 
 from .._errors import DefinitionError, describe
 from ._reads import Reads
@@ -46,6 +46,7 @@ class Task:
         reads: What the process has read, if that is observed.
         has_failed_calls: Whether a record was skipped because a function has failed.
         has_bad_rows: Whether a record was skipped because it could not be read.
+        secrets: The values of the job's secrets, by their names.
     """
 
     def __init__(self, store: Store, instances: dict, code: str) -> None:
@@ -60,6 +61,7 @@ class Task:
         self.reads: Reads | None = None
         self.has_failed_calls = False
         self.has_bad_rows = False
+        self.secrets: Mapping[str, str] = {}
         self.ticks = 0
         self.file: str | None = None
         self._records: Sequence[Any] = ()
@@ -105,6 +107,32 @@ def is_running() -> bool:
 def enter(task: Task | None) -> None:
     global _current
     _current = task
+
+
+class Secret:
+    """A password, a token or a key of the user who submits the job. Its text and its pickle have only the name."""
+
+    def __init__(self, name: str) -> None:
+        self._name = name
+        self._label = f"<secret {name}>"
+
+    def get(self) -> str:
+        """Returns the value. Call this in a function of the job, or in a thread that the function waits for."""
+        if _current is None:
+            raise DefinitionError(
+                f"the secret {self._name} has a value only in a task: call get() in a function of the job"
+            )
+        if self._name not in _current.secrets:
+            raise DefinitionError(f"the secret {self._name} belongs to another job: call secret() of this one")
+        return _current.secrets[self._name]
+
+    def __repr__(self) -> str:
+        return self._label
+
+
+def secrets_in(pickled: bytes, names: Sequence[str]) -> list[str]:
+    """Returns the names of the secrets that some pickled functions hold. A session may have declared others."""
+    return [name for name in names if repr(Secret(name)).encode() in pickled]
 
 
 class Counter:

@@ -1,5 +1,6 @@
 package dev.jangada.api;
 
+import dev.jangada.api.annotation.Experimental;
 import dev.jangada.api.error.JobDefinitionException;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class Command {
     private final List<String> words;
     private final String text;
     private final Map<String, Optional<String>> variables;
+    private final Map<String, Secret> secrets;
     private final Set<Integer> okExitCodes;
     private final boolean allowsPartialInput;
 
@@ -41,11 +43,13 @@ public final class Command {
             List<String> words,
             String text,
             Map<String, Optional<String>> variables,
+            Map<String, Secret> secrets,
             Set<Integer> okExitCodes,
             boolean allowsPartialInput) {
         this.words = words;
         this.text = text;
         this.variables = variables;
+        this.secrets = secrets;
         this.okExitCodes = okExitCodes;
         this.allowsPartialInput = allowsPartialInput;
     }
@@ -64,7 +68,7 @@ public final class Command {
         String text = Stream.of(words)
                 .map(word -> PLAIN_WORD.matcher(word).matches() ? word : "'" + word + "'")
                 .collect(Collectors.joining(" "));
-        return new Command(List.of(words), text, Map.of(), Set.of(0), false);
+        return new Command(List.of(words), text, Map.of(), Map.of(), Set.of(0), false);
     }
 
     /**
@@ -79,7 +83,8 @@ public final class Command {
         if (script.isBlank()) {
             throw new JobDefinitionException("the shell command is empty: give a command, such as \"cut -f2\"");
         }
-        return new Command(List.of("bash", "-o", "pipefail", "-c", script), script, Map.of(), Set.of(0), false);
+        return new Command(
+                List.of("bash", "-o", "pipefail", "-c", script), script, Map.of(), Map.of(), Set.of(0), false);
     }
 
     /**
@@ -95,9 +100,8 @@ public final class Command {
     }
 
     /**
-     * Passes on an environment variable of the worker. Use this for secrets, which then are not part of the job. On a
-     * cluster, the worker must list the variable in {@code --executor-environment}. The job fails if the variable is
-     * not set.
+     * Passes on an environment variable of the worker. On a cluster, the worker must list the variable in
+     * {@code --executor-environment}, and every job can then read it. The job fails if the variable is not set.
      *
      * @param name ASCII letters, digits and underscores, not starting with a digit
      * @return the changed command
@@ -107,14 +111,38 @@ public final class Command {
         return with(name, Optional.empty());
     }
 
-    private Command with(String name, Optional<String> value) {
+    /**
+     * Sets an environment variable to the value of a secret. The value appears on no command line.
+     *
+     * <pre>{@code
+     * Command load = Command.of("psql", "-c", "COPY words FROM STDIN").secret("PGPASSWORD", job.secret("warehouse"));
+     * }</pre>
+     *
+     * @param name ASCII letters, digits and underscores, not starting with a digit
+     * @param secret a secret from {@link JobBuilder#secret}; it replaces a value that {@code env} sets for the name
+     * @return the changed command
+     * @throws JobDefinitionException if the name is invalid
+     */
+    @Experimental
+    public Command secret(String name, Secret secret) {
+        checkVariable(name);
+        Map<String, Secret> more = new TreeMap<>(secrets);
+        more.put(name, secret);
+        return new Command(words, text, variables, Collections.unmodifiableMap(more), okExitCodes, allowsPartialInput);
+    }
+
+    private static void checkVariable(String name) {
         if (!VARIABLE.matcher(name).matches()) {
             throw new JobDefinitionException("'" + name + "' is not a valid name for an environment variable: use"
                     + " letters, digits and underscores, and do not start with a digit");
         }
+    }
+
+    private Command with(String name, Optional<String> value) {
+        checkVariable(name);
         Map<String, Optional<String>> more = new TreeMap<>(variables);
         more.put(name, value);
-        return new Command(words, text, Collections.unmodifiableMap(more), okExitCodes, allowsPartialInput);
+        return new Command(words, text, Collections.unmodifiableMap(more), secrets, okExitCodes, allowsPartialInput);
     }
 
     /**
@@ -131,7 +159,7 @@ public final class Command {
         }
         Set<Integer> more = new TreeSet<>(okExitCodes);
         more.add(code);
-        return new Command(words, text, variables, Collections.unmodifiableSet(more), allowsPartialInput);
+        return new Command(words, text, variables, secrets, Collections.unmodifiableSet(more), allowsPartialInput);
     }
 
     /**
@@ -141,7 +169,7 @@ public final class Command {
      * @return the changed command
      */
     public Command partialInput() {
-        return new Command(words, text, variables, okExitCodes, true);
+        return new Command(words, text, variables, secrets, okExitCodes, true);
     }
 
     /**
@@ -160,6 +188,16 @@ public final class Command {
      */
     public Map<String, Optional<String>> variables() {
         return variables;
+    }
+
+    /**
+     * Returns the variables that were added with {@link #secret}.
+     *
+     * @return an unmodifiable map from the names of the variables to their secrets
+     */
+    @Experimental
+    public Map<String, Secret> secrets() {
+        return secrets;
     }
 
     /**

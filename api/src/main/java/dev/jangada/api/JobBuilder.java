@@ -194,6 +194,22 @@ public interface JobBuilder {
     Counter counter(String name);
 
     /**
+     * Declares that the job uses a secret of its submitter, such as a password. The job fails before any task runs if
+     * no worker has the secret. A new value invalidates no cache and no finished work.
+     *
+     * <pre>{@code
+     * Secret token = job.secret("api-token");
+     * DataSet<byte[]> pages = urls.map(url -> download(url, token.get()));
+     * }</pre>
+     *
+     * @param name 1 to 100 ASCII letters, digits, dots, hyphens and underscores, starting with a letter or a digit
+     * @return a handle from which functions get the value
+     * @throws JobDefinitionException if the name is invalid, or the job already has 32 secrets
+     */
+    @Experimental
+    Secret secret(String name);
+
+    /**
      * Adds a class that Jangada cannot store, by converting it to one that it can. The class can then be a key, a
      * value, a component and a column. Call this before the first use of the class.
      *

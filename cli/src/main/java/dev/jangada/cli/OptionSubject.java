@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.OptionSpec;
 enum OptionSubject {
     /** The options that only this command has, such as {@code --mapper}. */
     OWN("This command"),
-    PROGRAM("The program", "--arg", "--class", "--env", "--environment", "--file", "--jar", "--library"),
+    PROGRAM("The program", "--arg", "--class", "--env", "--environment", "--file", "--jar", "--library", "--secret"),
     DATA(
             "Inputs and outputs",
             "--append",

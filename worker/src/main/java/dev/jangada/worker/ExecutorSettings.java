@@ -2,6 +2,7 @@ package dev.jangada.worker;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.jangada.worker.executor.process.Sandbox;
+import dev.jangada.worker.local.SecretDirectory;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param environment the names of additional environment variables to pass to child JVMs
  * @param sandbox the sandbox in which child JVMs run
  * @param disks one directory per local disk for the files of attempts; empty to use the worker's directory
+ * @param secrets the directory from which jobs get the secrets that they name
  */
 public record ExecutorSettings(
         ExecutorKind kind,
@@ -26,7 +28,8 @@ public record ExecutorSettings(
         int spares,
         Set<String> environment,
         Sandbox sandbox,
-        List<Path> disks) {
+        List<Path> disks,
+        SecretDirectory secrets) {
 
     private static final long MIN_MEMORY = 64L << 20;
     private static final long MIN_DEFAULT_MEBIBYTES = 384;
@@ -59,7 +62,8 @@ public record ExecutorSettings(
                 1,
                 Set.of(),
                 Sandbox.NONE,
-                List.of());
+                List.of(),
+                SecretDirectory.NONE);
     }
 
     /** Returns the default heap of one slot on this host, or in this container if it has a memory limit. */
@@ -82,7 +86,7 @@ public record ExecutorSettings(
 
     /**
      * Returns settings for running attempts in this process, with the smallest default heap for each slot if it has
-     * that much.
+     * that much, and with the secrets of the local user.
      */
     public static ExecutorSettings ownProcess(int slots) {
         return new ExecutorSettings(
@@ -92,7 +96,8 @@ public record ExecutorSettings(
                 0,
                 Set.of(),
                 Sandbox.NONE,
-                List.of());
+                List.of(),
+                SecretDirectory.ofUser(System.getenv()));
     }
 
     /** Returns one message per invalid setting. */

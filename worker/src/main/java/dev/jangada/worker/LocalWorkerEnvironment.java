@@ -18,6 +18,7 @@ import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.executor.Executor;
 import dev.jangada.worker.executor.InProcessExecutor;
 import dev.jangada.worker.executor.JobCertificateIssuer;
+import dev.jangada.worker.executor.SecretProvider;
 import dev.jangada.worker.executor.process.ChildCommandBuilder;
 import dev.jangada.worker.executor.process.ChildExecutor;
 import dev.jangada.worker.inspect.HostUsage;
@@ -43,6 +44,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -146,10 +148,10 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
                 directory.disks());
         JobRuntime.SharedResources sharedResources = new JobRuntime.SharedResources(context, artifacts::paths);
         ExecutorSettings settings = configuration.executors();
-        Executor bare = switch (settings.kind()) {
+        Function<AttemptListener, Executor> executors = masked -> switch (settings.kind()) {
             case IN_PROCESS -> {
                 InProcessExecutor executor = new InProcessExecutor(
-                        sharedResources, events, InProcessExecutor.OutOfMemoryPolicy::failAttempt);
+                        sharedResources, masked, InProcessExecutor.OutOfMemoryPolicy::failAttempt);
                 inProcess = executor;
                 yield executor;
             }
@@ -159,8 +161,10 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
                         ChildCommandBuilder.likeThisProcess(
                                 settings.memoryBytes(), settings.options(), settings.environment(), settings.sandbox()),
                         ChildExecutor.IdlePolicy.defaults(settings.spares()),
-                        events);
+                        masked);
         };
+        Executor bare = new SecretProvider(
+                settings.secrets(), configuration.id(), settings.sandbox().isEnabled(), events, executors);
         inspections.use(bare);
         return security()
                 .credentials()

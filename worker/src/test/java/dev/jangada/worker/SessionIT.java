@@ -13,6 +13,7 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.security.Security;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.executor.process.Sandbox;
+import dev.jangada.worker.local.SecretDirectory;
 import dev.jangada.worker.local.WorkerStartException;
 import dev.jangada.worker.session.WorkerRefusedException;
 import java.nio.file.Files;
@@ -292,7 +293,15 @@ class SessionIT {
                 directory,
                 0,
                 new DataPortSettings("0.0.0.0", 70_000, "", Security.NONE),
-                new ExecutorSettings(ExecutorKind.IN_PROCESS, 1, List.of(), -1, Set.of(), Sandbox.NONE, List.of()),
+                new ExecutorSettings(
+                        ExecutorKind.IN_PROCESS,
+                        1,
+                        List.of(),
+                        -1,
+                        Set.of(),
+                        Sandbox.NONE,
+                        List.of(),
+                        SecretDirectory.NONE),
                 Duration.ZERO,
                 "",
                 false,

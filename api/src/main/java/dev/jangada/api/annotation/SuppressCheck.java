@@ -11,8 +11,8 @@ import java.lang.annotation.Target;
  *
  * <pre>{@code
  * class Database {
- *     static @SuppressCheck(Check.HOST) String password() {
- *         return System.getenv("PGPASSWORD");
+ *     static @SuppressCheck(Check.HOST) String host() {
+ *         return System.getenv("PGHOST");
  *     }
  * }
  * }</pre>

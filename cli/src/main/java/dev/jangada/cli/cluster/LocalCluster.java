@@ -16,6 +16,7 @@ import dev.jangada.protocol.v1.WorkerInfo;
 import dev.jangada.security.FileErrors;
 import dev.jangada.security.PemFiles;
 import dev.jangada.worker.ExecutorSettings;
+import dev.jangada.worker.local.SecretDirectory;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -198,6 +199,7 @@ public final class LocalCluster {
     public Path writeWorkerSettings() {
         Properties settings = new Properties();
         settings.putAll(security().poolSettings());
+        settings.put("secrets", LocalSecurity.secrets(Map.of()).toString());
         settings.putAll(Map.of("masters", layout.apiAddresses(), "preemptible", "true", "listen-port", "0"));
         Path file = directory.resolve("worker.properties");
         try {
@@ -288,7 +290,10 @@ public final class LocalCluster {
         if (process.running().isPresent()) {
             return false;
         }
-        NodeOptions nodeOptions = security().confine(name, layout, options.apply(name));
+        NodeOptions given = options.apply(name);
+        String secrets = LocalSecurity.secrets(given.environment()).toString();
+        NodeOptions nodeOptions =
+                security().confine(name, layout, given.withVariable(SecretDirectory.VARIABLE, secrets));
         process.start(
                 LaunchCommand.with(
                         Stream.concat(arguments(name).stream(), security().arguments(name, layout).stream())

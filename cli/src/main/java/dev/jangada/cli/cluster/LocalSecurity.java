@@ -10,11 +10,13 @@ import dev.jangada.security.Identity;
 import dev.jangada.security.PemFiles;
 import dev.jangada.storage.MountNamespace;
 import dev.jangada.worker.executor.process.Sandbox;
+import dev.jangada.worker.local.SecretDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,9 +151,17 @@ public final class LocalSecurity {
                 cluster,
                 ensureDirectory(cluster.resolve("nodes").resolve(name)),
                 authority().directory(),
-                authority().place("worker", name));
+                authority().place("worker", name),
+                secrets(options.environment()));
         return options.withWrapper(sandbox.wrapper())
                 .withJvm("-D" + MountNamespace.PROPERTY + "=" + MountNamespace.name());
+    }
+
+    /** Returns the workers' directory of secrets, given the variables that they get besides those of this process. */
+    static Path secrets(Map<String, String> variables) {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.putAll(variables);
+        return SecretDirectory.ofUser(environment).path().orElseThrow();
     }
 
     private static Path ensureDirectory(Path directory) {

@@ -58,7 +58,7 @@ abstract class JobCommandLine {
                 .map(Integer::valueOf)
                 .findFirst()
                 .orElse(null);
-        Job job = stream.job(reducers, scripts.variables());
+        Job job = stream.job(reducers, scripts.variables(), scripts.secrets());
         boolean isMapOnly = Integer.valueOf(0).equals(reducers);
         JobOption[] ignored = isMapOnly ? new JobOption[] {JobOption.REDUCE_TASKS} : new JobOption[0];
         return stream.withHashes(complete(job, inputs, stream.commands(), terminal, ignored));
@@ -153,6 +153,8 @@ abstract class JobCommandLine {
                 return complete(scripts.planJob(file, schemas), positionals, List.of(), terminal);
             } else if (!scripts.variables().isEmpty()) {
                 throw CommandException.usage("--env is for a job of scripts: pass a value to a Java job with --arg");
+            } else if (!scripts.secrets().isEmpty()) {
+                throw CommandException.usage("--secret is for a job of scripts: in a Java job, call job.secret(name)");
             }
             Job job = library.apply(definition(command));
             return complete(

@@ -27,6 +27,7 @@ public final class PluginCommandLine extends JobCommandLine {
             "--file",
             "--env",
             "--environment",
+            "--secret",
             "--skip-records",
             "--require-convergence",
             "--collect",

@@ -38,11 +38,21 @@ final class ScriptOptions {
             description = "an environment variable for scripts; without a value, that of the worker; may be repeated")
     private List<String> variables = new ArrayList<>();
 
+    @Option(
+            names = "--secret",
+            paramLabel = "NAME=SECRET",
+            description = "an environment variable for scripts, with the value of one of your secrets; may be repeated")
+    private List<String> secrets = new ArrayList<>();
+
     @Option(names = "--environment", paramLabel = "FILE", description = "a conda-pack or venv-pack archive")
     private @Nullable String environment;
 
     List<String> variables() {
         return variables;
+    }
+
+    List<String> secrets() {
+        return secrets;
     }
 
     /** Returns the job of a language package. {@code schemas} finds the schemas of a data set, if it exists. */
@@ -57,7 +67,7 @@ final class ScriptOptions {
         parsed.dataSets().forEach(name -> schemas.apply(name).ifPresent(both -> known.put(name, both)));
         Job job = Job.of(ScriptJob.class).named(parsed.name());
         for (Map.Entry<String, String> argument :
-                parsed.toArguments(known, variables).entrySet()) {
+                parsed.toArguments(known, variables, secrets).entrySet()) {
             job = job.arg(argument.getKey(), argument.getValue());
         }
         return job;

@@ -195,7 +195,7 @@ final class StreamOptions {
      * Returns a streaming job. As in Hadoop, a reducer command has one task by default, because many scripts rely on
      * seeing all keys.
      */
-    Job job(@Nullable Integer reducers, List<String> variables) {
+    Job job(@Nullable Integer reducers, List<String> variables, List<String> secrets) {
         if (!definesJob()) {
             throw CommandException.usage("a streaming job needs a command: add --mapper CMD or --reducer CMD");
         } else if (reducer != null && reducer.matches("[0-9]+")) {
@@ -204,6 +204,7 @@ final class StreamOptions {
         }
         Map<String, String> arguments = arguments();
         IntStream.range(0, variables.size()).forEach(i -> arguments.put("env." + i, variables.get(i)));
+        IntStream.range(0, secrets.size()).forEach(i -> arguments.put("secret." + i, secrets.get(i)));
         Job job = Job.of(StreamingJob.class).named("streaming");
         if (reducers != null && reducers == 0) {
             Stream.of("reducer", "combiner", "key-fields", "separator", "partition-fields", "sort")

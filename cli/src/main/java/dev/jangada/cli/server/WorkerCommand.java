@@ -14,6 +14,7 @@ import dev.jangada.worker.ExecutorSettings;
 import dev.jangada.worker.Worker;
 import dev.jangada.worker.WorkerConfiguration;
 import dev.jangada.worker.executor.process.Sandbox;
+import dev.jangada.worker.local.SecretDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,7 @@ public final class WorkerCommand extends ServerCommand {
                     "NAME,...",
                     "environment variables to pass to job code, in addition to standard ones such"
                             + " as PATH and HOME"),
+            Setting.of("secrets", "DIR", "directory with one folder for each user, and one file for each secret"),
             Setting.of(
                     "memory-per-slot",
                     "SIZE",
@@ -182,7 +184,8 @@ public final class WorkerCommand extends ServerCommand {
                         .map(names -> Set.copyOf(List.of(names.split("[\\s,]+"))))
                         .orElse(Set.of()),
                 sandbox(settings, dataPort.security()),
-                settings.find("disks").map(WorkerCommand::directories).orElse(List.of()));
+                settings.find("disks").map(WorkerCommand::directories).orElse(List.of()),
+                secrets(settings));
         return new WorkerConfiguration(
                 settings.text("id"),
                 settings
@@ -219,6 +222,10 @@ public final class WorkerCommand extends ServerCommand {
                 .toList();
     }
 
+    private static SecretDirectory secrets(Settings settings) {
+        return settings.find("secrets").map(Path::of).map(SecretDirectory::at).orElse(SecretDirectory.NONE);
+    }
+
     private static Sandbox sandbox(Settings settings, Security security) {
         String sandboxMode = settings.text("sandbox");
         List<Path> hidden = Stream.concat(
@@ -238,7 +245,14 @@ public final class WorkerCommand extends ServerCommand {
                         "hide", path + " can't be hidden: it must exist, and must not be the worker's --directory");
             }
         }
-        Sandbox sandbox = isEnabled ? Sandbox.hiding(hidden) : Sandbox.NONE;
+        Optional<Path> secrets = secrets(settings).path(); // It need not exist yet.
+        if (secrets.filter(workerDirectory::startsWith).isPresent()) {
+            settings.problem("secrets", "must not contain the worker's --directory");
+        }
+        Sandbox sandbox = isEnabled
+                ? Sandbox.hiding(
+                        Stream.concat(hidden.stream(), secrets.stream()).toList())
+                : Sandbox.NONE;
         if (!sandboxMode.matches("auto|required|none")) {
             settings.problem("sandbox", "must be auto, required or none");
         } else if (sandboxMode.equals("required") && !sandbox.warning().isEmpty()) {

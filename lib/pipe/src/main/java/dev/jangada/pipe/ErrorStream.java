@@ -1,6 +1,7 @@
 package dev.jangada.pipe;
 
 import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.internal.text.SecretMask;
 import dev.jangada.api.text.ByteSink;
 import java.io.IOException;
 import java.io.InputStream;
@@ -121,7 +122,7 @@ final class ErrorStream {
     }
 
     private synchronized void remember(String line) {
-        lastLine = line.strip();
+        lastLine = SecretMask.current().apply(line).strip();
     }
 
     /** Returns the last line that the command has logged, shortened for a message, or an empty string. */

@@ -1,10 +1,12 @@
 package dev.jangada.pipe;
 
 import dev.jangada.api.Command;
+import dev.jangada.api.Secret;
 import dev.jangada.api.internal.text.PrintableText;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -110,6 +112,7 @@ final class WorkingDirectory {
                                 .orElseThrow(() -> CommandException.permanent("the variable " + name
                                         + " is not set on " + host + ": give it a value, or set it there;"
                                         + " a worker of a cluster must also list it in --executor-environment"))));
+        command.secrets().forEach((name, secret) -> environment.put(name, valueOf(secret, host)));
         environment.compute(CommandScope.GPUS_VARIABLE, granted::getOrDefault);
         String packed = granted.get(CommandScope.ENVIRONMENT_VARIABLE);
         String first = packed == null ? "" : packed + "/bin:";
@@ -121,6 +124,17 @@ final class WorkingDirectory {
                 path.resolve(PYTHON_PRELOAD).toString(),
                 (given, ours) -> ours + File.pathSeparator + given);
         return environment;
+    }
+
+    /** The JDK would pass a question mark for each character that the encoding of its locale lacks. */
+    private static String valueOf(Secret secret, String host) {
+        String value = secret.get();
+        boolean isUtf8 = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
+        if (!isUtf8 && !StandardCharsets.US_ASCII.newEncoder().canEncode(value)) {
+            throw CommandException.permanent("the secret " + secret.name() + " has characters outside ASCII, which "
+                    + host + " cannot pass to a command: start it with LC_ALL=C.UTF-8");
+        }
+        return value;
     }
 
     /**

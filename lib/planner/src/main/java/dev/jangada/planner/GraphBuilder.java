@@ -8,6 +8,7 @@ import dev.jangada.api.Counter;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.Secret;
 import dev.jangada.api.Text;
 import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.error.JobDefinitionException;
@@ -30,6 +31,7 @@ import dev.jangada.planner.check.LostOrder;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.CounterNames;
+import dev.jangada.planner.graph.DeclaredSecrets;
 import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.JobTraits;
 import dev.jangada.planner.graph.Node;
@@ -81,6 +83,7 @@ final class GraphBuilder implements JobBuilder {
 
     private final NodeTable nodes = new NodeTable();
     private final Captures captures = new Captures();
+    private final DeclaredSecrets secrets = new DeclaredSecrets();
     private final List<BroadcastValue<?>> values = new ArrayList<>();
     /** The id of the loop whose body is being defined, which is the number of its {@link Node.IterationInput}. */
     private int loop = BroadcastValue.NO_LOOP;
@@ -120,7 +123,7 @@ final class GraphBuilder implements JobBuilder {
         if (expensiveFunctions) {
             nodes.all().forEach(this::materializeSampledInput);
         }
-        JobTraits traits = new JobTraits(deterministic, inMemory, expensiveFunctions, saveTarget, statedCode);
+        JobTraits traits = new JobTraits(deterministic, inMemory, expensiveFunctions, saveTarget, statedCode, secrets);
         JobGraph graph = new JobGraph(nodes, options.applyTo(sinks, nodes), values, traits);
         return saveTarget.isPresent() ? graph.intoDataSet() : graph;
     }
@@ -232,6 +235,11 @@ final class GraphBuilder implements JobBuilder {
             throw new JobDefinitionException(reason);
         });
         return addBroadcastValue(new BroadcastValue.JobCounter(name, nodes.all().size()));
+    }
+
+    @Override
+    public Secret secret(String name) {
+        return secrets.declare(name);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.jangada.testing;
 
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.annotation.Experimental;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.Utf8;
@@ -50,6 +51,7 @@ public final class LocalRun {
 
     private final JobDefinition definition;
     private final Map<String, String> arguments = new TreeMap<>();
+    private final Map<String, String> secrets = new TreeMap<>();
     private final Set<String> inputNames = new TreeSet<>();
     private final List<InputFile> inputs = new ArrayList<>();
 
@@ -81,6 +83,20 @@ public final class LocalRun {
      */
     public LocalRun arg(String name, String value) {
         arguments.put(name, value);
+        return this;
+    }
+
+    /**
+     * Provides a {@linkplain dev.jangada.api.JobBuilder#secret secret}. The run reads no secret from a file, and does
+     * not mask the value, so use one that is made for the test.
+     *
+     * @param name the name of the secret
+     * @param value its value
+     * @return this run
+     */
+    @Experimental
+    public LocalRun secret(String name, String value) {
+        secrets.put(name, value);
         return this;
     }
 
@@ -207,7 +223,7 @@ public final class LocalRun {
 
     private LocalResult runTwice() {
         CodeChecks.check(definition.getClass());
-        ProgramGraph program = new ProgramGraph(definition, arguments);
+        ProgramGraph program = new ProgramGraph(definition, arguments, secrets);
         if (definition.getClass().isHidden()) {
             program.graph().checkLambda();
         }

@@ -27,14 +27,16 @@ final class ProgramGraph {
 
     private final JobDefinition definition;
     private final Map<String, String> arguments;
+    private final Map<String, String> secrets;
     private final JobGraph graph;
     /** Nodes that are read more than once. */
     private final Set<Node> materialized = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    ProgramGraph(JobDefinition definition, Map<String, String> arguments) {
+    ProgramGraph(JobDefinition definition, Map<String, String> arguments, Map<String, String> secrets) {
         this.definition = definition;
         this.arguments = Map.copyOf(arguments);
-        this.graph = JobGraph.of(definition, Arguments.of(arguments));
+        this.secrets = Map.copyOf(secrets);
+        this.graph = define();
         Set<Node> used = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Node user : graph.nodes()) {
             for (Node node : user.inputs()) {
@@ -49,6 +51,12 @@ final class ProgramGraph {
                 materialized.add(end.input());
             }
         }
+    }
+
+    private JobGraph define() {
+        JobGraph defined = JobGraph.of(definition, Arguments.of(arguments));
+        defined.traits().secrets().bind(secrets, "the run has no value for it: call secret(name, value)");
+        return defined;
     }
 
     /** Returns whether the consumer is in the body of a loop that does not contain the node. */
@@ -123,7 +131,7 @@ final class ProgramGraph {
 
     /** Calls the definition again and checks that it builds the same graph. */
     JobGraph redefine() {
-        JobGraph again = JobGraph.of(definition, Arguments.of(arguments));
+        JobGraph again = define();
         again.checkFingerprint(graph.fingerprint());
         return again;
     }

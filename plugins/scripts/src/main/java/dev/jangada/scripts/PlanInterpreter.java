@@ -5,6 +5,7 @@ import dev.jangada.api.Command;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.Iteration;
 import dev.jangada.api.JobBuilder;
+import dev.jangada.api.Secret;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.plugin.QueryEngine;
 import dev.jangada.api.text.Utf8;
@@ -32,6 +33,7 @@ final class PlanInterpreter {
     private final JobBuilder job;
     private final ScriptPlan plan;
     private final Command command;
+    private final List<Secret> secrets;
     private final List<PlanNode> nodes;
     private final Map<Integer, Elements> results = new HashMap<>();
 
@@ -52,7 +54,8 @@ final class PlanInterpreter {
     PlanInterpreter(JobBuilder job, ScriptPlan plan) {
         this.job = job;
         this.plan = plan;
-        this.command = plan.command(job.arguments());
+        this.command = plan.command(job);
+        this.secrets = plan.secrets(job);
         this.nodes = plan.nodes();
     }
 
@@ -204,7 +207,7 @@ final class PlanInterpreter {
         DataSet<Utf8> input = input(node, 0).records();
         FunctionOperator.Call call = new FunctionOperator.Call(
                 command,
-                () -> plan.header(node),
+                () -> plan.header(node, secrets),
                 sideInputs(node).stream()
                         .<Supplier<List<Utf8>>>map(side -> side::records)
                         .toList(),
@@ -243,7 +246,7 @@ final class PlanInterpreter {
     }
 
     private <T> void until(PlanNode node, SideInput<T> value) {
-        Supplier<String> header = () -> plan.header(node);
+        Supplier<String> header = () -> plan.header(node, secrets);
         loop(node)
                 .until(
                         value.variable(),

@@ -2,6 +2,8 @@ package dev.jangada.scripts;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.Command;
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.Secret;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.planner.graph.UnitScope;
 import dev.jangada.scripts.streaming.CommandLines;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The JSON plan that a language package has written. It travels in the arguments of a {@link ScriptJob}. Methods throw
@@ -26,6 +29,7 @@ public final class ScriptPlan {
     public static final String SCHEMAS = "script.schemas.";
 
     private static final String VARIABLE = "script.env.";
+    private static final String SECRET = "script.secret.";
 
     /** The masters limit the length of one argument. */
     private static final int PIECE_CODE_POINTS = 32_000;
@@ -68,8 +72,10 @@ public final class ScriptPlan {
      *
      * @param schemas the key schema and the value schema of each of the {@link #dataSets} that exists
      * @param variables the values of {@code --env}
+     * @param secrets the values of {@code --secret}
      */
-    public Map<String, String> toArguments(Map<String, List<String>> schemas, List<String> variables) {
+    public Map<String, String> toArguments(
+            Map<String, List<String>> schemas, List<String> variables, List<String> secrets) {
         Map<String, String> arguments = new TreeMap<>();
         for (int start = 0; start < text.length(); ) {
             int count = Math.min(PIECE_CODE_POINTS, text.codePointCount(start, text.length()));
@@ -80,6 +86,9 @@ public final class ScriptPlan {
         schemas.forEach((name, both) -> arguments.put(SCHEMAS + name, String.join("\n", both)));
         for (int i = 0; i < variables.size(); i++) {
             arguments.put(VARIABLE + i, variables.get(i));
+        }
+        for (int i = 0; i < secrets.size(); i++) {
+            arguments.put(SECRET + i, secrets.get(i));
         }
         return arguments;
     }
@@ -97,13 +106,26 @@ public final class ScriptPlan {
     }
 
     /** Returns the command that runs the package's functions. */
-    Command command(Arguments arguments) {
+    Command command(JobBuilder job) {
+        Arguments arguments = job.arguments();
         Command command = Command.of(
                 member("command").elements().stream().map(JsonValue::text).toArray(String[]::new));
         for (int i = 0; arguments.asMap().containsKey(VARIABLE + i); i++) {
             command = CommandLines.withVariable(command, arguments.string(VARIABLE + i));
         }
+        for (int i = 0; arguments.asMap().containsKey(SECRET + i); i++) {
+            command = CommandLines.withSecret(command, arguments.string(SECRET + i), job);
+        }
         return command;
+    }
+
+    /** Declares the secrets that the package's functions use. */
+    List<Secret> secrets(JobBuilder job) {
+        return members.containsKey("secrets")
+                ? member("secrets").elements().stream()
+                        .map(name -> job.secret(name.text()))
+                        .toList()
+                : List.of();
     }
 
     public String name() {
@@ -124,11 +146,14 @@ public final class ScriptPlan {
     }
 
     /** Returns the JSON that a process receives before the records of a node, in the calling thread's task. */
-    String header(PlanNode node) {
+    String header(PlanNode node, List<Secret> secrets) {
+        String values = secrets.stream()
+                .map(secret -> JsonValue.ofString(secret.name()) + ":" + JsonValue.ofString(secret.get()))
+                .collect(Collectors.joining(",", "{", "}"));
         String cache = UnitScope.current()
                 .map(unit -> unit.hasVersion() ? "versioned" : "tracked")
                 .orElse("");
-        return "{\"context\":" + member("context") + ",\"functions\":"
+        return "{\"secrets\":" + values + ",\"context\":" + member("context") + ",\"functions\":"
                 + node.get("functions") + ",\"code\":" + node.get("code") + ",\"store\":"
                 + node.flag("store") + ",\"may_stop\":" + node.flag("may_stop") + ",\"cache\":\"" + cache + "\"}";
     }

@@ -34,7 +34,7 @@ class ScriptJobIT {
                 """.formatted(JsonStrings.view(quoted), nodes);
         LocalRun run = LocalRun.of(new ScriptJob());
         ScriptPlan.parse(plan.getBytes(StandardCharsets.UTF_8))
-                .toArguments(Map.of(), List.of())
+                .toArguments(Map.of(), List.of(), List.of())
                 .forEach(run::arg);
         return run;
     }

@@ -3,6 +3,7 @@ package dev.jangada.worker.attempt;
 import com.google.protobuf.ByteString;
 import dev.jangada.api.internal.Causes;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.internal.text.SecretMask;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -119,16 +120,21 @@ public final class Outcomes {
                 .build();
     }
 
-    /** Returns at most {@code length} leading characters, without splitting a surrogate pair. */
-    public static String head(String text, int length) {
+    /**
+     * Returns at most {@code length} leading characters, without splitting a surrogate pair. It first masks the secrets
+     * of the calling thread's attempt, so that the cut leaves no part of one.
+     */
+    public static String head(String whole, int length) {
+        String text = SecretMask.current().apply(whole);
         if (text.length() <= length) {
             return text;
         }
         return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
     }
 
-    /** Returns at most {@code length} trailing characters, without splitting a surrogate pair. */
-    public static String tail(String text, int length) {
+    /** Like {@link #head}, but returns trailing characters. */
+    public static String tail(String whole, int length) {
+        String text = SecretMask.current().apply(whole);
         if (text.length() <= length) {
             return text;
         }

@@ -58,6 +58,7 @@ public final class JobRuntime implements Closeable {
     private final StepCache cache = new StepCache();
     private final Object unpacking = new Object();
     private volatile JobPaths paths;
+    private volatile StepSecrets secrets;
     private volatile IdleCommands idleCommands = newIdleCommands();
     /** Written under {@link #unpacking}. */
     private volatile @Nullable RuntimeJob runtime;
@@ -84,6 +85,7 @@ public final class JobRuntime implements Closeable {
         this.shared = shared;
         this.outputs = new MapOutputTable(job);
         this.classes = classes;
+        this.secrets = new StepSecrets(description.getSecrets());
         this.paths = new JobPaths(description.getRequest(), shared.artifacts());
         ExecutorContext context = shared.context();
         this.local =
@@ -104,6 +106,7 @@ public final class JobRuntime implements Closeable {
             idleCommands = newIdleCommands();
         }
 
+        secrets = secrets.replacedBy(newer.getSecrets());
         description = newer;
     }
 
@@ -314,6 +317,10 @@ public final class JobRuntime implements Closeable {
     void closeRuntime() {
         idleCommands.close();
         Optional.ofNullable(runtime).ifPresent(RuntimeJob::close);
+    }
+
+    public StepSecrets secrets() {
+        return secrets;
     }
 
     /** Returns the job's classes. */

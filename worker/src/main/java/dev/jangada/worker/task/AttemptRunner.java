@@ -2,6 +2,7 @@ package dev.jangada.worker.task;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.internal.text.SecretMask;
 import dev.jangada.engine.source.BroadcastReader;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.InputException;
@@ -45,6 +46,7 @@ import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PackedEnvironments;
 import dev.jangada.worker.job.StagingAttemptNumbers;
+import dev.jangada.worker.job.StepSecrets;
 import dev.jangada.worker.job.UnsharedPathException;
 import dev.jangada.worker.local.UntrustedFiles;
 import dev.jangada.worker.shuffle.OutputMissingException;
@@ -100,6 +102,7 @@ public final class AttemptRunner {
     private final AttemptRef attempt;
     private final AttemptControl control;
     private final AttemptListener listener;
+    private final StepSecrets secrets;
     private final AttemptLog log;
     private final AttemptSegments sources;
     private final AttemptCommands commands;
@@ -112,7 +115,8 @@ public final class AttemptRunner {
         this.attempt = assignment.getAttempt();
         this.control = control;
         this.listener = listener;
-        this.log = new AttemptLog(job.context().logs().attempt(attempt));
+        this.secrets = job.secrets();
+        this.log = new AttemptLog(job.context().logs().attempt(attempt), secrets.mask());
         this.sources = new AttemptSegments(job, attempt, control, listener);
         this.commands = new AttemptCommands(job, assignment, control);
     }
@@ -140,6 +144,7 @@ public final class AttemptRunner {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         control.enter();
+        secrets.mask().enter();
         OutputCapture.begin(log);
         RetryCounts retries = new RetryCounts(log, control);
         StorageRetries.begin(retries);
@@ -163,6 +168,7 @@ public final class AttemptRunner {
         } finally {
             StorageRetries.end();
             OutputCapture.end();
+            SecretMask.leave();
             control.leave();
             if (processes != null) {
                 processes.close();
@@ -176,6 +182,10 @@ public final class AttemptRunner {
 
     private AttemptOutcome work(@Nullable Preparation preparation)
             throws TaskException, IOException, InterruptedException {
+        if (attempt.getStage() == TaskStage.CHECK
+                || (attempt.getStage() == TaskStage.PLAN && !job.description().hasStep())) {
+            secrets.checkPaths(job.request()); // These two list the inputs.
+        }
         if (preparation != null) {
             preparation.run(job);
             return done();
@@ -252,7 +262,7 @@ public final class AttemptRunner {
                 LibraryReads.current().flatMap(LibraryReads::ofFiles).ifPresent(reads::addDoubt);
                 new OpenedFiles(job).record(reads, attempt.getStage());
             }
-            return outcome;
+            return secrets.maskCounters(outcome, graph);
         } finally {
             if (needsFiles) {
                 UntrustedFiles.deleteTree(work);
@@ -315,8 +325,8 @@ public final class AttemptRunner {
         Class<?> definition = classes.definition(job.description(), attempt);
         Thread.currentThread().setContextClassLoader(definition.getClassLoader());
         return attempt.getStage() == TaskStage.MAP || attempt.getStage() == TaskStage.REDUCE
-                ? () -> classes.graphOfTask(definition, job.request())
-                : () -> classes.graph(definition, job.request());
+                ? () -> secrets.bind(classes.graphOfTask(definition, job.request()))
+                : () -> secrets.bind(classes.graph(definition, job.request()));
     }
 
     private AttemptOutcome publish(Predicate<Part> hasFiles) throws IOException {
@@ -450,7 +460,7 @@ public final class AttemptRunner {
     private static String trace(Throwable reported) {
         StringWriter trace = new StringWriter();
         reported.printStackTrace(new PrintWriter(trace));
-        String text = trace.toString();
+        String text = SecretMask.current().apply(trace.toString());
         return text.length() <= TRACE_HEAD + TRACE_TAIL
                 ? text
                 : Outcomes.head(text, TRACE_HEAD) + "\n... (" + (text.length() - TRACE_HEAD - TRACE_TAIL)

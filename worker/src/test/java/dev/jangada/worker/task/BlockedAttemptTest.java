@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.jangada.api.internal.text.SecretMask;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.task.report.AttemptLog;
@@ -60,7 +61,7 @@ class BlockedAttemptTest {
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
         assertTimeoutPreemptively(Timeouts.SHORT, () -> {
-            AttemptLog log = new AttemptLog(pipe);
+            AttemptLog log = new AttemptLog(pipe, SecretMask.NONE);
             log.write(new byte[] {'x'}, 0, 1);
             log.close();
         });

@@ -25,7 +25,8 @@ public final class PrintableText {
 
     /** Returns a range of UTF-8 bytes for an error message: escaped, truncated if it is long, and in single quotes. */
     public static String quoted(byte[] text, int from, int to) {
-        String begin = new String(text, from, Math.min(to - from, 4 * MAX_QUOTED_CHARS), StandardCharsets.UTF_8);
+        String begin = SecretMask.current()
+                .apply(new String(text, from, Math.min(to - from, 4 * MAX_QUOTED_CHARS), StandardCharsets.UTF_8));
         String shown = begin.length() <= MAX_QUOTED_CHARS ? begin : begin.substring(0, MAX_QUOTED_CHARS) + "...";
         return "'" + ofLine(shown) + "'";
     }

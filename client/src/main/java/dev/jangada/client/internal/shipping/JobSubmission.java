@@ -74,6 +74,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         try {
             Map<String, byte[]> uploads = new LinkedHashMap<>(artifacts);
             JobRequest.Builder builder = request(job, artifacts, embedded);
+            addSecrets(builder, plan.graph());
             if (plan.graph().traits().expensiveFunctions()) {
                 builder.getOptionsBuilder().setSpeculation(false); // A second attempt would repeat the calls.
             }
@@ -136,9 +137,16 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         JobSettings job = JobSettings.of(given);
         JobRequest.Builder request = request(job, Map.of(), embedded);
         if (!job.inputs().isEmpty()) {
-            request.addAllInputs(preview(job, warehouse).request().getInputsList());
-            ClassLoaderHandoff.clear();
+            Preview preview = preview(job, warehouse);
+            addSecrets(request.addAllInputs(preview.request().getInputsList()), preview.graph());
+        } else {
+            checkFiles(job);
+            addSecrets(
+                    request,
+                    plan(job, artifacts(job, true), true, OptionalLong.empty(), loaded -> {})
+                            .graph());
         }
+        ClassLoaderHandoff.clear();
         job.outputPath()
                 .map(path -> path.startsWith(DataSetNames.PREFIX)
                         ? warehouse.get().location() + "/" + path.substring(DataSetNames.PREFIX.length())
@@ -245,6 +253,12 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         } catch (IOException e) {
             throw unreadable(location, e);
         }
+    }
+
+    private static void addSecrets(JobRequest.Builder request, JobGraph graph) {
+        JobRequests.changeWorkerOptions(
+                request,
+                options -> options.addAllSecrets(graph.traits().secrets().names()));
     }
 
     private static void addShippedFiles(JobSettings job, JobRequest.Builder request, Map<String, byte[]> uploads) {

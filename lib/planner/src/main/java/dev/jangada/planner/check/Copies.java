@@ -3,6 +3,7 @@ package dev.jangada.planner.check;
 import dev.jangada.api.Broadcast;
 import dev.jangada.api.Counter;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.Secret;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.text.Utf8;
@@ -152,7 +153,10 @@ final class Copies {
             throw new TooLargeException();
         } else if (value == null || isConstant(value) || value instanceof Utf8) {
             return value == null ? null : noted(value instanceof Utf8 view ? view.copy() : value, path);
-        } else if (value instanceof Broadcast<?> || value instanceof Counter || value instanceof LazyType) {
+        } else if (value instanceof Broadcast<?>
+                || value instanceof Counter
+                || value instanceof Secret
+                || value instanceof LazyType) {
             return value;
         } else if (value instanceof Optional<?> optional) {
             return optional.isEmpty() ? value : Optional.ofNullable(copy(optional.get(), path, depth + 1));

@@ -1,5 +1,6 @@
 package dev.jangada.planner.graph;
 
+import dev.jangada.api.internal.text.SecretMask;
 import dev.jangada.api.text.Utf8;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,11 @@ public final class CounterNames {
 
     private CounterNames() {}
 
+    /** Returns whether only the engine may have a counter with this name. */
+    public static boolean isReserved(String name) {
+        return RESERVED.contains(name) || name.startsWith(RESERVED_PREFIX);
+    }
+
     /**
      * Returns the reason why a new counter cannot have this name, or empty if the name is valid.
      *
@@ -41,11 +47,12 @@ public final class CounterNames {
      */
     public static Optional<String> rejectionReason(String name, int inUse) {
         if (name.isEmpty() || name.length() > MAX_LENGTH) {
+            String shown = SecretMask.current().apply(name);
             return Optional.of("a counter name must have 1 to " + MAX_LENGTH + " characters, not " + name.length()
-                    + ": '" + name.substring(0, Math.min(SHOWN_LENGTH, name.length())) + "...'");
+                    + ": '" + shown.substring(0, Math.min(SHOWN_LENGTH, shown.length())) + "...'");
         }
         Utf8.of(name);
-        if (RESERVED.contains(name) || name.startsWith(RESERVED_PREFIX)) {
+        if (isReserved(name)) {
             return Optional.of("the name '" + name + "' is reserved for the engine's own counters: choose another one");
         }
         return inUse >= MAX_NAMES

@@ -10,15 +10,17 @@ import java.util.Optional;
  * @param expensiveFunctions whether the cost of the job is in its functions, which must then see each record only once
  * @param saveTarget the named data set that the definition writes, if there is one
  * @param statedCode the definition, if it states the code of its operators
+ * @param secrets the secrets that the definition has named
  */
 public record JobTraits(
         boolean deterministic,
         boolean inMemory,
         boolean expensiveFunctions,
         Optional<SaveTarget> saveTarget,
-        Optional<StatedCode> statedCode) {
+        Optional<StatedCode> statedCode,
+        DeclaredSecrets secrets) {
     /** Returns whether estimates may call the job's functions, and rely on the results. */
     public boolean allowsExtraCalls() {
-        return deterministic && !expensiveFunctions;
+        return deterministic && !expensiveFunctions && secrets.areAvailable();
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.planner.transform;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.text.SecretMask;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.stream.Stream;
@@ -29,8 +30,8 @@ public final class Throwables {
         for (int depth = 0; depth < MAX_DEPTH && root.getCause() != null; depth++) {
             root = root.getCause();
         }
-        String text = String.valueOf(outer.toString());
-        String rootText = String.valueOf(root.toString());
+        String text = SecretMask.current().apply(String.valueOf(outer.toString()));
+        String rootText = SecretMask.current().apply(String.valueOf(root.toString()));
         String head = text.length() <= MAX_WRAPPER_LENGTH ? text : text.substring(0, MAX_WRAPPER_LENGTH) + "...";
         boolean isUnmodifiable = root.getClass() == UnsupportedOperationException.class
                 && root.getMessage() == null

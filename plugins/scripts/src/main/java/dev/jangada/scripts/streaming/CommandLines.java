@@ -1,6 +1,7 @@
 package dev.jangada.scripts.streaming;
 
 import dev.jangada.api.Command;
+import dev.jangada.api.JobBuilder;
 import dev.jangada.api.error.JobDefinitionException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,16 @@ public final class CommandLines {
         }
         Optional.ofNullable(word).ifPresent(complete -> words.add(complete.toString()));
         return Command.of(words.toArray(String[]::new));
+    }
+
+    /** Adds a variable that is given as {@code NAME=SECRET}, and declares that the job uses the secret. */
+    public static Command withSecret(Command command, String variable, JobBuilder job) {
+        int equals = variable.indexOf('=');
+        if (equals < 0) {
+            throw new JobDefinitionException("--secret takes the name of a variable and the name of a secret, as in"
+                    + " --secret PGPASSWORD=warehouse-password");
+        }
+        return command.secret(variable.substring(0, equals), job.secret(variable.substring(equals + 1)));
     }
 
     /** Adds a variable that is given as {@code NAME=VALUE}, or as {@code NAME} for the worker's value. */

@@ -56,7 +56,7 @@ public final class StreamingJob implements JobDefinition, StatedCode {
     @Override
     public void define(JobBuilder job) {
         StreamingOptions options = new StreamingOptions(job.arguments());
-        UnaryOperator<Command> configure = options.commandOptions();
+        UnaryOperator<Command> configure = options.commandOptions(job);
         Function<String, Command> commands = text -> configure.apply(CommandLines.parse(text));
         if (options.flag("non-deterministic")) {
             job.nonDeterministic();

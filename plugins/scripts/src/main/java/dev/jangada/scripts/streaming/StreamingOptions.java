@@ -2,6 +2,7 @@ package dev.jangada.scripts.streaming;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.Command;
+import dev.jangada.api.JobBuilder;
 import dev.jangada.api.error.JobDefinitionException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -62,8 +63,8 @@ public record StreamingOptions(Arguments arguments) {
         });
     }
 
-    /** Returns the function that adds the variables and exit codes of the job to a command. */
-    UnaryOperator<Command> commandOptions() {
+    /** Returns the function that adds the variables, secrets and exit codes of the job to a command. */
+    UnaryOperator<Command> commandOptions(JobBuilder job) {
         List<String> variables = new ArrayList<>();
         for (String name : arguments.asMap().keySet()) {
             if (!name.startsWith(PREFIX)) {
@@ -71,12 +72,16 @@ public record StreamingOptions(Arguments arguments) {
             }
         }
         variables.addAll(all("env"));
+        List<String> secrets = all("secret");
         List<String> exitCodes = all("ok-exit");
         boolean allowsPartialInput = flag("partial-input");
         return plain -> {
             Command command = allowsPartialInput ? plain.partialInput() : plain;
             for (String variable : variables) {
                 command = CommandLines.withVariable(command, variable);
+            }
+            for (String secret : secrets) {
+                command = CommandLines.withSecret(command, secret, job);
             }
             for (String code : exitCodes) {
                 command = command.okExit(Integer.parseInt(code));

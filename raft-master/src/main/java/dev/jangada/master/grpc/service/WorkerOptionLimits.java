@@ -1,10 +1,12 @@
 package dev.jangada.master.grpc.service;
 
+import dev.jangada.api.internal.SecretNames;
 import dev.jangada.core.Limits;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.WorkerOptions;
+import java.util.Optional;
 
 /**
  * Checks the options for workers before a submission enters the log, so that its client learns of a mistake at once.
@@ -25,6 +27,10 @@ final class WorkerOptionLimits {
         checkRange("the split size", options.getSplitBytes(), Long.MAX_VALUE, "--split-size");
         long others = (options.getShipsFiles() ? 1 : 0) + Integer.toUnsignedLong(options.getUploadArtifacts());
         checkRange("the number of artifacts that are not jars", others, job.getArtifactsCount(), "worker_options");
+        Optional<String> reason = SecretNames.rejectionReason(options.getSecretsList());
+        if (reason.isPresent()) {
+            throw new MalformedMessageException(reason.get());
+        }
     }
 
     private static void checkRange(String what, long unsigned, long max, String option)

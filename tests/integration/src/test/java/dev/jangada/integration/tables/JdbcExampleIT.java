@@ -49,7 +49,9 @@ class JdbcExampleIT {
             port = socket.getLocalPort();
         }
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
-        postgres(programs.resolve("initdb"), "-U", "test", "-A", "trust", "--no-sync");
+        Path secrets = Files.createDirectories(directory.resolve("secrets/" + System.getProperty("user.name")));
+        Path password = Files.writeString(secrets.resolve("warehouse-password"), "pelican\n");
+        postgres(programs.resolve("initdb"), "-U", "test", "-A", "password", "--pwfile=" + password, "--no-sync");
         postgres(
                 programs.resolve("pg_ctl"),
                 "-w",
@@ -59,7 +61,7 @@ class JdbcExampleIT {
                 "-F -p " + port + " -k " + directory,
                 "start");
         String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test";
-        try (Connection connection = DriverManager.getConnection(url);
+        try (Connection connection = DriverManager.getConnection(url, null, "pelican");
                 Statement sql = connection.createStatement()) {
             sql.execute(TABLES);
             Path driver = Path.of(connection
@@ -70,6 +72,8 @@ class JdbcExampleIT {
                     .toURI());
 
             run(List.of(
+                    "env",
+                    "JANGADA_SECRETS=" + secrets.getParent(),
                     System.getProperty("jangada.launcher"),
                     "run",
                     "../../examples/jdbc/CustomerTotals.java",

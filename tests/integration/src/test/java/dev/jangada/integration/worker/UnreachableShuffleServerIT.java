@@ -20,6 +20,7 @@ import dev.jangada.worker.ExecutorSettings;
 import dev.jangada.worker.Worker;
 import dev.jangada.worker.WorkerConfiguration;
 import dev.jangada.worker.executor.process.Sandbox;
+import dev.jangada.worker.local.SecretDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,15 @@ class UnreachableShuffleServerIT {
                 directory.resolve(id),
                 2,
                 new DataPortSettings("127.0.0.1", 0, advertisedHost, Security.NONE),
-                new ExecutorSettings(ExecutorKind.CHILD_JVM, MEMORY, List.of(), 0, Set.of(), Sandbox.NONE, List.of()),
+                new ExecutorSettings(
+                        ExecutorKind.CHILD_JVM,
+                        MEMORY,
+                        List.of(),
+                        0,
+                        Set.of(),
+                        Sandbox.NONE,
+                        List.of(),
+                        SecretDirectory.NONE),
                 Duration.ZERO,
                 "machine of " + id,
                 false,

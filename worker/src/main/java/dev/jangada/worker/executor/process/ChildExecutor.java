@@ -149,7 +149,7 @@ public final class ChildExecutor implements Executor {
 
     @Override
     public synchronized void describe(JobDescription job) {
-        own.describe(job);
+        own.describe(job.toBuilder().clearSecrets().build()); // Its threads serve all users.
         String owner = JobRuntime.owner(job);
         owners.put(job.getJob(), owner);
         JobExecutor known = jobs.get(owner);

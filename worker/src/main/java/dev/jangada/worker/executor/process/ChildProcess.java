@@ -9,6 +9,7 @@ import dev.jangada.worker.executor.child.EventFrames;
 import dev.jangada.worker.local.SandboxDirectory;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -46,6 +47,7 @@ final class ChildProcess {
     static final Map<Long, Long> SILENT_CHECKS = new ConcurrentHashMap<>();
 
     private final Process process;
+    private final ExecutorLog errors;
     private final boolean isWrapped;
     private final int mounts = MountNamespace.version();
     private Path log;
@@ -74,9 +76,11 @@ final class ChildProcess {
         void ended(ChildProcess child, int exitCode, @Nullable String stray);
     }
 
-    private ChildProcess(Process process, Path log, Map<String, String> environment, boolean isWrapped) {
+    private ChildProcess(
+            Process process, Path log, OutputStream logFile, Map<String, String> environment, boolean isWrapped) {
         this.isWrapped = isWrapped;
         this.process = process;
+        this.errors = new ExecutorLog(process.getErrorStream(), logFile);
         this.log = log;
         // Kill descendants immediately. They may hold the child's output pipe open, so the reader would never see its
         // end.
@@ -102,17 +106,24 @@ final class ChildProcess {
         if (parent != null) {
             Files.createDirectories(parent);
         }
-        // ProcessBuilder follows links, so use a random name at which no job can have planted one. The rename follows
-        // none.
+        // Use a random name, at which no job can have planted a link. The rename follows none.
         Path randomName = log.resolveSibling(UUID.randomUUID() + ".new");
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(randomName.toFile()));
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
         builder.environment().putAll(environment);
         StartedProcesses.mark(builder.environment());
+        OutputStream logFile = new FileOutputStream(randomName.toFile(), true);
+        Process process;
+        try {
+            process = builder.start();
+        } catch (IOException e) {
+            logFile.close();
+            throw e;
+        }
         ChildProcess child = new ChildProcess(
-                builder.start(),
+                process,
                 randomName,
+                logFile,
                 builder.environment(),
                 command.get(0).endsWith("/bwrap"));
         try {
@@ -177,7 +188,7 @@ final class ChildProcess {
         return log;
     }
 
-    /** Renames the log. The child keeps writing to it through its open descriptor. */
+    /** Renames the log. It stays open for the output of the child. */
     synchronized void moveLog(Path to) throws IOException {
         Path parent = to.getParent();
         if (parent != null) {
@@ -201,6 +212,9 @@ final class ChildProcess {
     }
 
     void send(ExecutorCommand command) {
+        if (command.hasDescribe()) {
+            errors.mask(command.getDescribe().getSecrets());
+        }
         if (!commands.offer(Optional.of(command))) {
             kill();
         }
@@ -280,6 +294,7 @@ final class ChildProcess {
         SILENT_CHECKS.remove(pid());
         int exitCode = awaitExit();
         allEnded.join();
+        errors.awaitEnd();
         endedAs(new End(exitCode, stray)).ended(this, exitCode, stray);
         end(); // Lets the writer thread exit.
     }

@@ -133,7 +133,7 @@ public final class Sandbox {
     }
 
     /** Returns whether executors run in bubblewrap, even if there is a {@link #warning}. */
-    boolean isEnabled() {
+    public boolean isEnabled() {
         return isEnabled;
     }
 
@@ -176,14 +176,16 @@ public final class Sandbox {
     /**
      * Returns a sandbox for a worker whose user also owns the other files of a local {@code cluster}. The worker can
      * write only to its {@code own} directory there, and sees only {@code ownKeys} among the {@code keys}. This is
-     * needed because jobs can plant links where the worker writes, moves and deletes files.
+     * needed because jobs can plant links where the worker writes, moves and deletes files. It can only read the
+     * {@code secrets}, if they exist.
      */
-    public static Sandbox aroundWorker(Path cluster, Path own, Path keys, Path ownKeys) {
+    public static Sandbox aroundWorker(Path cluster, Path own, Path keys, Path ownKeys, Path secrets) {
         return tried((program, view) -> {
             List<String> words = new ArrayList<>(List.of(program.toString(), "--dev-bind", "/", "/"));
             for (Path code : ownCode()) {
                 words.addAll(bind("--ro-bind", code));
             }
+            words.addAll(bind("--ro-bind-try", secrets));
             words.addAll(bind("--ro-bind", cluster));
             words.addAll(bind("--bind", own));
             words.addAll(List.of("--tmpfs", real(keys).toString()));

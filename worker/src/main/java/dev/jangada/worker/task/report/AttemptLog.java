@@ -1,5 +1,6 @@
 package dev.jangada.worker.task.report;
 
+import dev.jangada.api.internal.text.SecretMask;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.local.LogDirectory;
 import dev.jangada.worker.local.UntrustedFiles;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The log of one attempt. The file is created on the first write and rotated once it is full, so the latest output is
- * always kept. Writes are unbuffered, so the log survives a JVM crash. Thread-safe.
+ * always kept. Secrets are masked. Writes are otherwise unbuffered, so the log survives a JVM crash. Thread-safe.
  */
 public final class AttemptLog extends OutputStream {
 
@@ -27,13 +28,25 @@ public final class AttemptLog extends OutputStream {
     private static final int TAIL_BYTES = 4 * Outcomes.LOG_TAIL_LENGTH;
 
     private final Path file;
+    private final SecretMask.Filter masked;
     private @Nullable OutputStream out;
     private int written;
     private boolean failed;
 
     /** Creates a log that writes to the given file. */
-    public AttemptLog(Path file) {
+    public AttemptLog(Path file, SecretMask mask) {
         this.file = file;
+        this.masked = mask.filter(new OutputStream() {
+            @Override
+            public void write(int b) {
+                write(new byte[] {(byte) b}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                append(bytes, offset, length);
+            }
+        });
     }
 
     @Override
@@ -43,12 +56,20 @@ public final class AttemptLog extends OutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) {
+        try {
+            masked.write(bytes, offset, length);
+        } catch (IOException e) {
+            failed = true;
+        }
+    }
+
+    private void append(byte[] bytes, int offset, int length) {
         if (failed) {
             return;
         }
         try {
             if (written + length > MAX_BYTES && written > 0) {
-                close();
+                closeFile();
                 Files.move(file, old(file), StandardCopyOption.REPLACE_EXISTING);
                 written = 0;
             }
@@ -89,6 +110,11 @@ public final class AttemptLog extends OutputStream {
     /** Closes the file. It is reopened if a thread that outlives the attempt prints. */
     @Override
     public synchronized void close() throws IOException {
+        masked.close();
+        closeFile();
+    }
+
+    private void closeFile() throws IOException {
         if (out != null) {
             out.close();
             out = null;

@@ -1,19 +1,34 @@
 package dev.jangada.worker.task.report;
 
+import dev.jangada.api.internal.text.SecretMask;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinWorkerThread;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Redirects {@code System.out} and {@code System.err} to the log of the current thread's attempt. Threads that an
- * attempt starts inherit its log. The output of other threads is not redirected.
+ * attempt starts inherit its log. The output of other threads is not redirected. The class's monitor guards the
+ * installation.
  */
 public final class OutputCapture {
 
-    private static final InheritableThreadLocal<@Nullable AttemptLog> CURRENT = new InheritableThreadLocal<>();
+    private static final InheritableThreadLocal<@Nullable Capture> CURRENT = new InheritableThreadLocal<>();
+
+    /** The mask of each running attempt that has secrets. */
+    private static final List<SecretMask> MASKS = new CopyOnWriteArrayList<>();
+
+    private static volatile @Nullable PrintStream echo;
     private static boolean installed;
+
+    /** The destinations of an attempt's output. */
+    private record Capture(AttemptLog log, SecretMask mask, SecretMask.Filter echo) {}
 
     private OutputCapture() {}
 
@@ -26,15 +41,21 @@ public final class OutputCapture {
     public static synchronized void install(PrintStream elsewhere, @Nullable PrintStream echo) {
         if (!installed) {
             PrintStream err = System.err;
-            System.setOut(new UnclosableStream(new Router(elsewhere, echo)));
-            System.setErr(new UnclosableStream(new Router(err, echo)));
+            OutputCapture.echo = echo;
+            System.setOut(new UnclosableStream(new Router(elsewhere)));
+            System.setErr(new UnclosableStream(new Router(err)));
             installed = true;
         }
     }
 
-    /** Redirects the calling thread's output to a log. */
+    /** Redirects the calling thread's output to a log. The echo gets the thread's current mask. */
     public static void begin(AttemptLog log) {
-        CURRENT.set(log);
+        SecretMask mask = SecretMask.current();
+        if (!mask.isEmpty()) {
+            MASKS.add(mask);
+        }
+        OutputStream shown = Objects.requireNonNullElseGet(echo, OutputStream::nullOutputStream);
+        CURRENT.set(new Capture(log, mask, mask.filter(shown)));
     }
 
     /** Returns whether the calling thread's output goes to the log of an attempt. */
@@ -44,7 +65,16 @@ public final class OutputCapture {
 
     /** Stops redirecting the calling thread's output. */
     public static void end() {
+        Capture capture = CURRENT.get();
         CURRENT.remove();
+        if (capture != null) {
+            MASKS.remove(capture.mask());
+            try {
+                capture.echo().close();
+            } catch (IOException e) {
+                // Only the echo of a few bytes is lost.
+            }
+        }
     }
 
     /**
@@ -67,11 +97,9 @@ public final class OutputCapture {
     private static final class Router extends OutputStream {
 
         private final PrintStream elsewhere;
-        private final @Nullable PrintStream echo;
 
-        Router(PrintStream elsewhere, @Nullable PrintStream echo) {
+        Router(PrintStream elsewhere) {
             this.elsewhere = elsewhere;
-            this.echo = echo;
         }
 
         @Override
@@ -81,23 +109,29 @@ public final class OutputCapture {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            AttemptLog log = CURRENT.get();
-            if (log == null) {
+            Capture capture = CURRENT.get();
+            if (capture != null) {
+                capture.log().write(bytes, offset, length);
+                capture.echo().write(bytes, offset, length);
+            } else if (Thread.currentThread() instanceof ForkJoinWorkerThread) {
+                // The common pool runs the parallel streams of any attempt, and inherits nothing from it.
+                byte[] text = Arrays.copyOfRange(bytes, offset, offset + length);
+                for (SecretMask mask : MASKS) {
+                    text = mask.apply(text);
+                }
+                elsewhere.write(text, 0, text.length);
+            } else {
                 elsewhere.write(bytes, offset, length);
-                return;
-            }
-            log.write(bytes, offset, length);
-            if (echo != null) {
-                echo.write(bytes, offset, length);
             }
         }
 
         @Override
-        public void flush() {
-            if (CURRENT.get() == null) {
+        public void flush() throws IOException {
+            Capture capture = CURRENT.get();
+            if (capture == null) {
                 elsewhere.flush();
-            } else if (echo != null) {
-                echo.flush();
+            } else {
+                capture.echo().flush();
             }
         }
     }
