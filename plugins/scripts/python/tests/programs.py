@@ -61,7 +61,7 @@ class Program(NamedTuple):
 
         _values.register(self.shipment.definitions)
         with contextlib.suppress(Exception):
-            Interpreter(self.plan, inputs, {}).run()
+            Interpreter(self.plan, inputs, {}, {}).run()
         return results
 
 

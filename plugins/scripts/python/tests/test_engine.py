@@ -1,5 +1,6 @@
 """Tests that run jobs with the command jangada."""
 
+import getpass
 import json
 import os
 import pathlib
@@ -93,6 +94,19 @@ class FilesTest(EngineTest):
 
 
 class FailuresTest(EngineTest):
+    def test_function_gets_a_secret_that_its_failure_does_not_show(self):
+        folder = self.root / "secrets" / getpass.getuser()
+        folder.mkdir(parents=True)
+        (folder / "token").write_text("tk-4f9a1c77e2\n")
+
+        def define(job):
+            token = job.secret("token")
+            job.read_text().map(lambda line: int(token.get())).write_text()
+
+        os.environ["JANGADA_SECRETS"] = str(folder.parent)
+        with self.assertRaisesRegex(JobFailed, r"base 10: '\*\*\*'"):
+            submit(define, self.input, output=self.root / "out")
+
     def test_no_mistake_gives_an_output(self):
         for kind, message in [
             ("generator", "cannot be pickled"),
