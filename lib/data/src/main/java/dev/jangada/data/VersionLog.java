@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
  * all changes without a lock. Thread-safe.
  */
 public final class VersionLog {
-    /** The subdirectories of a data set. */
     /** The names of all entries in the directory of a data set. */
     public static final List<String> DIRECTORIES = List.of("versions", "writers", "runs", History.DIRECTORY);
 

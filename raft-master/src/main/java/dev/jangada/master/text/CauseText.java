@@ -321,7 +321,7 @@ public final class CauseText {
         String obstacle = switch (reason.kind()) {
             case DIRECTORY_UNUSABLE -> "it cannot use " + reason.location();
             case STORAGE_UNREACHABLE -> "it cannot reach " + reason.location();
-            case PATHS_UNSHARED -> "it does not share the job's paths";
+            case PATHS_UNSHARED -> "it lacks a path, a secret or the confinement that the job needs";
             case SLOW_LINK -> "its network link is slow";
             case NO_SANDBOX -> "it has no sandbox, and the job's submitter is not trusted";
             case IGNORES_GRANTS -> "its release does not enforce grants, so upgrade it";

@@ -1,6 +1,7 @@
 package dev.jangada.worker.task.resume;
 
 import com.google.protobuf.ByteString;
+import dev.jangada.api.internal.text.SecretMask;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.source.StagePlanner;
@@ -149,6 +150,7 @@ final class RevisedStates {
             Optional<StagedOperator.Continuation> next = StagePlanner.resume(graph, cursor, request, environment);
             next.map(StagedOperator.Continuation::caveat)
                     .filter(caveat -> !caveat.isEmpty())
+                    .map(SecretMask.current()::apply)
                     .ifPresent(caveat -> outcome.setCaveat(Outcomes.head(caveat, Outcomes.WHERE_LENGTH)));
             return next.map(each -> cursor.withStages(cursor.stages().continued(each.state())));
         } finally {
