@@ -23,6 +23,7 @@ import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.Grants;
 import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.protocol.v1.GrantFact;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.storage.CacheFiles;
@@ -358,13 +359,15 @@ class IsolationIT {
 
         for (String worker : cluster.workers()) {
             Path own = cluster.cluster().home(worker);
+            new Grants(cluster.masterAddresses()).give("bob", GrantFact.Right.READ, own);
             Path link = Files.createSymbolicLink(cluster.data().resolve("link-" + worker), own.resolve("logs"));
             for (Path input : List.of(own, own.resolve("logs"), link)) {
                 Job grep = Job.builtIn("grep")
                         .arg("pattern", "secret")
                         .input(input)
+                        .remotePaths()
                         .attempts(1)
-                        .output(cluster.data().resolve("loot"));
+                        .output(cluster.data().resolve("found"));
                 assertThatThrownBy(() -> run("bob", grep)).as(input.toString()).hasMessageContaining(input.toString());
             }
         }

@@ -16,7 +16,9 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobStatus;
 import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.integration.support.Grants;
 import dev.jangada.integration.support.OperatorSession;
+import dev.jangada.protocol.v1.GrantFact;
 import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -95,6 +97,7 @@ class SecretsIT {
 
     @BeforeAll
     static void createUsers() throws IOException {
+        new Grants(cluster.masterAddresses()).share(cluster.data());
         for (String user : List.of("ana", "robert")) {
             Files.writeString(Files.createDirectory(secrets.resolve(user)).resolve("token"), valueOf(user) + "\n");
             new CertificateAuthority(cluster.cluster().directory().resolve("security"))
@@ -147,8 +150,10 @@ class SecretsIT {
         assertThatThrownBy(() ->
                         run("ana", measuring("missing").arg("name", "private").attempts(1)))
                 .hasMessageContaining("put its value into the file " + secrets.resolve("ana/private"));
+        new Grants(cluster.masterAddresses()).give("ana", GrantFact.Right.READ, secrets);
         Job copying = Job.builtIn("wordcount")
                 .input(secrets.resolve("robert/private"))
+                .remotePaths()
                 .output(cluster.data().resolve("copy"));
         assertThatThrownBy(() -> run("ana", copying)).hasMessageContaining("robert/private");
     }

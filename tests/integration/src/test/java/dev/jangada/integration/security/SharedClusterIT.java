@@ -290,9 +290,7 @@ class SharedClusterIT {
         assertThat(Outputs.counts(uploaded)).containsEntry("sail", 2L);
         assertThat(users.run("bob", count(uploaded).output(newOutput())).outputRecords())
                 .isEqualTo(2);
-        assertThat(users.command("bob", "data", "get", "of-bob", "a", "--remote-paths")
-                        .out())
-                .contains("1");
+        assertThat(users.command("bob", "data", "get", "of-bob", "a").out()).contains("1");
         assertThat(users.command("bob", "sql", "SELECT 6 * 7 AS answer").out()).contains("42");
     }
 
