@@ -65,7 +65,8 @@ final class OverlappingSnapshots implements ServerInterceptor {
         }
         RaftLog log = follower.getRaftLog();
         TermIndex end = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());
-        while (log.getFlushIndex() < log.getNextIndex() - 1) {
+        // An installation drops the writer's queue. While a truncation waits there, the flush index is too high.
+        while (log.getFlushIndex() != log.getNextIndex() - 1) {
             if (call.isCancelled() || !follower.getInfo().isAlive()) {
                 return false;
             }

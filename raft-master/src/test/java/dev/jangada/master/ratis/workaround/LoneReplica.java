@@ -2,6 +2,8 @@ package dev.jangada.master.ratis.workaround;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.codec.SnapshotCodec;
 import dev.jangada.master.ratis.TestGroup;
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.ratis.config.RaftTuning;
@@ -20,8 +22,10 @@ import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -33,9 +37,11 @@ import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.ProtoUtils;
 
 /** The real replica m3 of a group of three. The test plays the other two masters, which answer no request. */
@@ -153,6 +159,27 @@ final class LoneReplica implements AutoCloseable {
             }
         });
         return answer.orTimeout(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /** Sends the snapshot of an empty state. */
+    CompletableFuture<?> sendSnapshot(String leader, long term, long index) throws Exception {
+        byte[] content = SnapshotCodec.encode(group.clusterId, term, index, new ClusterState().image())
+                .toByteArray();
+        FileChunkProto.Builder file = FileChunkProto.newBuilder()
+                .setFilename("sm/snapshot." + term + "_" + index)
+                .setTotalSize(content.length)
+                .setFileDigest(ByteString.copyFrom(MD5FileUtil.newMD5().digest(content)))
+                .setData(ByteString.copyFrom(content))
+                .setDone(true);
+        SnapshotChunkProto.Builder chunk = SnapshotChunkProto.newBuilder()
+                .setRequestId("request")
+                .setTermIndex(position(term, index))
+                .addFileChunks(file)
+                .setDone(true);
+        return send(InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(header(leader))
+                .setLeaderTerm(term)
+                .setSnapshotChunk(chunk));
     }
 
     @Override

@@ -5,17 +5,10 @@ import static dev.jangada.master.ratis.workaround.LoneReplica.position;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.jangada.core.state.ClusterState;
-import dev.jangada.master.codec.SnapshotCodec;
 import dev.jangada.master.ratis.config.RaftTuning;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.FileChunkProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,24 +37,7 @@ class OverlappingSnapshotsIT {
     }
 
     private void install(String leader, long term) throws Exception {
-        byte[] content = SnapshotCodec.encode(replica.group.clusterId, term, SNAPSHOT_INDEX, new ClusterState().image())
-                .toByteArray();
-        FileChunkProto.Builder file = FileChunkProto.newBuilder()
-                .setFilename("sm/snapshot." + term + "_" + SNAPSHOT_INDEX)
-                .setTotalSize(content.length)
-                .setFileDigest(ByteString.copyFrom(MD5FileUtil.newMD5().digest(content)))
-                .setData(ByteString.copyFrom(content))
-                .setDone(true);
-        SnapshotChunkProto.Builder chunk = SnapshotChunkProto.newBuilder()
-                .setRequestId("request")
-                .setTermIndex(position(term, SNAPSHOT_INDEX))
-                .addFileChunks(file)
-                .setDone(true);
-        replica.send(InstallSnapshotRequestProto.newBuilder()
-                        .setServerRequest(replica.header(leader))
-                        .setLeaderTerm(term)
-                        .setSnapshotChunk(chunk))
-                .join();
+        replica.sendSnapshot(leader, term, SNAPSHOT_INDEX).join();
         await().until(() -> replica.division().getInfo().getLastAppliedIndex() == SNAPSHOT_INDEX);
     }
 

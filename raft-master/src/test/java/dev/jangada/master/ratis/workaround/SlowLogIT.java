@@ -98,6 +98,27 @@ class SlowLogIT {
     }
 
     @Test
+    void snapshotWaitsForATruncation() throws Exception {
+        try (LoneReplica replica = new LoneReplica(base, RaftTuning.cluster().scaled(10))) {
+            appendAndStopWriting(replica);
+            CompletableFuture<?> installed;
+            try {
+                var unused = replica.send(replica.from("m2", 2, NONE).addEntries(entry(2, 0)));
+                await().until(() -> LocalReplica.has(replica.division().getRaftLog(), TermIndex.valueOf(2, 0)));
+                installed = replica.sendSnapshot("m2", 2, 100);
+                await().during(Duration.ofSeconds(1)).atMost(Timeouts.SHORT).until(() -> !installed.isDone());
+            } finally {
+                resume.countDown();
+            }
+
+            installed.join();
+            replica.append(
+                    replica.from("m2", 2, 100).setPreviousLog(position(2, 100)).addEntries(entry(2, 101)));
+            assertThat(replica.group.fatal.ends()).isEmpty();
+        }
+    }
+
+    @Test
     void replicaThatHasNotLoadedItsNewSnapshotDoesNotVote() throws Exception {
         try (LoneReplica replica = new LoneReplica(base, RaftTuning.cluster())) {
             replica.append(replica.from("m1", 1, NONE).addEntries(entry(1, 0)).addEntries(entry(1, 1)));
