@@ -3,12 +3,14 @@ package dev.jangada.s3server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -124,7 +126,16 @@ public final class S3Gateway implements Closeable {
         try (Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
             server.setTcpNoDelay(true);
             request.write(server.getOutputStream());
-            byte[] response = server.getInputStream().readAllBytes();
+            ByteArrayOutputStream received = new ByteArrayOutputStream();
+            try {
+                server.getInputStream().transferTo(received);
+            } catch (SocketException reset) {
+                // A server that refuses a request without reading its body resets the connection after its response.
+                if (received.size() == 0) {
+                    throw reset;
+                }
+            }
+            byte[] response = received.toByteArray();
             boolean isInterim =
                     new String(response, 0, Math.min(response.length, CONTINUE.length()), UTF_8).equals(CONTINUE);
             return isInterim ? Arrays.copyOfRange(response, CONTINUE.length(), response.length) : response;
