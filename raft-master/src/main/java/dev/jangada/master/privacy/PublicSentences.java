@@ -76,7 +76,11 @@ final class PublicSentences {
                 .forEach(stage -> explanation.addFindings(stage.getMessage()));
         if (explanation.getSummary().getKind().equals("JOB_FAILED")) {
             JobInfo job = explanation.getJob();
-            explanation.getSummaryBuilder().setMessage(job.getId() + " failed: " + Phrases.sentence(job.getReason()));
+            explanation
+                    .getSummaryBuilder()
+                    .setMessage(job.getId() + " failed: " + Phrases.sentence(job.getReason()))
+                    .clearRemedy()
+                    .clearCommand();
         }
     }
 

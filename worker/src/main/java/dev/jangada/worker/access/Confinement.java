@@ -53,7 +53,7 @@ public final class Confinement {
         return (isRequiredBy(step) ? obstacle(step.getRequest()) : Optional.<String>empty())
                 .map(why -> "Worker " + worker + " cannot confine the code of " + user + ", who is not trusted. " + why
                         + ". Or an operator trusts the user with the worker's identity: 'jangada access trust " + user
-                        + "'. To open the cluster as earlier releases were: 'jangada access grant everyone all'.");
+                        + "'. If all users trust each other: 'jangada access grant everyone all'.");
     }
 
     private Optional<String> obstacle(JobRequest request) throws StorageException {

@@ -303,8 +303,8 @@ public final class PathRights {
         String user = userOf(rights);
         return StorageException.permanent("The user " + user + " " + what
                 + ": users read and write only what they own or were granted. Ask an operator to run 'jangada access"
-                + " grant " + user + " " + right + " " + location + "'. To open the cluster as"
-                + " earlier releases were, an operator runs 'jangada access grant everyone all'.");
+                + " grant " + user + " " + right + " " + location + "'. If all users trust each"
+                + " other, an operator runs 'jangada access grant everyone all'.");
     }
 
     static String userOf(Rights rights) {

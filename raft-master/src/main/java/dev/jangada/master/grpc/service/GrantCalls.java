@@ -82,8 +82,7 @@ public final class GrantCalls {
         if (problem.isPresent()) {
             throw new MalformedMessageException(problem.get());
         }
-        queries.readApplied(
-                        leader, at -> unenforced(at.state(), caller).or(() -> stillAllowed(at.state(), grant, request)))
+        queries.readApplied(leader, at -> unenforced(at.state(), caller).or(() -> missing(at.state(), grant, request)))
                 .ifPresent(why -> {
                     throw Errors.exception(ErrorCode.WRONG_STATE, why);
                 });
@@ -92,14 +91,15 @@ public final class GrantCalls {
                 .thenApply(decided -> queries.readApplied(leader, at -> response(at, caller)));
     }
 
-    /** An operator who removes a grant that does not exist must not believe that a wider one has become narrower. */
-    private static Optional<String> stillAllowed(ClusterState state, Grant removed, ChangeGrantRequest request) {
+    /** An operator who removes a grant that does not exist must not believe that the access has ended. */
+    private static Optional<String> missing(ClusterState state, Grant removed, ChangeGrantRequest request) {
         return !request.getRemove() || state.grants().of(removed.user()).contains(removed)
                 ? Optional.empty()
-                : state.grants().all().stream()
+                : Optional.of(state.grants().all().stream()
                         .filter(other -> other.includes(removed))
                         .findFirst()
-                        .map(other -> "there is no such grant, but " + JournalText.of(other) + ": revoke that one");
+                        .map(other -> "there is no such grant, but " + JournalText.of(other) + ": revoke that one")
+                        .orElse("there is no such grant: 'jangada access list' shows them"));
     }
 
     /** Gives equal locations one spelling, so that a grant can be removed in any of them. */
