@@ -57,7 +57,7 @@
     <module>release/licenses</module>
     <module>release/client</module>
     <module>release/embedded</module>
-    <module>coordinator/simulator</module>
+    <module>simulator</module>
     <module>chaos</module>
     <module>tests/s3-server</module>
     <module>tests/integration</module>

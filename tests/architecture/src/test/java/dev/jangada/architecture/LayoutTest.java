@@ -17,7 +17,7 @@ class LayoutTest {
     /** All top-level folders. A new module belongs in {@code lib}, {@code plugins} or {@code tests}. */
     static final List<String> FOLDERS =
             List.of(("api bin chaos cli client console coordinator docker docs examples lib plugins raft-master release"
-                            + " tests worker")
+                            + " simulator tests worker")
                     .split(" "));
 
     private static final int MAX_README_LINES = 20;

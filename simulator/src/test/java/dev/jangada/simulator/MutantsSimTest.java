@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 @Slow
 class MutantsSimTest {
-    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Path PAGE = Path.of("src/test/resources/mutant-results.md");
     private static final long WALKS = 120;
     private static final long SCHEDULES = 120;

@@ -6,7 +6,6 @@
     <groupId>dev.jangada</groupId>
     <artifactId>jangada</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>jangada-simulator</artifactId>
@@ -42,7 +41,7 @@
   </dependencies>
 
   <profiles>
-    <!-- mvn -Psimulate test -pl coordinator/simulator -am -Dsim.minutes=30: runs the simulator for 30 minutes. -->
+    <!-- mvn -Psimulate test -pl simulator -am -Dsim.minutes=30: runs the simulator for 30 minutes. -->
     <profile>
       <id>simulate</id>
       <properties>
