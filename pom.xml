@@ -42,7 +42,7 @@
     <module>plugins/storage-s3</module>
     <module>plugins/storage-hadoop</module>
     <module>plugins/hadoop</module>
-    <module>plugins/tables</module>
+    <module>lib/tables</module>
     <module>plugins/scripts</module>
     <module>plugins/exec</module>
     <module>raft-master</module>

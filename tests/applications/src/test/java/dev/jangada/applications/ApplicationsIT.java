@@ -51,7 +51,7 @@ class ApplicationsIT {
                 "lib/planner",
                 "lib/testing",
                 "plugins/exec",
-                "plugins/tables",
+                "lib/tables",
                 "release/client",
                 "release/embedded")) {
             new Artifact(module).deployTo(directory.resolve("repository"));

@@ -46,7 +46,7 @@ class PublishedArtifactsIT {
     void noClassIsInTwoOfTheJars() throws IOException {
         Set<String> seen = new HashSet<>();
         for (Artifact artifact :
-                List.of(new Artifact("api"), new Artifact("plugins/tables"), Artifact.CLIENT, Artifact.EMBEDDED)) {
+                List.of(new Artifact("api"), new Artifact("lib/tables"), Artifact.CLIENT, Artifact.EMBEDDED)) {
             assertThat(entries(artifact).stream().filter(name -> name.endsWith(".class") && !seen.add(name)))
                     .as(artifact.id())
                     .isEmpty();
