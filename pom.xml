@@ -29,6 +29,7 @@
   <modules>
     <module>tests/support</module>
     <module>api</module>
+    <module>lib/common</module>
     <module>lib/formats</module>
     <module>lib/pipe</module>
     <module>lib/planner</module>
@@ -267,6 +268,11 @@
       <dependency>
         <groupId>dev.jangada</groupId>
         <artifactId>jangada-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-common</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
+      <artifactId>jangada-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
       <artifactId>jangada-planner</artifactId>
     </dependency>
     <dependency>

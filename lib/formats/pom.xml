@@ -18,5 +18,9 @@
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-common</artifactId>
+    </dependency>
   </dependencies>
 </project>

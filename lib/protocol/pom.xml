@@ -24,6 +24,10 @@
       <artifactId>jangada-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>

@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
+      <artifactId>jangada-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
       <artifactId>jangada-formats</artifactId>
     </dependency>
     <dependency>

@@ -22,6 +22,10 @@
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-common</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

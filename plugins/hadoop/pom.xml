@@ -23,6 +23,10 @@
       <artifactId>jangada-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.jangada.internal</groupId>
       <artifactId>jangada-client</artifactId>
     </dependency>

@@ -72,6 +72,7 @@
         <include>dev/jangada/jangada-api/**</include>
         <include>dev/jangada/jangada-bom/**</include>
         <include>dev/jangada/jangada-client/**</include>
+        <include>dev/jangada/jangada-common/**</include>
         <include>dev/jangada/jangada-embedded/**</include>
         <include>dev/jangada/jangada-formats/**</include>
         <include>dev/jangada/jangada-pipe/**</include>

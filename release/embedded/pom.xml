@@ -77,6 +77,7 @@
                   <!-- The published client contains these. -->
                   <exclude>dev.jangada:jangada-client</exclude>
                   <exclude>dev.jangada.internal:jangada-client</exclude>
+                  <exclude>dev.jangada:jangada-common</exclude>
                   <exclude>dev.jangada:jangada-data</exclude>
                   <exclude>dev.jangada:jangada-formats</exclude>
                   <exclude>dev.jangada:jangada-pipe</exclude>

@@ -1,8 +1,8 @@
 package dev.jangada.cli;
 
-import dev.jangada.api.internal.plugin.JobCommand;
 import dev.jangada.cli.logging.LogProfile;
 import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.common.plugin.JobCommand;
 import dev.jangada.master.FreePorts;
 import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;

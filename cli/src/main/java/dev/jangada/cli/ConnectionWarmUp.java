@@ -1,10 +1,10 @@
 package dev.jangada.cli;
 
-import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.common.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,5 @@
 package dev.jangada.cli;
 
-import dev.jangada.api.internal.Platform;
-import dev.jangada.api.internal.plugin.JobCommand;
 import dev.jangada.cli.admin.AccessCommand;
 import dev.jangada.cli.admin.ClusterCommand;
 import dev.jangada.cli.admin.DoctorCommand;
@@ -35,6 +33,8 @@ import dev.jangada.cli.session.SessionCommand;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.ResultStream;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.common.Platform;
+import dev.jangada.common.plugin.JobCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.jangada.worker;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.Transport;

@@ -1,7 +1,7 @@
 package dev.jangada.worker;
 
 import dev.jangada.api.Resources;
-import dev.jangada.api.internal.text.ByteSizes;
+import dev.jangada.common.ByteSizes;
 import dev.jangada.pipe.CommandScope;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.jangada.worker;
 
-import dev.jangada.api.internal.Causes;
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.Causes;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.protocol.v1.Amounts;
 import dev.jangada.protocol.v1.WorkerDetails;
 import dev.jangada.protocol.v1.WorkerToken;

@@ -199,7 +199,7 @@ public final class EngineAccess {
         }
     }
 
-    static FieldCodec codecOf(Schema schema, boolean isKey, boolean isLast) {
+    public static FieldCodec codecOf(Schema schema, boolean isKey, boolean isLast) {
         try {
             return (FieldCodec) SCHEMA_CODEC.invokeExact(schema, isKey, isLast);
         } catch (Throwable e) {

@@ -1,7 +1,7 @@
 package dev.jangada.chaos.inject;
 
-import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.chaos.fault.Healing;
+import dev.jangada.common.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;

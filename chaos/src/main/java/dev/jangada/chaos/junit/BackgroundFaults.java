@@ -1,12 +1,12 @@
 package dev.jangada.chaos.junit;
 
-import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.fault.FaultSchedule;
 import dev.jangada.chaos.inject.ChaosTarget;
 import dev.jangada.chaos.run.FaultLoop;
 import dev.jangada.chaos.run.Timeline;
+import dev.jangada.common.DaemonThreads;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.jangada.chaos.run;
 
-import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.JobLedger;
@@ -19,6 +18,7 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobHandle;
+import dev.jangada.common.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.jangada.chaos.run;
 
-import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.JobLedger;
@@ -13,6 +12,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.WaitTimedOutException;
+import dev.jangada.common.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

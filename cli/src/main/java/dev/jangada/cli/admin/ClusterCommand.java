@@ -1,6 +1,5 @@
 package dev.jangada.cli.admin;
 
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.cluster.LocalSecurity;
@@ -11,6 +10,7 @@ import dev.jangada.cli.render.Table;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.common.ShellWords;
 import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;

@@ -1,6 +1,5 @@
 package dev.jangada.cli.admin;
 
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.render.Format;
 import dev.jangada.cli.render.Table;
@@ -9,6 +8,7 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.common.ShellWords;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.RevokeRequest;
 import dev.jangada.security.CertificateAuthority;

@@ -1,12 +1,12 @@
 package dev.jangada.cli.cluster;
 
-import dev.jangada.api.internal.Platform;
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.common.Platform;
+import dev.jangada.common.ShellWords;
 import dev.jangada.master.FreePorts;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.GetStatusRequest;

@@ -1,8 +1,8 @@
 package dev.jangada.cli.cluster;
 
-import dev.jangada.api.internal.Platform;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.common.Platform;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.CredentialsException;

@@ -1,7 +1,7 @@
 package dev.jangada.cli.config;
 
-import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.common.ByteSizes;
 import dev.jangada.security.FileErrors;
 import java.io.IOException;
 import java.io.Reader;

@@ -1,9 +1,9 @@
 package dev.jangada.cli.doctor;
 
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.doctor.Finding.Check;
 import dev.jangada.client.RefusedException;
+import dev.jangada.common.ShellWords;
 import dev.jangada.protocol.v1.PathList;
 import dev.jangada.protocol.v1.QueryStorageRequest;
 import dev.jangada.protocol.v1.QueryStorageResponse;

@@ -1,10 +1,10 @@
 package dev.jangada.cli.file;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;

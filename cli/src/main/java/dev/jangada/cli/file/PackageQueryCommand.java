@@ -1,11 +1,11 @@
 package dev.jangada.cli.file;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.plugin.QueryEngine;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.common.plugin.QueryEngine;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

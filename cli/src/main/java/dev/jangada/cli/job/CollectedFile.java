@@ -1,11 +1,11 @@
 package dev.jangada.cli.job;
 
-import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.formats.RecordRenderer;
 import dev.jangada.formats.TextWriteFormat;
 import java.io.IOException;

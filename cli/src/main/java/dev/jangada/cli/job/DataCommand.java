@@ -1,7 +1,6 @@
 package dev.jangada.cli.job;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.options.WarehouseOption;
@@ -12,6 +11,7 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Job;
 import dev.jangada.client.internal.JobOption;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.data.Maintenance;
 import dev.jangada.data.Snapshot;
 import dev.jangada.data.Version;

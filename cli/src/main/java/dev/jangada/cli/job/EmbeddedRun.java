@@ -1,6 +1,5 @@
 package dev.jangada.cli.job;
 
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.terminal.CommandException;
@@ -16,6 +15,7 @@ import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.client.internal.shipping.JobResumption;
 import dev.jangada.client.internal.shipping.JobSettings;
+import dev.jangada.common.ShellWords;
 import dev.jangada.embedded.EmbeddedCluster;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;

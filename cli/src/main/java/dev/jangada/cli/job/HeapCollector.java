@@ -1,7 +1,7 @@
 package dev.jangada.cli.job;
 
-import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.worker.ExecutorSettings;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;

@@ -1,7 +1,6 @@
 package dev.jangada.cli.job;
 
 import dev.jangada.api.Priority;
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.ClusterReader;
@@ -22,6 +21,7 @@ import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.client.internal.shipping.JobResumption;
+import dev.jangada.common.ShellWords;
 import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.JobInfo;

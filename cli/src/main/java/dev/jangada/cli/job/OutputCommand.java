@@ -1,12 +1,12 @@
 package dev.jangada.cli.job;
 
-import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.render.Format;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.ProtoJson;
 import dev.jangada.storage.AbsolutePaths;

@@ -2,10 +2,10 @@ package dev.jangada.cli.job;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.jangada.api.internal.plugin.JobCommand;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Job;
 import dev.jangada.client.internal.JobOption;
+import dev.jangada.common.plugin.JobCommand;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.jangada.cli.job;
 
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.common.ShellWords;
 import dev.jangada.protocol.v1.OutputTarget;
 import java.util.Optional;
 

@@ -2,8 +2,6 @@ package dev.jangada.cli.job;
 
 import static dev.jangada.cli.job.ResumeCommandLine.optional;
 
-import dev.jangada.api.internal.ElementTypes;
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.cli.options.ClusterOptions;
@@ -27,6 +25,8 @@ import dev.jangada.client.internal.shipping.JobResumption;
 import dev.jangada.client.internal.shipping.JobSubmission;
 import dev.jangada.client.internal.shipping.ReturnedOutput;
 import dev.jangada.client.internal.shipping.SharedPathCheck;
+import dev.jangada.common.ShellWords;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.JobRequests;

@@ -1,10 +1,10 @@
 package dev.jangada.cli.job;
 
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Job;
 import dev.jangada.client.internal.shipping.JobSettings;
+import dev.jangada.common.ShellWords;
 import dev.jangada.pipe.InterpreterLine;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.scripts.ScriptJob;

@@ -1,13 +1,14 @@
 package dev.jangada.cli.job;
 
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.internal.plugin.QueryEngine;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.internal.classpath.ClassLocations;
 import dev.jangada.client.internal.classpath.SourceFileCompiler;
+import dev.jangada.common.plugin.QueryEngine;
+import dev.jangada.common.type.DynamicType;
 import dev.jangada.exec.Exec;
 import dev.jangada.planner.loader.UserClassLoader;
 import dev.jangada.tables.Csv;
@@ -33,7 +34,7 @@ final class SourceJob {
      * too.
      */
     private static final List<Class<?>> VISIBLE =
-            List.of(JobDefinition.class, Csv.class, Exec.class, Jangada.class, Logger.class);
+            List.of(JobDefinition.class, DynamicType.class, Csv.class, Exec.class, Jangada.class, Logger.class);
 
     private static final String CLASS = ".class";
 

@@ -1,7 +1,7 @@
 package dev.jangada.cli.render;
 
-import dev.jangada.api.internal.text.ByteSizes;
-import dev.jangada.api.internal.text.Durations;
+import dev.jangada.common.ByteSizes;
+import dev.jangada.common.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

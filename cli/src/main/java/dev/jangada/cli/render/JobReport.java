@@ -1,10 +1,10 @@
 package dev.jangada.cli.render;
 
-import dev.jangada.api.internal.CacheReport;
-import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JobStatus;
+import dev.jangada.common.CacheReport;
+import dev.jangada.common.InputNote;
 import dev.jangada.planner.graph.CounterNames;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;

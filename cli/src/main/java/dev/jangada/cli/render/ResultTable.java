@@ -3,8 +3,6 @@ package dev.jangada.cli.render;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.DynamicType;
-import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.ErasedType;
 import dev.jangada.api.internal.model.Containers;
@@ -12,6 +10,8 @@ import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.DynamicType;
+import dev.jangada.common.type.ElementTypes;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.jangada.cli.server;
 
-import dev.jangada.api.internal.text.Durations;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.common.Durations;
 import dev.jangada.console.ConsoleExtension;
 import dev.jangada.data.Warehouse;
 import dev.jangada.master.Master;

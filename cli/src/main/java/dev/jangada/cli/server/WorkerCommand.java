@@ -1,10 +1,10 @@
 package dev.jangada.cli.server;
 
-import dev.jangada.api.internal.text.Durations;
 import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.common.Durations;
 import dev.jangada.protocol.HostPort;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.Security;

@@ -1,6 +1,5 @@
 package dev.jangada.client.internal;
 
-import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
@@ -16,6 +15,7 @@ import dev.jangada.client.internal.shipping.ReturnedOutput;
 import dev.jangada.client.internal.shipping.SharedPathCheck;
 import dev.jangada.client.internal.shipping.Token;
 import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.data.Warehouse;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobPriority;

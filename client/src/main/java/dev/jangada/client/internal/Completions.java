@@ -1,8 +1,8 @@
 package dev.jangada.client.internal;
 
-import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.NoLeaderException;
+import dev.jangada.common.DaemonThreads;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

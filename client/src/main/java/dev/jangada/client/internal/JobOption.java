@@ -2,8 +2,8 @@ package dev.jangada.client.internal;
 
 import dev.jangada.api.Priority;
 import dev.jangada.api.format.Codec;
-import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.client.Job;
+import dev.jangada.common.ByteSizes;
 import java.nio.file.Path;
 import java.util.Locale;
 

@@ -1,6 +1,6 @@
 package dev.jangada.console.http;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ClientGrpc;

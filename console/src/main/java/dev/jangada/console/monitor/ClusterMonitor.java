@@ -1,6 +1,6 @@
 package dev.jangada.console.monitor;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
 import dev.jangada.core.journal.Observation;
 import dev.jangada.master.grpc.peer.PeerCalls;

@@ -1,7 +1,7 @@
 package dev.jangada.console.monitor;
 
 import com.codahale.metrics.Timer;
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.leader.CurrentLeadership;

@@ -1,6 +1,6 @@
 package dev.jangada.console.query;
 
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.console.view.LogView;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;

@@ -1,6 +1,6 @@
 package dev.jangada.console.view;
 
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.state.ClusterState;

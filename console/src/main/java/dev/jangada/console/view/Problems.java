@@ -1,6 +1,6 @@
 package dev.jangada.console.view;
 
-import dev.jangada.api.internal.ShellWords;
+import dev.jangada.common.ShellWords;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.journal.EventKind;
 import dev.jangada.master.text.Phrases;

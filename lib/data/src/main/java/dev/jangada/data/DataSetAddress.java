@@ -1,6 +1,6 @@
 package dev.jangada.data;
 
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import java.time.Clock;

@@ -1,11 +1,11 @@
 package dev.jangada.data;
 
-import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.api.internal.codec.FieldCodec;
 import dev.jangada.api.internal.codec.FieldReader;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema;
+import dev.jangada.common.type.SchemaCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

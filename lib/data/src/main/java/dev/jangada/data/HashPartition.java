@@ -1,7 +1,7 @@
 package dev.jangada.data;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.KeyBytes;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -1,11 +1,11 @@
 package dev.jangada.data;
 
-import dev.jangada.api.internal.ElementTypes;
-import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.ElementTypes;
+import dev.jangada.common.type.SchemaCodec;
 import java.util.Optional;
 
 /** The key schema and the value schema of a data set. */

@@ -1,7 +1,7 @@
 package dev.jangada.data;
 
-import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.Checksums;
 import dev.jangada.storage.StorageException;
 import java.nio.ByteBuffer;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package dev.jangada.data;
 
-import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.Checksums;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;

@@ -1,6 +1,6 @@
 package dev.jangada.data;
 
-import dev.jangada.api.internal.SchemaCodec;
+import dev.jangada.common.type.SchemaCodec;
 import dev.jangada.storage.JobIdentity;
 import java.time.Instant;
 import java.util.List;

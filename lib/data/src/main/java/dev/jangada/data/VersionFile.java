@@ -1,7 +1,7 @@
 package dev.jangada.data;
 
-import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.api.type.Schema;
+import dev.jangada.common.type.SchemaCodec;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.JsonFile;

@@ -1,6 +1,6 @@
 package dev.jangada.data;
 
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;

@@ -1,7 +1,7 @@
 package dev.jangada.data;
 
-import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;

@@ -2,8 +2,8 @@ package dev.jangada.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.type.SchemaCodec;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.PartSummary;

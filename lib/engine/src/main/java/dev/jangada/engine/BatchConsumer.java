@@ -1,6 +1,6 @@
 package dev.jangada.engine;
 
-import dev.jangada.api.internal.codec.RecordBatch;
+import dev.jangada.common.type.RecordBatch;
 
 /** Passes the records of batches to the first operator of a map task. Owned by the task's thread. */
 interface BatchConsumer {

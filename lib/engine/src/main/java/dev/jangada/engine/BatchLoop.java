@@ -3,7 +3,7 @@ package dev.jangada.engine;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.internal.codec.ColumnVectors;
 import dev.jangada.api.internal.codec.GeneratedCode;
-import dev.jangada.api.internal.codec.RecordBatch;
+import dev.jangada.common.type.RecordBatch;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskException;

@@ -4,7 +4,7 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.TextSearch;
-import dev.jangada.api.internal.codec.RecordBatch;
+import dev.jangada.common.type.RecordBatch;
 import dev.jangada.engine.collect.PairCollector;
 import dev.jangada.engine.collect.PairCollectors;
 import dev.jangada.engine.collect.ShuffleMeasure;

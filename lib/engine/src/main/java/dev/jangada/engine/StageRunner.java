@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.function.Operator;
-import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.staged.Size;
 import dev.jangada.api.staged.StagePlan;
 import dev.jangada.api.staged.StageTask;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.InputNote;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunWriter;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.internal.OutputNames;
+import dev.jangada.common.OutputNames;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.JoinLimits;

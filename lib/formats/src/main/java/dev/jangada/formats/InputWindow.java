@@ -2,7 +2,7 @@ package dev.jangada.formats;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
-import dev.jangada.api.internal.OutputNames;
+import dev.jangada.common.OutputNames;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,8 +3,8 @@ package dev.jangada.formats;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.EngineAccess;
-import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.OutputNames;
 import java.io.IOException;
 
 /**

@@ -1,8 +1,8 @@
 package dev.jangada.formats;
 
 import dev.jangada.api.format.InputRange;
-import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.internal.text.ByteScan;
+import dev.jangada.common.OutputNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;

@@ -4,8 +4,8 @@ import static dev.jangada.formats.Signature.matches;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
-import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.internal.text.ByteScan;
+import dev.jangada.common.OutputNames;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

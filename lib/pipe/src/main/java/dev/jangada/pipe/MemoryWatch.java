@@ -1,6 +1,6 @@
 package dev.jangada.pipe;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

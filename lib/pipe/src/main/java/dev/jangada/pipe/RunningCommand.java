@@ -2,10 +2,10 @@ package dev.jangada.pipe;
 
 import dev.jangada.api.Command;
 import dev.jangada.api.function.TaskContext;
-import dev.jangada.api.internal.DaemonThreads;
-import dev.jangada.api.internal.Platform;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.DaemonThreads;
+import dev.jangada.common.Platform;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.jangada.pipe;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

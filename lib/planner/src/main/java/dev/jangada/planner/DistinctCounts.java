@@ -4,11 +4,11 @@ import static dev.jangada.planner.transform.Erasure.erase;
 
 import dev.jangada.api.KeyValue;
 import dev.jangada.api.function.PairFlatMapFunction;
-import dev.jangada.api.internal.DynamicType;
-import dev.jangada.api.internal.KeyValueType;
 import dev.jangada.api.internal.RecordComparisons;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.DynamicType;
+import dev.jangada.common.type.KeyValueType;
 import dev.jangada.planner.aggregate.AggregateColumn;
 import dev.jangada.planner.aggregate.DistinctMarker;
 import dev.jangada.planner.graph.Node;

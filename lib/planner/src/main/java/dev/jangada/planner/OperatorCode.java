@@ -1,6 +1,6 @@
 package dev.jangada.planner;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.planner.check.hash.JobHashes;
 import dev.jangada.planner.check.hash.JobHashes.Doubts;
 import dev.jangada.planner.graph.BroadcastValue;

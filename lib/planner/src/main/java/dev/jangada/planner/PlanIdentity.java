@@ -1,7 +1,7 @@
 package dev.jangada.planner;
 
-import dev.jangada.api.internal.Checksums;
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.Checksums;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.check.hash.JobHashes;
 import dev.jangada.planner.graph.BroadcastValue;

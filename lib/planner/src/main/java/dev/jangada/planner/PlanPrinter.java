@@ -1,6 +1,6 @@
 package dev.jangada.planner;
 
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.ShuffledSide;

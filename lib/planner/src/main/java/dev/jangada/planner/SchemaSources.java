@@ -2,7 +2,7 @@ package dev.jangada.planner;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.KeyedDataSet;
-import dev.jangada.api.internal.SchemaType;
+import dev.jangada.common.type.SchemaType;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package dev.jangada.protocol;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.api.Priority;
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.protocol.v1.DataSetOutput;
 import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.FilesOutput;

@@ -1,6 +1,6 @@
 package dev.jangada.protocol;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.protocol.v1.Reachability;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;

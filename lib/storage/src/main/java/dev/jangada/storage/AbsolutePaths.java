@@ -1,6 +1,6 @@
 package dev.jangada.storage;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

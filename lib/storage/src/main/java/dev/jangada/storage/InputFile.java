@@ -1,7 +1,7 @@
 package dev.jangada.storage;
 
 import dev.jangada.api.format.ListedFile;
-import dev.jangada.api.internal.InputNote;
+import dev.jangada.common.InputNote;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -18,7 +18,7 @@ public record Manifest(JobIdentity owner, String definition, List<PartSummary> p
      * The types of a table whose files do not show them.
      *
      * @param name the named output, or an empty string
-     * @param types the entries of a {@link dev.jangada.api.internal.RecordedTypes}
+     * @param types the entries of a {@link dev.jangada.common.type.RecordedTypes}
      */
     public record Table(String name, List<String> types) {}
 

@@ -1,6 +1,6 @@
 package dev.jangada.storage;
 
-import dev.jangada.api.internal.OutputNames;
+import dev.jangada.common.OutputNames;
 import java.io.Closeable;
 
 /**

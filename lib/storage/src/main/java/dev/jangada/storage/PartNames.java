@@ -1,7 +1,7 @@
 package dev.jangada.storage;
 
-import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.common.OutputNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package dev.jangada.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.regex.Matcher;

@@ -2,11 +2,11 @@ package dev.jangada.tables;
 
 import dev.jangada.api.KeyValue;
 import dev.jangada.api.internal.ErasedType;
-import dev.jangada.api.internal.KeyValueType;
 import dev.jangada.api.internal.model.Describer;
 import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.internal.model.Description.Component;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.KeyValueType;
 import dev.jangada.tables.model.Shape;
 import java.util.ArrayList;
 import java.util.Arrays;

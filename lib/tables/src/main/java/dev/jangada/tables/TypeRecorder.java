@@ -1,9 +1,9 @@
 package dev.jangada.tables;
 
 import dev.jangada.api.format.WriteFormat;
-import dev.jangada.api.internal.RecordedTypes;
-import dev.jangada.api.internal.RecordedTypes.Path;
 import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.common.type.RecordedTypes;
+import dev.jangada.common.type.RecordedTypes.Path;
 import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.KeyValue;
 import dev.jangada.api.format.WriteFormat;
-import dev.jangada.api.internal.KeyValueType;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.KeyValueType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.format.ReadFormat;
-import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.type.JsonValue;
+import dev.jangada.common.InputNote;
 import dev.jangada.formats.ByteArrayRange;
 import dev.jangada.tables.describe.Caller;
 import dev.jangada.tables.describe.TableDescription;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.WriteFormat;
-import dev.jangada.api.internal.RecordedTypes;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.RecordedTypes;
 import dev.jangada.formats.ByteArrayRange;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;

@@ -1,6 +1,6 @@
 package dev.jangada.testing;
 
-import dev.jangada.api.internal.OutputNames;
+import dev.jangada.common.OutputNames;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -199,6 +199,7 @@ final class LocalTask implements TaskContext {
         for (StackTraceElement call : misuse.getStackTrace()) {
             String type = call.getClassName();
             if (!type.startsWith("dev.jangada.api.")
+                    && !type.startsWith("dev.jangada.common.")
                     && !type.startsWith("dev.jangada.planner.")
                     && !type.startsWith("java.")
                     && !type.startsWith("jdk.")) {

@@ -1,10 +1,10 @@
 package dev.jangada.testing;
 
 import dev.jangada.api.WriteOnceStore;
-import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.Node;

@@ -2,13 +2,13 @@ package dev.jangada.testing;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
-import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
-import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.OutputNames;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.OutputSpec;

@@ -1,9 +1,9 @@
 package dev.jangada.testing;
 
 import dev.jangada.api.internal.Encoding;
-import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.SchemaCodec;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.transform.Pair;
 import java.util.ArrayList;

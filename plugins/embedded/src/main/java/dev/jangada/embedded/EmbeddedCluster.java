@@ -1,8 +1,8 @@
 package dev.jangada.embedded;
 
-import dev.jangada.api.internal.Platform;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.spi.EmbeddedClusterProvider;
+import dev.jangada.common.Platform;
 import dev.jangada.console.ConsoleExtension;
 import dev.jangada.master.Master;
 import dev.jangada.master.MasterConfiguration;

@@ -1,6 +1,6 @@
 package dev.jangada.master.artifact;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.core.state.Job;
 import dev.jangada.master.replication.ReplicatedCore;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.jangada.master.artifact;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;

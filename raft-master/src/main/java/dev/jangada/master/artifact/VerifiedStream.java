@@ -1,6 +1,6 @@
 package dev.jangada.master.artifact;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.jangada.master.grpc;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.protocol.InProcessTransport;
 import io.grpc.BindableService;

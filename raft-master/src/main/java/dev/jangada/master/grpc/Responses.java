@@ -1,6 +1,6 @@
 package dev.jangada.master.grpc;
 
-import dev.jangada.api.internal.Causes;
+import dev.jangada.common.Causes;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.MalformedMessageException;

@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import dev.jangada.master.ratis.storage.Snapshots;
 import dev.jangada.master.ratis.workaround.CommitMark;
 import dev.jangada.master.replication.AppliedBatch;

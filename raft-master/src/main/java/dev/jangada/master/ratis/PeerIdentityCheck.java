@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.ratis.storage.DataDirectory;
 import dev.jangada.master.ratis.storage.StaleDiskCheck;

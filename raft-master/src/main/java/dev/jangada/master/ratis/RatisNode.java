@@ -1,7 +1,7 @@
 package dev.jangada.master.ratis;
 
 import com.codahale.metrics.Timer;
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.LogEntryCodec;

@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis;
 
-import dev.jangada.api.internal.Causes;
+import dev.jangada.common.Causes;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.storage.DataDirectory;
 import dev.jangada.master.ratis.storage.SnapshotRefusedException;

@@ -2,7 +2,7 @@ package dev.jangada.master.replication;
 
 import com.codahale.metrics.SlidingTimeWindowArrayReservoir;
 import com.codahale.metrics.Timer;
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;

@@ -1,6 +1,6 @@
 package dev.jangada.master.text;
 
-import dev.jangada.api.internal.text.ByteSizes;
+import dev.jangada.common.ByteSizes;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.state.Job;

@@ -3,7 +3,7 @@ package dev.jangada.master.artifact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

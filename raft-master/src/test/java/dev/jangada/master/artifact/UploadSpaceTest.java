@@ -3,7 +3,7 @@ package dev.jangada.master.artifact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.core.Blob;
 import dev.jangada.core.JobId;
 import dev.jangada.core.command.Command;

@@ -46,6 +46,7 @@ class ApplicationsIT {
         for (String module : List.of(
                 "",
                 "api",
+                "lib/common",
                 "lib/formats",
                 "lib/pipe",
                 "lib/planner",

@@ -26,31 +26,32 @@ final class ArchitectureRules {
     /** Each module, followed by the modules that its main code may use. */
     private static final String DEPENDENCIES = """
             api:
-            formats:    api
-            pipe:       api
-            planner:    api formats pipe
-            testing:    api formats pipe planner
-            tables:     api formats
-            exec:       api
-            scripts:    api formats pipe planner tables
-            sql:        api planner tables
+            common:     api
+            formats:    api common
+            pipe:       api common
+            planner:    api common formats pipe
+            testing:    api common formats pipe planner
+            tables:     api common formats
+            exec:       api common
+            scripts:    api common formats pipe planner tables
+            sql:        api common planner tables
             security:
-            protocol:   api security
-            core:       api
-            storage:    api
-            data:       api storage
-            engine:     api formats planner data storage
-            master:     api core protocol security storage
-            console:    api core master protocol security
-            worker:     api formats pipe planner data engine protocol security storage
-            client:     api pipe planner data protocol security storage
-            hadoop:     api pipe planner client engine protocol storage
-            embedded:   api client console master protocol security storage worker
-            cli:        api formats pipe planner client console data embedded engine exec hadoop master protocol scripts security storage tables worker
-            simulator:  api core master protocol worker
-            examples:   api tables
-            chaos:      api cli client core engine examples master protocol security simulator storage worker
-            benchmarks: api formats planner chaos cli client core data engine examples master protocol security storage tables worker
+            protocol:   api common security
+            core:       api common
+            storage:    api common
+            data:       api common storage
+            engine:     api common formats planner data storage
+            master:     api common core protocol security storage
+            console:    api common core master protocol security
+            worker:     api common formats pipe planner data engine protocol security storage
+            client:     api common pipe planner data protocol security storage
+            hadoop:     api common pipe planner client engine protocol storage
+            embedded:   api common client console master protocol security storage worker
+            cli:        api common formats pipe planner client console data embedded engine exec hadoop master protocol scripts security storage tables worker
+            simulator:  api common core master protocol worker
+            examples:   api common tables
+            chaos:      api common cli client core engine examples master protocol security simulator storage worker
+            benchmarks: api common formats planner chaos cli client core data engine examples master protocol security storage tables worker
             """;
 
     private static final Map<String, List<String>> MODULES = modules();
@@ -122,7 +123,8 @@ final class ArchitectureRules {
         return classes()
                 .that(resideInAPackage(in("core")))
                 .should()
-                .onlyDependOnClassesThat(resideInAnyPackage(in("core"), in("api"), "java..", "org.jspecify.."))
+                .onlyDependOnClassesThat(
+                        resideInAnyPackage(in("core"), in("api"), in("common"), "java..", "org.jspecify.."))
                 .because("the core is a pure function of its inputs");
     }
 
@@ -167,7 +169,8 @@ final class ArchitectureRules {
 
     private ArchRule generatedCodeInShells() {
         return noClasses()
-                .that(resideInAnyPackage(in("api"), in("core"), in("engine"), in("storage"), in("examples")))
+                .that(resideInAnyPackage(
+                        in("api"), in("common"), in("core"), in("engine"), in("storage"), in("examples")))
                 .should()
                 .dependOnClassesThat(generated().or(resideInAnyPackage("com.google.protobuf..", "io.grpc..")))
                 .because("only codecs, services and snapshots handle protobuf messages");

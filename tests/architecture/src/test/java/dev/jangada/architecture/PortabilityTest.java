@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class PortabilityTest {
     /** Code that runs only on Linux, or only in the executors and local clusters that Windows refuses. */
-    private static final Pattern NOT_ON_EVERY_LAPTOP = Pattern.compile(
-            "(chaos|simulator|tests|plugins/hadoop)/.*|.*/(worker/executor/process|cli/cluster)/.*");
+    private static final Pattern NOT_ON_EVERY_LAPTOP =
+            Pattern.compile("(chaos|simulator|tests|plugins/hadoop)/.*|.*/(worker/executor/process|cli/cluster)/.*");
 
     private static final Pattern COMMENT = Pattern.compile("(?ms)^\\s*/\\*.*?\\*/|^\\s*//.*?$");
 

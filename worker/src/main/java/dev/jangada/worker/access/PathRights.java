@@ -1,6 +1,6 @@
 package dev.jangada.worker.access;
 
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.DataSetRef;

@@ -1,6 +1,6 @@
 package dev.jangada.worker.artifact;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package dev.jangada.worker.attempt;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.TaskCancelledException;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.jangada.worker.attempt;
 
 import com.google.protobuf.ByteString;
-import dev.jangada.api.internal.Causes;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.internal.text.SecretMask;
+import dev.jangada.common.Causes;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;

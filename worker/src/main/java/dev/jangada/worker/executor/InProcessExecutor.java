@@ -1,6 +1,6 @@
 package dev.jangada.worker.executor;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;

@@ -1,6 +1,6 @@
 package dev.jangada.worker.job;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.protocol.v1.Argument;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package dev.jangada.worker.job;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.CacheReport.Note;
+import dev.jangada.common.CacheReport.Note;
 import dev.jangada.engine.cache.ChainCache;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.source.Unit;

@@ -2,7 +2,7 @@ package dev.jangada.worker.job;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.engine.source.InputPattern;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;

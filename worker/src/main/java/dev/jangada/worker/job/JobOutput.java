@@ -1,7 +1,7 @@
 package dev.jangada.worker.job;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.SchemaCodec;
+import dev.jangada.common.type.SchemaCodec;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.OutputNesting;
 import dev.jangada.data.Schemas;

@@ -1,6 +1,6 @@
 package dev.jangada.worker.local;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

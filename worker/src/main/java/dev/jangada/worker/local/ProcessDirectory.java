@@ -1,6 +1,6 @@
 package dev.jangada.worker.local;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import dev.jangada.storage.fs.Mounts;
 import java.io.Closeable;
 import java.io.File;

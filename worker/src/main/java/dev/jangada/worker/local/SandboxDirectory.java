@@ -1,6 +1,6 @@
 package dev.jangada.worker.local;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.worker.attempt.AttemptNames;
 import java.io.IOException;

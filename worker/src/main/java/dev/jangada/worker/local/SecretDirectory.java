@@ -1,7 +1,7 @@
 package dev.jangada.worker.local;
 
-import dev.jangada.api.internal.SecretNames;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.common.SecretNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

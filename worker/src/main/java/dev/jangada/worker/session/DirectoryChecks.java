@@ -1,6 +1,6 @@
 package dev.jangada.worker.session;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.protocol.v1.SharedDirectory;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.DirectoryFingerprint;

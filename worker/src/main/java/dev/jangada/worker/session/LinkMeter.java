@@ -1,7 +1,7 @@
 package dev.jangada.worker.session;
 
 import com.google.protobuf.ByteString;
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.LinkSample;
 import dev.jangada.protocol.v1.WorkerGrpc;

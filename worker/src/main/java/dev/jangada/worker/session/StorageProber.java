@@ -1,6 +1,6 @@
 package dev.jangada.worker.session;
 
-import dev.jangada.api.internal.Causes;
+import dev.jangada.common.Causes;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.UnreachableStorage;

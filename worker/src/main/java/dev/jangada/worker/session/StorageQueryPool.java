@@ -1,6 +1,6 @@
 package dev.jangada.worker.session;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.StorageQuery;
 import dev.jangada.worker.access.StorageQueryHandler;

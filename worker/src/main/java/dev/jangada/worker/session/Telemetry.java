@@ -1,6 +1,6 @@
 package dev.jangada.worker.session;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.protocol.DiskProbe;
 import dev.jangada.protocol.HealthProbe;
 import dev.jangada.protocol.RefusalCounter;

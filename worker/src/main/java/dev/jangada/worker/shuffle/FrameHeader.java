@@ -1,7 +1,7 @@
 package dev.jangada.worker.shuffle;
 
 import com.google.protobuf.MessageLite;
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,6 +1,6 @@
 package dev.jangada.worker.shuffle;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunIndex;
 import dev.jangada.engine.task.CorruptSegmentException;

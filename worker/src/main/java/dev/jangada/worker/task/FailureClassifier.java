@@ -2,8 +2,8 @@ package dev.jangada.worker.task;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.BadRecordException;
-import dev.jangada.api.internal.Causes;
 import dev.jangada.api.internal.Checks;
+import dev.jangada.common.Causes;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.pipe.CommandException;

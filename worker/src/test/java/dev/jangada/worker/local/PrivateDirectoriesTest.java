@@ -2,7 +2,7 @@ package dev.jangada.worker.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -32,6 +32,7 @@ public final class ClassLocations {
             "dev/jangada/benchmarks/package-info.class",
             "dev/jangada/cli/JangadaCommand.class",
             "dev/jangada/client/Jangada.class",
+            "dev/jangada/common/Causes.class",
             "dev/jangada/console/ConsoleExtension.class",
             "dev/jangada/core/command/Command.class",
             "dev/jangada/data/Warehouse.class",

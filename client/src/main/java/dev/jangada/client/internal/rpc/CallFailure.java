@@ -1,9 +1,9 @@
 package dev.jangada.client.internal.rpc;
 
-import dev.jangada.api.internal.Causes;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.RefusedException.Reason;
+import dev.jangada.common.Causes;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.HostPort;
 import dev.jangada.protocol.Transport;

@@ -1,7 +1,7 @@
 package dev.jangada.client.internal.rpc;
 
-import dev.jangada.api.internal.text.Durations;
 import dev.jangada.client.Jangada;
+import dev.jangada.common.Durations;
 import java.time.Duration;
 import java.util.Map;
 

@@ -2,12 +2,12 @@ package dev.jangada.client.internal.rpc;
 
 import com.google.protobuf.Message;
 import dev.jangada.api.Priority;
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.client.InterruptedCallException;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.common.ShellWords;
 import dev.jangada.data.Warehouse;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.HostPort;

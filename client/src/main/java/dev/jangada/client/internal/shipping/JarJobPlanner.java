@@ -1,7 +1,7 @@
 package dev.jangada.client.internal.shipping;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.ShellWords;
+import dev.jangada.common.ShellWords;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.planner.loader.UserClassLoader;

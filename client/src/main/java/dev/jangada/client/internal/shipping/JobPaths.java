@@ -1,7 +1,7 @@
 package dev.jangada.client.internal.shipping;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.data.Schemas;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.JobGraph;

@@ -1,10 +1,7 @@
 package dev.jangada.client.internal.shipping;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.Checksums;
-import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
-import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
@@ -16,6 +13,9 @@ import dev.jangada.client.OutputPart;
 import dev.jangada.client.ResultUnavailableException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.common.Checksums;
+import dev.jangada.common.type.ElementTypes;
+import dev.jangada.common.type.SchemaCodec;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.graph.ResultFormat;
 import dev.jangada.protocol.JobRequests;

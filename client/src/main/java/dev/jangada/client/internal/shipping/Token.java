@@ -1,10 +1,10 @@
 package dev.jangada.client.internal.shipping;
 
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.common.ShellWords;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.JobInfo;

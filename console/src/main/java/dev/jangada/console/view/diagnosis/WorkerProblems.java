@@ -1,6 +1,6 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.api.internal.ShellWords;
+import dev.jangada.common.ShellWords;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.cause.Unavailability;

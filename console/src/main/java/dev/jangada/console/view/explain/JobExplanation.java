@@ -1,6 +1,6 @@
 package dev.jangada.console.view.explain;
 
-import dev.jangada.api.internal.CacheReport;
+import dev.jangada.common.CacheReport;
 import dev.jangada.console.view.Finding;
 import dev.jangada.console.view.StepsView;
 import dev.jangada.console.view.diagnosis.ConnectivityProblems;

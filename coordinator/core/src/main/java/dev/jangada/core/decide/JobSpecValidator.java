@@ -1,6 +1,6 @@
 package dev.jangada.core.decide;
 
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.core.Limits;
 import dev.jangada.core.spec.JobOrigin;
 import dev.jangada.core.spec.JobSpec;

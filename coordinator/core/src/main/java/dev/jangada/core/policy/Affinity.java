@@ -1,6 +1,6 @@
 package dev.jangada.core.policy;
 
-import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;

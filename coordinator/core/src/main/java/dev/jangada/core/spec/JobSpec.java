@@ -1,6 +1,6 @@
 package dev.jangada.core.spec;
 
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.core.Blob;
 import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskKind;

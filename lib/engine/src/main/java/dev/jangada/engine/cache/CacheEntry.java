@@ -1,6 +1,6 @@
 package dev.jangada.engine.cache;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.planner.graph.UnitScope;
 import dev.jangada.planner.graph.UnitScope.Dependency;

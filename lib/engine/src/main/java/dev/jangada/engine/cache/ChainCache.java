@@ -1,7 +1,7 @@
 package dev.jangada.engine.cache;
 
-import dev.jangada.api.internal.CacheReport;
-import dev.jangada.api.internal.CacheReport.Miss;
+import dev.jangada.common.CacheReport;
+import dev.jangada.common.CacheReport.Miss;
 import dev.jangada.engine.source.Unit;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;

@@ -1,6 +1,6 @@
 package dev.jangada.engine.cache;
 
-import dev.jangada.api.internal.CacheReport.Miss;
+import dev.jangada.common.CacheReport.Miss;
 import dev.jangada.engine.cache.ChainCache.Lookup;
 import dev.jangada.engine.source.UnitSource;
 import dev.jangada.engine.task.TaskEnvironment;

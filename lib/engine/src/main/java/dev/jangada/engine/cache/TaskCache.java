@@ -1,8 +1,8 @@
 package dev.jangada.engine.cache;
 
-import dev.jangada.api.internal.CacheReport.Miss;
-import dev.jangada.api.internal.CacheReport.Obstacle;
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.CacheReport.Miss;
+import dev.jangada.common.CacheReport.Obstacle;
+import dev.jangada.common.Checksums;
 import dev.jangada.engine.cache.ChainCache.Lookup;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.source.Unit;

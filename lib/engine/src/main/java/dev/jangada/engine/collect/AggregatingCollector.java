@@ -1,7 +1,7 @@
 package dev.jangada.engine.collect;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.CounterTally;

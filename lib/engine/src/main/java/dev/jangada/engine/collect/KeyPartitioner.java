@@ -1,8 +1,8 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.api.function.Partitioner;
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.engine.user.KeyText;

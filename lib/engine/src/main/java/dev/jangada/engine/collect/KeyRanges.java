@@ -1,7 +1,7 @@
 package dev.jangada.engine.collect;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.common.KeyBytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

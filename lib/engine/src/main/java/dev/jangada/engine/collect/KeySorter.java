@@ -1,6 +1,6 @@
 package dev.jangada.engine.collect;
 
-import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.common.KeyBytes;
 import java.util.Arrays;
 
 /**

@@ -1,6 +1,6 @@
 package dev.jangada.engine.collect;
 
-import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunWriter;

@@ -1,6 +1,6 @@
 package dev.jangada.engine.group;
 
-import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.collect.KeyPartitioner;
 import dev.jangada.engine.collect.PartitionBuffers;
 import dev.jangada.engine.run.RecordCursor;

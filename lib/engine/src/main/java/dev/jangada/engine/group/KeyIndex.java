@@ -1,7 +1,7 @@
 package dev.jangada.engine.group;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.RecordRange;
 import dev.jangada.engine.run.Varint;

@@ -1,7 +1,7 @@
 package dev.jangada.engine.input;
 
 import dev.jangada.api.format.ReadFormat;
-import dev.jangada.api.internal.codec.RecordBatch;
+import dev.jangada.common.type.RecordBatch;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.Counters;

@@ -1,6 +1,6 @@
 package dev.jangada.engine.input;
 
-import dev.jangada.api.internal.codec.RecordBatch;
+import dev.jangada.common.type.RecordBatch;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.RecordLocation;
 import dev.jangada.engine.task.TaskException;

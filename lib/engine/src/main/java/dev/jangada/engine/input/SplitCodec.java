@@ -1,8 +1,8 @@
 package dev.jangada.engine.input;
 
-import dev.jangada.api.internal.DataSetNames;
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.common.DataSetNames;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.HashPartition;
 import java.nio.charset.StandardCharsets;

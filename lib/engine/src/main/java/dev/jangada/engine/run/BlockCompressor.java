@@ -1,6 +1,6 @@
 package dev.jangada.engine.run;
 
-import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.common.KeyBytes;
 
 /**
  * Prefix compression for the body of a block. A key omits the prefix that it shares with the previous key. A value

@@ -1,6 +1,6 @@
 package dev.jangada.engine.run;
 
-import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.shuffle.OrderedKeyType;
 import java.io.IOException;

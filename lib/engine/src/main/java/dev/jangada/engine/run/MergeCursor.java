@@ -1,6 +1,6 @@
 package dev.jangada.engine.run;
 
-import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
 import java.util.List;

@@ -24,7 +24,7 @@ public abstract class RecordCursor implements Closeable {
     protected int valueOffset;
     /** The length of the value. */
     protected int valueLength;
-    /** The first 8 bytes of the key, as defined by {@link dev.jangada.api.internal.KeyBytes}. */
+    /** The first 8 bytes of the key, as defined by {@link dev.jangada.common.KeyBytes}. */
     protected long word;
     /** True if the key is known to equal the previous key. False means unknown. */
     protected boolean isRepeated;

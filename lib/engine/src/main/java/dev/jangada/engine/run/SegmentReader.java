@@ -1,7 +1,7 @@
 package dev.jangada.engine.run;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;

@@ -2,9 +2,9 @@ package dev.jangada.engine.sink;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
-import dev.jangada.api.internal.RecordedTypes;
-import dev.jangada.api.internal.WritesRows;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.RecordedTypes;
+import dev.jangada.common.type.WritesRows;
 import dev.jangada.engine.task.OutputException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;

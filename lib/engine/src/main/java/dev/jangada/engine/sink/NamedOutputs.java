@@ -1,9 +1,9 @@
 package dev.jangada.engine.sink;
 
-import dev.jangada.api.internal.OutputNames;
-import dev.jangada.api.internal.RecordedTypes;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.common.OutputNames;
+import dev.jangada.common.type.RecordedTypes;
 import dev.jangada.engine.task.OutputException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.graph.OutputSpec;

@@ -1,10 +1,10 @@
 package dev.jangada.engine.sink;
 
 import dev.jangada.api.format.FormatException;
-import dev.jangada.api.internal.RecordedTypes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.RecordedTypes;
 import dev.jangada.data.HashPartition;
 import dev.jangada.data.Schemas;
 import dev.jangada.data.TableWriter;

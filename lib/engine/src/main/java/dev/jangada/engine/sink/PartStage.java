@@ -1,9 +1,9 @@
 package dev.jangada.engine.sink;
 
 import dev.jangada.api.function.Operator;
-import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskException;

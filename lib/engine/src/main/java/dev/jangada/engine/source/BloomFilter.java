@@ -1,8 +1,8 @@
 package dev.jangada.engine.source;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.KeyBytes;
 import java.util.function.Predicate;
 
 /**

@@ -2,8 +2,8 @@ package dev.jangada.engine.source;
 
 import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.Checksums;
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.Checksums;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.engine.task.IoFailures;
 import dev.jangada.engine.task.StepCache;
 import dev.jangada.engine.task.TaskEnvironment;

@@ -1,9 +1,9 @@
 package dev.jangada.engine.source;
 
-import dev.jangada.api.internal.ElementTypes;
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.KeyBytes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.engine.run.Varint;
 import dev.jangada.engine.user.TypedValues;
 import dev.jangada.planner.graph.StepResults;

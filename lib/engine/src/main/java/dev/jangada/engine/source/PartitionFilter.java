@@ -1,7 +1,7 @@
 package dev.jangada.engine.source;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.data.HashPartition;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.task.JobContractException;

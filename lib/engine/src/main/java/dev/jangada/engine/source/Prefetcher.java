@@ -1,6 +1,6 @@
 package dev.jangada.engine.source;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.storage.StorageRetries;

@@ -1,7 +1,7 @@
 package dev.jangada.engine.source;
 
-import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.engine.group.Grouper;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.run.RecordCursor;

@@ -1,6 +1,6 @@
 package dev.jangada.engine.source;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.TaskEnvironment;

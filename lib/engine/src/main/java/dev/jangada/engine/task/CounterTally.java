@@ -1,6 +1,6 @@
 package dev.jangada.engine.task;
 
-import dev.jangada.api.internal.InputNote;
+import dev.jangada.common.InputNote;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.CounterNames;
 import dev.jangada.planner.graph.CountingScope;

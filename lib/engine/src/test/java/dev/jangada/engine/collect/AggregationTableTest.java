@@ -2,8 +2,8 @@ package dev.jangada.engine.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.planner.aggregate.AggregateColumn;

@@ -2,7 +2,7 @@ package dev.jangada.engine.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.run.RecordCursor;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

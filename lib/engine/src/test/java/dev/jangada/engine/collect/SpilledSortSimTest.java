@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.FixedLength;
 import dev.jangada.api.Text;
-import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.SegmentReader;
 import dev.jangada.engine.task.CancellationCheck;

@@ -1,10 +1,10 @@
 package dev.jangada.planner.aggregate;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.internal.codec.ExactAccumulator;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.KeyBytes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;

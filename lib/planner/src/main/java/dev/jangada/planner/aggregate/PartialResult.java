@@ -1,7 +1,7 @@
 package dev.jangada.planner.aggregate;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.common.KeyBytes;
 import java.util.Arrays;
 
 /** Reads an encoded partial result from start to end. It is a view, which is valid as long as its bytes are. */

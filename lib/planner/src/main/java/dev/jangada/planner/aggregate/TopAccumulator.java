@@ -1,9 +1,9 @@
 package dev.jangada.planner.aggregate;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.KeyBytes;
 import dev.jangada.planner.transform.TaggedValue;
 import java.util.Arrays;
 

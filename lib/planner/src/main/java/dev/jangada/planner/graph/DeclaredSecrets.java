@@ -2,7 +2,7 @@ package dev.jangada.planner.graph;
 
 import dev.jangada.api.Secret;
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.SecretNames;
+import dev.jangada.common.SecretNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.jangada.planner.graph;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.jangada.planner.graph;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Transform;
 import java.util.Comparator;

@@ -2,10 +2,10 @@ package dev.jangada.planner.graph;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
-import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.transform.Pair;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package dev.jangada.planner.graph;
 
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 
 /**
  * The named data set that a job writes.

@@ -1,6 +1,6 @@
 package dev.jangada.planner.graph;
 
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.type.ElementTypes;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.jangada.planner.graph;
 
-import dev.jangada.api.internal.ElementTypes;
-import dev.jangada.api.internal.OutputNames;
+import dev.jangada.common.OutputNames;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Transform;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.jangada.planner.graph;
 
 import dev.jangada.api.format.ReadFormat;
-import dev.jangada.api.internal.ElementTypes;
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.KeyBytes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.formats.StandardFormats;
 import dev.jangada.planner.transform.JoinValue;
 import dev.jangada.planner.transform.KeyGroup;

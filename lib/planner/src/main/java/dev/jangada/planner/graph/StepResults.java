@@ -1,7 +1,7 @@
 package dev.jangada.planner.graph;
 
 import dev.jangada.api.WriteOnceStore;
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.transform.Pair;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,6 +1,6 @@
 package dev.jangada.planner.graph;
 
-import dev.jangada.api.internal.CacheReport.Obstacle;
+import dev.jangada.common.CacheReport.Obstacle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.jangada.planner.join;
 
-import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.ExactSum;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.transform.Pair;
 import java.util.Optional;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.jangada.planner.join;
 import dev.jangada.api.function.BiMapFunction;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.Values;
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.StageClasses;

@@ -115,6 +115,7 @@ public final class UserClassLoader extends URLClassLoader {
      * needs libraries that the job must not see. */
     public static boolean isShared(String name) {
         return name.startsWith("dev.jangada.api.")
+                || name.startsWith("dev.jangada.common.")
                 || name.startsWith("dev.jangada.pipe.")
                 || name.startsWith("dev.jangada.planner.")
                 || name.startsWith("dev.jangada.scripts.")

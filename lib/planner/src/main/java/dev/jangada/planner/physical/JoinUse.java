@@ -1,6 +1,6 @@
 package dev.jangada.planner.physical;
 
-import dev.jangada.api.internal.text.ByteSizes;
+import dev.jangada.common.ByteSizes;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.jangada.planner.physical;
 
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package dev.jangada.planner.physical;
 
 import dev.jangada.api.function.PairFlatMapFunction;
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.Node;

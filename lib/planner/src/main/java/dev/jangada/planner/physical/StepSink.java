@@ -1,7 +1,7 @@
 package dev.jangada.planner.physical;
 
 import dev.jangada.api.function.PairFlatMapFunction;
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.shuffle.Shuffle;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.jangada.planner.physical;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.PairFlatMapFunction;
-import dev.jangada.api.internal.ElementTypes;
-import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.ElementTypes;
+import dev.jangada.common.type.SchemaCodec;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.GroupingOptions;
 import dev.jangada.planner.graph.Node;

@@ -1,8 +1,8 @@
 package dev.jangada.planner.transform;
 
 import dev.jangada.api.function.Collector;
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.common.KeyBytes;
 import java.util.List;
 
 /** Emits the records that a job definition passed to {@code of}. Immutable. */

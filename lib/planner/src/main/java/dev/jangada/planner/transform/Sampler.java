@@ -4,8 +4,8 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.KeyBytes;
 import java.nio.charset.StandardCharsets;
 
 /**

@@ -1,6 +1,6 @@
 package dev.jangada.planner.types;
 
-import dev.jangada.api.internal.DelegatingFunction;
+import dev.jangada.common.type.DelegatingFunction;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;

@@ -1,6 +1,6 @@
 package dev.jangada.storage.fingerprint;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;

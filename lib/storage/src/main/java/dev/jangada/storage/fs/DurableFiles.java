@@ -1,6 +1,6 @@
 package dev.jangada.storage.fs;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import dev.jangada.storage.StorageRetries;
 import java.io.IOException;
 import java.nio.ByteBuffer;

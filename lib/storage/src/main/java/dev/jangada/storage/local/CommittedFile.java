@@ -1,6 +1,6 @@
 package dev.jangada.storage.local;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartNames;

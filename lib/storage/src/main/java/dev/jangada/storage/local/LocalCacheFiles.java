@@ -1,6 +1,6 @@
 package dev.jangada.storage.local;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import dev.jangada.storage.CacheFiles;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;

@@ -1,7 +1,7 @@
 package dev.jangada.storage.local;
 
-import dev.jangada.api.internal.InputMarkers;
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.InputMarkers;
+import dev.jangada.common.Platform;
 import dev.jangada.storage.FileVersion;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.OutputArea;

@@ -1,6 +1,6 @@
 package dev.jangada.storage.local;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;

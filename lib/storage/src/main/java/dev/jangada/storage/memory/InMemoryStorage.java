@@ -1,6 +1,6 @@
 package dev.jangada.storage.memory;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;

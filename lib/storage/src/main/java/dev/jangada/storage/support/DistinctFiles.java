@@ -1,7 +1,7 @@
 package dev.jangada.storage.support;
 
-import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.common.OutputNames;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;

@@ -1,6 +1,6 @@
 package dev.jangada.storage.support;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import java.util.ArrayList;

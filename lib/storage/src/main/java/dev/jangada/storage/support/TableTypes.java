@@ -2,8 +2,8 @@ package dev.jangada.storage.support;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.jangada.api.internal.Platform;
-import dev.jangada.api.internal.RecordedTypes;
+import dev.jangada.common.Platform;
+import dev.jangada.common.type.RecordedTypes;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;

@@ -1,6 +1,6 @@
 package dev.jangada.storage.upload;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.jangada.api.internal.InputNote;
+import dev.jangada.common.InputNote;
 import dev.jangada.storage.FileVersion;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;

@@ -3,7 +3,7 @@ package dev.jangada.storage.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.api.internal.OutputNames;
+import dev.jangada.common.OutputNames;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;

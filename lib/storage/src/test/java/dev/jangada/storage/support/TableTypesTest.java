@@ -2,7 +2,7 @@ package dev.jangada.storage.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.RecordedTypes;
+import dev.jangada.common.type.RecordedTypes;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;

@@ -2,12 +2,12 @@ package dev.jangada.tables.csv;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
-import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.internal.codec.DoubleParser;
-import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.api.internal.text.ShortNumbers;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.common.InputNote;
+import dev.jangada.common.type.RecordBatch;
 import dev.jangada.tables.model.DetectedValues;
 import dev.jangada.tables.model.Markers;
 import dev.jangada.tables.model.RowReader;

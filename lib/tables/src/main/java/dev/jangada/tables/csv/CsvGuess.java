@@ -1,7 +1,7 @@
 package dev.jangada.tables.csv;
 
-import dev.jangada.api.internal.InputNote;
-import dev.jangada.api.internal.InputNote.Kind;
+import dev.jangada.common.InputNote;
+import dev.jangada.common.InputNote.Kind;
 import dev.jangada.tables.csv.CsvDialect.Quoting;
 import dev.jangada.tables.csv.CsvDialect.Trait;
 import java.util.ArrayList;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
-import dev.jangada.api.internal.InputNote;
-import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.common.InputNote;
+import dev.jangada.common.type.RecordBatch;
 import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.RowProblem;
 import dev.jangada.tables.model.RowReader;

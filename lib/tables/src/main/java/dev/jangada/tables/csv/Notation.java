@@ -1,6 +1,6 @@
 package dev.jangada.tables.csv;
 
-import dev.jangada.api.internal.InputNote;
+import dev.jangada.common.InputNote;
 import dev.jangada.tables.model.TimePattern;
 import dev.jangada.tables.model.ValueReading;
 import java.util.Collections;

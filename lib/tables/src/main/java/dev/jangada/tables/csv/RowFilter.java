@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
-import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.InputNote;
 import dev.jangada.tables.csv.CsvDialect.Trait;
 import dev.jangada.tables.model.RowProblem;
 import dev.jangada.tables.model.TextValues;

@@ -1,9 +1,9 @@
 package dev.jangada.tables.describe;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.type.JsonValue;
+import dev.jangada.common.ByteSizes;
 import dev.jangada.tables.avro.AvroFormat;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.json.JsonFormat;

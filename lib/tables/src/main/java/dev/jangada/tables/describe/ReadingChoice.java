@@ -2,8 +2,8 @@ package dev.jangada.tables.describe;
 
 import static dev.jangada.tables.model.TextValues.quote;
 
-import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.common.InputNote;
 import dev.jangada.tables.describe.CsvColumns.Choice;
 import dev.jangada.tables.describe.CsvColumns.Habits;
 import dev.jangada.tables.model.Conversions;

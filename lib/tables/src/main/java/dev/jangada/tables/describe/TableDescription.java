@@ -2,8 +2,8 @@ package dev.jangada.tables.describe;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
-import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.common.InputNote;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvLayouts;
 import dev.jangada.tables.csv.CsvSniffer;

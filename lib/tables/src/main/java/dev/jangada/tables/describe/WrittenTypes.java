@@ -1,9 +1,9 @@
 package dev.jangada.tables.describe;
 
 import dev.jangada.api.format.ListedFile;
-import dev.jangada.api.internal.RecordedTypes;
-import dev.jangada.api.internal.RecordedTypes.Path;
 import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.common.type.RecordedTypes;
+import dev.jangada.common.type.RecordedTypes.Path;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvSniffer.Choice;
 import dev.jangada.tables.model.Conversions;

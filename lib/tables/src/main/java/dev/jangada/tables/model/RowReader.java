@@ -2,8 +2,8 @@ package dev.jangada.tables.model;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
-import dev.jangada.api.internal.codec.RecordBatch;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.common.type.RecordBatch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;

@@ -18,7 +18,7 @@ import java.util.function.Function;
  */
 public sealed interface Shape {
 
-    /** Returns the shape of the values of a {@link dev.jangada.api.internal.SchemaType}. */
+    /** Returns the shape of the values of a {@link dev.jangada.common.type.SchemaType}. */
     static Shape of(Schema schema) {
         if (schema instanceof Primitive kind) {
             return Scalar.of(kind);

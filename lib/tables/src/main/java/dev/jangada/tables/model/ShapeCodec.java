@@ -2,10 +2,10 @@ package dev.jangada.tables.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.common.InputNote;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.jangada.tables.model;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.common.KeyBytes;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.jangada.tables.model;
 
-import dev.jangada.api.internal.InputNote;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.common.InputNote;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.jangada.tables.parquet;
 
 import dev.jangada.api.internal.codec.ColumnVectors;
-import dev.jangada.api.internal.codec.RecordBatch;
+import dev.jangada.common.type.RecordBatch;
 import dev.jangada.tables.model.ColumnFilter;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;

@@ -2,7 +2,7 @@ package dev.jangada.tables.parquet;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
-import dev.jangada.api.internal.codec.RecordBatch;
+import dev.jangada.common.type.RecordBatch;
 import dev.jangada.tables.model.ColumnFilter;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;

@@ -1,8 +1,6 @@
 package dev.jangada.hadoop.gateway;
 
 import dev.jangada.api.Priority;
-import dev.jangada.api.internal.DaemonThreads;
-import dev.jangada.api.internal.ShellWords;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.NoLeaderException;
@@ -12,6 +10,8 @@ import dev.jangada.client.WorkerStatus;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.common.DaemonThreads;
+import dev.jangada.common.ShellWords;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
 import dev.jangada.protocol.v1.FindJobResponse;

@@ -1,6 +1,6 @@
 package dev.jangada.hadoop.gateway;
 
-import dev.jangada.api.internal.InputMarkers;
+import dev.jangada.common.InputMarkers;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
 import dev.jangada.storage.OutputArea;

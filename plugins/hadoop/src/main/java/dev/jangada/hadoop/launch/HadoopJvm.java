@@ -1,6 +1,7 @@
 package dev.jangada.hadoop.launch;
 
 import dev.jangada.api.Arguments;
+import dev.jangada.common.Causes;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.storage.support.HadoopInstallation;
@@ -65,7 +66,7 @@ public record HadoopJvm(List<Path> classPath, Path javaHome, Optional<Path> nati
 
     /** Returns the command line of a task JVM, up to its main class. It also has the engine, which uses no library. */
     public List<String> taskCommand(List<String> options) {
-        return command(options, List.of(Arguments.class, Shuffle.class, RunFile.class));
+        return command(options, List.of(Arguments.class, Causes.class, Shuffle.class, RunFile.class));
     }
 
     private List<String> command(List<String> options, List<Class<?>> modules) {

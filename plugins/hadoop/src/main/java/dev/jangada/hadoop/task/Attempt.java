@@ -1,6 +1,6 @@
 package dev.jangada.hadoop.task;
 
-import dev.jangada.api.internal.Causes;
+import dev.jangada.common.Causes;
 import dev.jangada.engine.run.KeyComparator;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.JobContractException;

@@ -1,6 +1,6 @@
 package dev.jangada.hadoop.task;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.hadoop.protocol.Message;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -1,9 +1,9 @@
 package dev.jangada.scripts.table;
 
 import dev.jangada.api.format.WriteFormat;
-import dev.jangada.api.internal.RecordedTypes;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.RecordedTypes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

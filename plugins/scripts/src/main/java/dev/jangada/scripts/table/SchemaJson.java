@@ -2,11 +2,11 @@ package dev.jangada.scripts.table;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.SchemaType;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema;
+import dev.jangada.common.type.SchemaType;
 import dev.jangada.scripts.json.JsonStrings;
 import dev.jangada.tables.json.JsonFormat;
 import dev.jangada.tables.json.JsonRowParser;

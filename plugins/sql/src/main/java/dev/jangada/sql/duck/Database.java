@@ -3,7 +3,7 @@ package dev.jangada.sql.duck;
 import static dev.jangada.sql.duck.SqlText.literal;
 
 import dev.jangada.api.format.FormatException;
-import dev.jangada.api.internal.Causes;
+import dev.jangada.common.Causes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.jangada.sql.duck;
 import static dev.jangada.sql.duck.SqlText.literal;
 
 import dev.jangada.api.format.FormatException;
-import dev.jangada.api.internal.DaemonThreads;
-import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.api.staged.StageContext;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.ByteSizes;
+import dev.jangada.common.DaemonThreads;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

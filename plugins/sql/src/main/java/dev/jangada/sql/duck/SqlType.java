@@ -4,7 +4,7 @@ import static dev.jangada.sql.duck.SqlText.list;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.jangada.api.internal.RecordedTypes;
+import dev.jangada.common.type.RecordedTypes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.jangada.sql.job;
 import static java.util.Objects.requireNonNull;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.api.staged.StagePlanning;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.ByteSizes;
 import dev.jangada.sql.duck.Duck;
 import dev.jangada.sql.logical.Plan;
 import dev.jangada.sql.physical.Sizing;

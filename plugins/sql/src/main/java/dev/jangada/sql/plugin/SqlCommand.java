@@ -3,7 +3,7 @@ package dev.jangada.sql.plugin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.plugin.JobCommand;
+import dev.jangada.common.plugin.JobCommand;
 import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.result.FileResult;
 import dev.jangada.sql.script.Copy;

@@ -1,7 +1,7 @@
 package dev.jangada.storage.s3;
 
-import dev.jangada.api.internal.InputMarkers;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.common.InputMarkers;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.StorageException;

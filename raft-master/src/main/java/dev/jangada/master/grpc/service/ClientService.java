@@ -1,7 +1,7 @@
 package dev.jangada.master.grpc.service;
 
 import dev.jangada.api.Priority;
-import dev.jangada.api.internal.Causes;
+import dev.jangada.common.Causes;
 import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerId;

@@ -1,6 +1,6 @@
 package dev.jangada.master.grpc.service;
 
-import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.common.DataSetNames;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.access.Grant;
 import dev.jangada.core.command.Command;

@@ -1,6 +1,6 @@
 package dev.jangada.master.grpc.service;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.core.JobId;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;

@@ -1,6 +1,6 @@
 package dev.jangada.master.grpc.service;
 
-import dev.jangada.api.internal.Causes;
+import dev.jangada.common.Causes;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;

@@ -1,6 +1,6 @@
 package dev.jangada.master.grpc.service;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.replication.Leadership;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.jangada.master.grpc.service;
 
-import dev.jangada.api.internal.SecretNames;
+import dev.jangada.common.SecretNames;
 import dev.jangada.core.Limits;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.protocol.JobRequests;

@@ -1,8 +1,8 @@
 package dev.jangada.master.grpc.transfer;
 
 import com.google.protobuf.ByteString;
-import dev.jangada.api.internal.Causes;
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.Causes;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.master.artifact.ArtifactRepository;
 import dev.jangada.master.artifact.UploadSpace;
 import dev.jangada.master.codec.SnapshotCodec;

@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis.config;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.HostPort;

@@ -1,8 +1,8 @@
 package dev.jangada.master.ratis.storage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.jangada.api.internal.Checksums;
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Checksums;
+import dev.jangada.common.Platform;
 import dev.jangada.core.Generations;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.state.ClusterState;

@@ -1,7 +1,7 @@
 package dev.jangada.master.ratis.storage;
 
-import dev.jangada.api.internal.Platform;
-import dev.jangada.api.internal.ShellWords;
+import dev.jangada.common.Platform;
+import dev.jangada.common.ShellWords;
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.StartMode;

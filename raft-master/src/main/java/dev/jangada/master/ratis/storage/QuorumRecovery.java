@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis.storage;
 
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Platform;
 import dev.jangada.core.Generations;
 import dev.jangada.core.LogFormat;
 import dev.jangada.master.ratis.workaround.CommitMark;

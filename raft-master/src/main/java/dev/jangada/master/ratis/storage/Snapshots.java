@@ -1,7 +1,7 @@
 package dev.jangada.master.ratis.storage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.Codecs;

@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis.workaround;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.ratis.config.ReconnectPolicy;
 import java.io.IOException;

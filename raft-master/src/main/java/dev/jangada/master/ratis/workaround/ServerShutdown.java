@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis.workaround;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;

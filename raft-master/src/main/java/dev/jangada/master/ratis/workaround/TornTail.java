@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis.workaround;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.jangada.master.ratis.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.journal.EventKind;

@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis.faults;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.jangada.benchmarks.load;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.Assignment;

@@ -4,8 +4,8 @@ import static dev.jangada.integration.support.ExternalCommand.PROJECT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.Checksums;
-import dev.jangada.api.internal.Platform;
+import dev.jangada.common.Checksums;
+import dev.jangada.common.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static dev.jangada.integration.compatibility.StoredSamples.EARLIER;
 import static dev.jangada.integration.compatibility.StoredSamples.FORMAT_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.common.type.SchemaCodec;
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunIndex;
 import dev.jangada.engine.run.SegmentReader;

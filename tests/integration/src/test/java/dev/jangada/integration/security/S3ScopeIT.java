@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.jangada.api.internal.CacheReport;
 import dev.jangada.chaos.cluster.ProcessCluster;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
+import dev.jangada.common.CacheReport;
 import dev.jangada.integration.jobs.WordCount;
 import dev.jangada.integration.support.MinioServer;
 import dev.jangada.integration.support.TlsProxy;

@@ -3,8 +3,8 @@ package dev.jangada.integration.support;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.jangada.api.internal.CacheReport;
 import dev.jangada.api.type.JsonValue;
+import dev.jangada.common.CacheReport;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Tier;
 import dev.jangada.testsupport.Timeouts;

@@ -1,6 +1,6 @@
 package dev.jangada.worker.executor.child;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.AttemptRef;

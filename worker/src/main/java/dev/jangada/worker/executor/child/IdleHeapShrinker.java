@@ -1,6 +1,6 @@
 package dev.jangada.worker.executor.child;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.worker.executor.InProcessExecutor;
 import java.util.ArrayList;
 import java.util.List;

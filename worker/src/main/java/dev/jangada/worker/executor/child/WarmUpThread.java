@@ -1,6 +1,6 @@
 package dev.jangada.worker.executor.child;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.warm.WarmUp;
 import dev.jangada.worker.local.UntrustedFiles;

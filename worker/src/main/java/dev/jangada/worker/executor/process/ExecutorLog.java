@@ -1,7 +1,7 @@
 package dev.jangada.worker.executor.process;
 
-import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.api.internal.text.SecretMask;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.protocol.v1.JobSecrets;
 import java.io.IOException;
 import java.io.InputStream;

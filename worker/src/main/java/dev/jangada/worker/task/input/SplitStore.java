@@ -1,6 +1,6 @@
 package dev.jangada.worker.task.input;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.engine.input.Split;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.StorageException;

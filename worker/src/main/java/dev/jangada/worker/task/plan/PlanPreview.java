@@ -1,7 +1,7 @@
 package dev.jangada.worker.task.plan;
 
 import dev.jangada.api.Resources;
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.source.StagePlanner;
 import dev.jangada.engine.split.SplitPlanner;

@@ -1,7 +1,7 @@
 package dev.jangada.worker.task.plan;
 
 import com.google.protobuf.ByteString;
-import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.common.type.ElementTypes;
 import dev.jangada.engine.input.Split;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;

@@ -1,6 +1,6 @@
 package dev.jangada.planner.check.hash;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;

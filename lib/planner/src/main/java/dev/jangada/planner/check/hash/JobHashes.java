@@ -1,7 +1,7 @@
 package dev.jangada.planner.check.hash;
 
 import dev.jangada.api.annotation.Check;
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.planner.check.classfile.ClassFiles.Call;
 import dev.jangada.planner.check.classfile.Method;
 import dev.jangada.planner.graph.CallSite;

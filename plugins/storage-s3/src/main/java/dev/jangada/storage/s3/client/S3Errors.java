@@ -1,6 +1,6 @@
 package dev.jangada.storage.s3.client;
 
-import dev.jangada.api.internal.Causes;
+import dev.jangada.common.Causes;
 import dev.jangada.storage.StorageException;
 import java.net.HttpURLConnection;
 import java.security.cert.CertPathBuilderException;

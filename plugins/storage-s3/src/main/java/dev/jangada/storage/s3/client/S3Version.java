@@ -1,6 +1,6 @@
 package dev.jangada.storage.s3.client;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -1,6 +1,6 @@
 package dev.jangada.storage.s3.client;
 
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.storage.StorageRetries;
 import java.io.FilterInputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.jangada.storage.s3.credentials;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.common.DaemonThreads;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.jangada.storage.s3.output;
 
-import dev.jangada.api.internal.Checksums;
+import dev.jangada.common.Checksums;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
