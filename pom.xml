@@ -32,6 +32,7 @@
     <module>lib/common</module>
     <module>lib/formats</module>
     <module>lib/pipe</module>
+    <module>lib/usercode</module>
     <module>lib/planner</module>
     <module>lib/testing</module>
     <module>lib/security</module>
@@ -273,6 +274,11 @@
       <dependency>
         <groupId>dev.jangada</groupId>
         <artifactId>jangada-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-usercode</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

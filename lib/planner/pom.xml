@@ -28,15 +28,15 @@
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
+      <artifactId>jangada-usercode</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
       <artifactId>jangada-formats</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-pipe</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-analysis</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -73,6 +73,7 @@
         <include>dev/jangada/jangada-bom/**</include>
         <include>dev/jangada/jangada-client/**</include>
         <include>dev/jangada/jangada-common/**</include>
+        <include>dev/jangada/jangada-usercode/**</include>
         <include>dev/jangada/jangada-embedded/**</include>
         <include>dev/jangada/jangada-formats/**</include>
         <include>dev/jangada/jangada-pipe/**</include>

@@ -78,6 +78,7 @@
                   <exclude>dev.jangada:jangada-client</exclude>
                   <exclude>dev.jangada.internal:jangada-client</exclude>
                   <exclude>dev.jangada:jangada-common</exclude>
+                  <exclude>dev.jangada:jangada-usercode</exclude>
                   <exclude>dev.jangada:jangada-data</exclude>
                   <exclude>dev.jangada:jangada-formats</exclude>
                   <exclude>dev.jangada:jangada-pipe</exclude>

@@ -8,11 +8,11 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.BiMapFunction;
 import dev.jangada.api.function.FilterFunction;
 import dev.jangada.planner.graph.BroadcastValue;
-import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Throwables;
+import dev.jangada.usercode.CallSite;
 import java.util.ArrayList;
 import java.util.List;
 

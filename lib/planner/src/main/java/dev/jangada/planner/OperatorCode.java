@@ -1,12 +1,12 @@
 package dev.jangada.planner;
 
 import dev.jangada.common.Checksums;
-import dev.jangada.planner.check.hash.JobHashes;
-import dev.jangada.planner.check.hash.JobHashes.Doubts;
 import dev.jangada.planner.graph.BroadcastValue;
-import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
-import dev.jangada.planner.loader.UserClassLoader;
+import dev.jangada.usercode.CallSite;
+import dev.jangada.usercode.hash.JobHashes;
+import dev.jangada.usercode.hash.JobHashes.Doubts;
+import dev.jangada.usercode.loader.UserClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;

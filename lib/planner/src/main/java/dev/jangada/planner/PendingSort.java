@@ -4,7 +4,6 @@ import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.BroadcastValue;
-import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.GroupingOptions;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.shuffle.Partitioning;
@@ -13,6 +12,7 @@ import dev.jangada.planner.shuffle.SortOrder;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.Transform;
+import dev.jangada.usercode.CallSite;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

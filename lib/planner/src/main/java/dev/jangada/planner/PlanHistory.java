@@ -2,13 +2,13 @@ package dev.jangada.planner;
 
 import dev.jangada.planner.PlanIdentity.OfEntry;
 import dev.jangada.planner.PlanIdentity.Work;
-import dev.jangada.planner.check.hash.JobHashes;
-import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.physical.PhysicalPlan;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
 import dev.jangada.planner.physical.PhysicalPlan.EndOfIteration;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.usercode.CallSite;
+import dev.jangada.usercode.hash.JobHashes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -47,6 +47,7 @@ class ApplicationsIT {
                 "",
                 "api",
                 "lib/common",
+                "lib/usercode",
                 "lib/formats",
                 "lib/pipe",
                 "lib/planner",

@@ -29,29 +29,30 @@ final class ArchitectureRules {
             common:     api
             formats:    api common
             pipe:       api common
-            planner:    api common formats pipe
-            testing:    api common formats pipe planner
+            usercode:   api common
+            planner:    api common formats pipe usercode
+            testing:    api common formats pipe usercode planner
             tables:     api common formats
             exec:       api common
-            scripts:    api common formats pipe planner tables
-            sql:        api common planner tables
+            scripts:    api common formats pipe usercode planner tables
+            sql:        api common usercode planner tables
             security:
             protocol:   api common security
             core:       api common
             storage:    api common
             data:       api common storage
-            engine:     api common formats planner data storage
+            engine:     api common formats usercode planner data storage
             master:     api common core protocol security storage
             console:    api common core master protocol security
-            worker:     api common formats pipe planner data engine protocol security storage
-            client:     api common pipe planner data protocol security storage
-            hadoop:     api common pipe planner client engine protocol storage
+            worker:     api common formats pipe usercode planner data engine protocol security storage
+            client:     api common pipe usercode planner data protocol security storage
+            hadoop:     api common pipe usercode planner client engine protocol storage
             embedded:   api common client console master protocol security storage worker
-            cli:        api common formats pipe planner client console data embedded engine exec hadoop master protocol scripts security storage tables worker
+            cli:        api common formats pipe usercode planner client console data embedded engine exec hadoop master protocol scripts security storage tables worker
             simulator:  api common core master protocol worker
             examples:   api common tables
             chaos:      api common cli client core engine examples master protocol security simulator storage worker
-            benchmarks: api common formats planner chaos cli client core data engine examples master protocol security storage tables worker
+            benchmarks: api common formats usercode planner chaos cli client core data engine examples master protocol security storage tables worker
             """;
 
     private static final Map<String, List<String>> MODULES = modules();

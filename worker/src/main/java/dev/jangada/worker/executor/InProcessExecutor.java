@@ -1,7 +1,6 @@
 package dev.jangada.worker.executor;
 
 import dev.jangada.common.DaemonThreads;
-import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ErrorCode;
@@ -11,6 +10,7 @@ import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.usercode.loader.ClassLoaderHandoff;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.AttemptNames;

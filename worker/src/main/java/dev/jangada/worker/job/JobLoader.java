@@ -2,12 +2,12 @@ package dev.jangada.worker.job;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.engine.runtime.TaskRuntime;
-import dev.jangada.planner.loader.LocalClassRegistry;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Compression;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.WorkerOptions;
+import dev.jangada.usercode.loader.LocalClassRegistry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;

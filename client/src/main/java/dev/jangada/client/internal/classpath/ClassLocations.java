@@ -50,6 +50,7 @@ public final class ClassLocations {
             "dev/jangada/sql/Sql.class",
             "dev/jangada/storage/Storage.class",
             "dev/jangada/tables/Csv.class",
+            "dev/jangada/usercode/loader/UserClassLoader.class",
             "dev/jangada/worker/Worker.class");
 
     private ClassLocations() {}

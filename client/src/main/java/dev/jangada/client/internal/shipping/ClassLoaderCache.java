@@ -1,7 +1,7 @@
 package dev.jangada.client.internal.shipping;
 
 import dev.jangada.planner.PhysicalStep;
-import dev.jangada.planner.loader.UserClassLoader;
+import dev.jangada.usercode.loader.UserClassLoader;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.jangada.engine.zstd;
 
-import dev.jangada.planner.loader.PrivateJar;
+import dev.jangada.usercode.loader.PrivateJar;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -17,7 +17,7 @@ import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.types.FixedLengths;
-import dev.jangada.planner.types.Signatures;
+import dev.jangada.usercode.loader.Signatures;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;

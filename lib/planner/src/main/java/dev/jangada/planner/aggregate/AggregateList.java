@@ -8,7 +8,7 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
-import dev.jangada.planner.types.Signatures;
+import dev.jangada.usercode.loader.Signatures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -20,7 +20,7 @@ import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.planner.transform.TypeSignature;
-import dev.jangada.planner.types.Signatures;
+import dev.jangada.usercode.loader.Signatures;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;

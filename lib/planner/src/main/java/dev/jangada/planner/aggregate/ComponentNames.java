@@ -4,7 +4,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.internal.model.Description.Component;
 import dev.jangada.api.type.RecordType;
-import dev.jangada.planner.types.Signatures;
+import dev.jangada.usercode.loader.Signatures;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;

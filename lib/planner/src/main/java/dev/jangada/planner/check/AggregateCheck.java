@@ -3,7 +3,7 @@ package dev.jangada.planner.check;
 import dev.jangada.api.annotation.Check;
 import dev.jangada.api.function.AggregateFunction;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.graph.CallSite;
+import dev.jangada.usercode.CallSite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -1,10 +1,10 @@
 package dev.jangada.planner.check;
 
 import dev.jangada.api.annotation.Check;
-import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
 import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.usercode.CallSite;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.regex.Pattern;

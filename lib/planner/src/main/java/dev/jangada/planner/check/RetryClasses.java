@@ -1,10 +1,10 @@
 package dev.jangada.planner.check;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.planner.check.classfile.OwnClasses;
-import dev.jangada.planner.check.code.StaticUses;
-import dev.jangada.planner.check.code.StaticUses.Name;
-import dev.jangada.planner.loader.ReloadingClassLoader;
+import dev.jangada.usercode.check.StaticUses;
+import dev.jangada.usercode.check.StaticUses.Name;
+import dev.jangada.usercode.classfile.OwnClasses;
+import dev.jangada.usercode.loader.ReloadingClassLoader;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collection;

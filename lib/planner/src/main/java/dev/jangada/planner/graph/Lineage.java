@@ -4,6 +4,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.transform.Sampler;
 import dev.jangada.planner.transform.Transform;
+import dev.jangada.usercode.CallSite;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;

@@ -6,6 +6,7 @@ import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.transform.Transform;
+import dev.jangada.usercode.CallSite;
 import java.util.List;
 
 /**

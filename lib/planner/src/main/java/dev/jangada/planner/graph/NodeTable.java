@@ -10,6 +10,7 @@ import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
+import dev.jangada.usercode.CallSite;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -4,6 +4,7 @@ import dev.jangada.common.OutputNames;
 import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Transform;
+import dev.jangada.usercode.CallSite;
 import java.util.Optional;
 
 /**

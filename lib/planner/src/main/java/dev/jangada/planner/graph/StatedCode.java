@@ -1,5 +1,6 @@
 package dev.jangada.planner.graph;
 
+import dev.jangada.usercode.CallSite;
 import java.util.Map;
 
 /**

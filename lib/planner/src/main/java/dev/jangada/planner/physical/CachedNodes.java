@@ -1,9 +1,9 @@
 package dev.jangada.planner.physical;
 
-import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
 import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.usercode.CallSite;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -1,8 +1,8 @@
 package dev.jangada.planner.physical;
 
 import dev.jangada.common.ByteSizes;
-import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
+import dev.jangada.usercode.CallSite;
 import java.util.List;
 import java.util.Optional;
 

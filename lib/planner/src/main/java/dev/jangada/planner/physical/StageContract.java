@@ -13,7 +13,7 @@ import dev.jangada.api.staged.StageTask;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.check.PlanStateCheck;
-import dev.jangada.planner.loader.UserClassLoader;
+import dev.jangada.usercode.loader.UserClassLoader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

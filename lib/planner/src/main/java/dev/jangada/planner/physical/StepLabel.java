@@ -1,6 +1,6 @@
 package dev.jangada.planner.physical;
 
-import dev.jangada.planner.graph.CallSite;
+import dev.jangada.usercode.CallSite;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,11 +2,11 @@ package dev.jangada.planner.physical;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.type.RecordType;
-import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.InputNames;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
 import dev.jangada.planner.transform.Transform;
+import dev.jangada.usercode.CallSite;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

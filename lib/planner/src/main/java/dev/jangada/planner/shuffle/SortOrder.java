@@ -13,7 +13,7 @@ import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.TypeSignature;
 import dev.jangada.planner.types.FixedLengths;
-import dev.jangada.planner.types.Signatures;
+import dev.jangada.usercode.loader.Signatures;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -10,7 +10,7 @@ import dev.jangada.api.internal.model.Description;
 import dev.jangada.api.internal.model.JobTypes;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.types.Signatures;
+import dev.jangada.usercode.loader.Signatures;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package dev.jangada.planner.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.usercode.CallSite;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

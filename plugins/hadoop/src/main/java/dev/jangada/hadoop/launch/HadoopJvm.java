@@ -5,6 +5,7 @@ import dev.jangada.common.Causes;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.storage.support.HadoopInstallation;
+import dev.jangada.usercode.loader.Signatures;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -66,7 +67,7 @@ public record HadoopJvm(List<Path> classPath, Path javaHome, Optional<Path> nati
 
     /** Returns the command line of a task JVM, up to its main class. It also has the engine, which uses no library. */
     public List<String> taskCommand(List<String> options) {
-        return command(options, List.of(Arguments.class, Causes.class, Shuffle.class, RunFile.class));
+        return command(options, List.of(Arguments.class, Causes.class, Signatures.class, Shuffle.class, RunFile.class));
     }
 
     private List<String> command(List<String> options, List<Class<?>> modules) {

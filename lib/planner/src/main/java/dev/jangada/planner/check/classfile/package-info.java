@@ -1,5 +1,0 @@
-/** Reads class files and analyzes their methods, for the checks and the hashes of code. It runs no user code. */
-@NullMarked
-package dev.jangada.planner.check.classfile;
-
-import org.jspecify.annotations.NullMarked;
