@@ -52,7 +52,7 @@ interface Layout {
     }
 
     /** A record, with one layout for each component. */
-    record Components(RecordShape shape, List<Layout> components) implements Layout {
+    record Components(RecordAccessor shape, List<Layout> components) implements Layout {
         @Override
         public void write(Object value, Message.Builder message) {
             for (int i = 0; i < components.size(); i++) {

@@ -179,7 +179,7 @@ final class RecordMapper {
     private Conversion onlyComponent(Class<?> type, FieldDescriptor field) {
         require(type.isRecord() && type.getRecordComponents().length == 1, field + " cannot store a " + type);
         RecordComponent only = type.getRecordComponents()[0];
-        RecordShape shape = shape(type);
+        RecordAccessor shape = shape(type);
         StandIn component = new StandIn(only.getType(), record -> shape.get(record, 0), value -> shape.create(value));
         return new Conversion.Replaced(component, conversion(only.getGenericType(), field));
     }
@@ -206,12 +206,12 @@ final class RecordMapper {
         return value;
     }
 
-    private RecordShape shape(Class<?> type) {
+    private RecordAccessor shape(Class<?> type) {
         List<Step<Object, Object>> ofComponents = new ArrayList<>();
         for (RecordComponent component : type.getRecordComponents()) {
             ofComponents.add(checks.getOrDefault(new Member(type, component.getName()), value -> value));
         }
-        return new RecordShape(type, ofComponents);
+        return new RecordAccessor(type, ofComponents);
     }
 
     private String fieldName(Class<?> owner, String member) {

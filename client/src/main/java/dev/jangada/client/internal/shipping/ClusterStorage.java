@@ -68,7 +68,7 @@ final class ClusterStorage implements Storage, MetadataStore {
                 return answer;
             }
             current.compareAndSet(turn, turn + 1);
-            PathSurvey.pause();
+            PathComparison.pause();
         }
         throw StorageException.temporary(
                 "Cannot read " + path + " through the cluster: no worker answers in time; see jangada status.", null);

@@ -96,7 +96,7 @@ final class EarlierResult {
             return Optional.empty(); // Returned records are missed when the client reads them.
         }
         String path = JobRequests.location(output);
-        if (PathSurvey.publisherHere(path).equals(own)) {
+        if (PathComparison.publisherHere(path).equals(own)) {
             return Optional.empty();
         }
         List<String> publishers =
@@ -131,7 +131,8 @@ final class EarlierResult {
                 .filter(input -> input.hasPath() && !UploadedFiles.isUploaded(input.getPath()))
                 .map(InputPath::getPath)
                 .toList();
-        List<OptionalLong> here = patterns.stream().map(PathSurvey::versionHere).toList();
+        List<OptionalLong> here =
+                patterns.stream().map(PathComparison::versionHere).toList();
         if (!lacksDataSet && here.stream().allMatch(OptionalLong::isPresent) && sum(here.stream()) == ofFiles) {
             return false;
         } else if (patterns.isEmpty()) {
@@ -164,7 +165,7 @@ final class EarlierResult {
         for (InputPath input : job.getInputsList()) {
             if (UploadedFiles.isUploaded(input.getPath())) {
                 String pattern = input.getPath().substring(InputUpload.PREFIX.length());
-                if (PathSurvey.versionHere(pattern).isPresent()) {
+                if (PathComparison.versionHere(pattern).isPresent()) {
                     upload.add(pattern, input.getDisplayName());
                     hasFiles = true;
                 }
@@ -183,8 +184,8 @@ final class EarlierResult {
                 .versions(dataSet.getName());
     }
 
-    private PathSurvey survey() {
-        return PathSurvey.waitingForWorkers(PathSurvey.leaderOf(masters));
+    private PathComparison survey() {
+        return PathComparison.waitingForWorkers(PathComparison.leaderOf(masters));
     }
 
     private static <V> Stream<V> answers(HostViews<V> views) throws StorageException {

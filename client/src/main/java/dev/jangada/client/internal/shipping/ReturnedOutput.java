@@ -137,8 +137,8 @@ public final class ReturnedOutput implements AutoCloseable {
     }
 
     private Storage throughCluster(MasterClient masters) throws StorageException {
-        var leader = PathSurvey.leaderOf(masters);
-        PathSurvey survey = PathSurvey.waitingForWorkers(leader);
+        var leader = PathComparison.leaderOf(masters);
+        PathComparison survey = PathComparison.waitingForWorkers(leader);
         if (survey.choose(
                         survey.directory(Storages.isLocal(location) ? ResultPaths.output(location, secret) : "/"), true)
                 .workers()

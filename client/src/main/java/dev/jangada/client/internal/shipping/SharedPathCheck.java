@@ -52,7 +52,7 @@ public final class SharedPathCheck {
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
     private final JobSettings job;
     private final Consumer<String> notices;
-    private final PathSurvey survey;
+    private final PathComparison survey;
     private volatile @Nullable ExpectedOutput expected;
 
     /** An output that must appear on this host, and its state before the job. */
@@ -64,14 +64,14 @@ public final class SharedPathCheck {
      * @param notices receives messages for the user about uploads and about outputs that this host will not see
      */
     public SharedPathCheck(MasterClient masters, Job job, Consumer<String> notices) {
-        this(PathSurvey.leaderOf(masters), job, notices);
+        this(PathComparison.leaderOf(masters), job, notices);
     }
 
     SharedPathCheck(Function<QueryStorageRequest, QueryStorageResponse> leader, Job job, Consumer<String> notices) {
         this.leader = leader;
         this.job = JobSettings.of(job);
         this.notices = notices;
-        this.survey = new PathSurvey(leader);
+        this.survey = new PathComparison(leader);
     }
 
     /**
@@ -87,7 +87,7 @@ public final class SharedPathCheck {
         if (!Storages.isLocal(directory)) {
             return removal;
         }
-        PathSurvey survey = new PathSurvey(PathSurvey.leaderOf(masters));
+        PathComparison survey = new PathComparison(PathComparison.leaderOf(masters));
         HostViews<DirectoryFingerprint> views = survey.choose(survey.directory(directory), true);
         boolean hasOwn = views.here().exists();
         if (views.isStable() && !(hasOwn ? views.allAgree() : views.workersAgree())) {
@@ -106,7 +106,7 @@ public final class SharedPathCheck {
      *
      * @param isOutputHere whether the client's directory is meant if no worker answers
      */
-    private static JobRequest withDirectories(JobRequest request, PathSurvey survey, boolean isOutputHere) {
+    private static JobRequest withDirectories(JobRequest request, PathComparison survey, boolean isOutputHere) {
         JobRequest.Builder checked = request.toBuilder().addAllWorkersWithoutPaths(survey.rejectedIds());
         String output = localPath(JobRequests.location(request.getOutput()));
         List<String> paths = Stream.concat(
@@ -323,7 +323,7 @@ public final class SharedPathCheck {
         if (output == null || hasAppeared(output)) {
             return;
         }
-        HostViews<DirectoryFingerprint> views = new PathSurvey(this::askIfLeaderExists).directory(output.path);
+        HostViews<DirectoryFingerprint> views = new PathComparison(this::askIfLeaderExists).directory(output.path);
         // If all hosts agree, the submission was a repeat, or the output has been removed since.
         if (views.workers().isEmpty() ? !views.here().exists() : views.isStable() && !views.allAgree()) {
             throw new PathMismatchException(

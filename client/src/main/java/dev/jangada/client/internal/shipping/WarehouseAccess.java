@@ -17,13 +17,13 @@ import java.util.function.Function;
  */
 public final class WarehouseAccess {
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
-    private PathSurvey survey;
+    private PathComparison survey;
     private final Warehouse warehouse;
     private final Optional<String> dataSet;
 
     private WarehouseAccess(MasterClient masters, Warehouse warehouse, Optional<String> dataSet) {
-        this.leader = PathSurvey.leaderOf(masters);
-        this.survey = PathSurvey.waitingForWorkers(leader);
+        this.leader = PathComparison.leaderOf(masters);
+        this.survey = PathComparison.waitingForWorkers(leader);
         this.warehouse = warehouse;
         this.dataSet = dataSet;
     }
@@ -53,7 +53,7 @@ public final class WarehouseAccess {
         HostViews<DirectoryFingerprint> views;
         try {
             if (existsLocally) {
-                survey = new PathSurvey(leader); // This host can read without the workers.
+                survey = new PathComparison(leader); // This host can read without the workers.
             }
             views = survey.choose(survey.directory(directory), true);
         } catch (NoLeaderException e) {

@@ -34,7 +34,7 @@ import java.util.function.Function;
  * Compares what the client and the workers see at local paths. Hosts inspect a path at different moments, so a
  * difference counts only if a second sample gives the same views. Not thread-safe.
  */
-final class PathSurvey {
+final class PathComparison {
     /** The leader's limit on paths per request. */
     private static final int BATCH = 200;
 
@@ -102,13 +102,13 @@ final class PathSurvey {
             BiPredicate<V, V> isSame,
             BiFunction<StorageQuery.Builder, PathList, StorageQuery.Builder> question) {}
 
-    PathSurvey(Function<QueryStorageRequest, QueryStorageResponse> leader) {
+    PathComparison(Function<QueryStorageRequest, QueryStorageResponse> leader) {
         this.leader = leader;
     }
 
     /** Returns a survey for a caller that fails if no worker answers. It waits longer for workers that are slow. */
-    static PathSurvey waitingForWorkers(Function<QueryStorageRequest, QueryStorageResponse> leader) {
-        PathSurvey survey = new PathSurvey(leader);
+    static PathComparison waitingForWorkers(Function<QueryStorageRequest, QueryStorageResponse> leader) {
+        PathComparison survey = new PathComparison(leader);
         survey.maxSilentTries = ClusterStorage.MAX_TRIES;
         return survey;
     }

@@ -9,13 +9,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Reads the components of the records of one class, and creates such records. Immutable. */
-final class RecordShape {
+final class RecordAccessor {
     private final Field[] fields;
     private final Constructor<?> constructor;
     private final List<Step<Object, Object>> checks;
 
     /** Creates the shape of a record class. Each decoded component passes through its check, which may replace it. */
-    RecordShape(Class<?> type, List<Step<Object, Object>> checks) {
+    RecordAccessor(Class<?> type, List<Step<Object, Object>> checks) {
         RecordComponent[] components = type.getRecordComponents();
         this.checks = checks;
         fields = new Field[components.length];
