@@ -28,8 +28,7 @@ if exist "%RELEASE%" for /f "usebackq tokens=1,2 delims==.-+" %%A in ("%RELEASE%
 set FEATURE=%FEATURE:"=%
 if %FEATURE% LSS 25 goto oldJava
 
-set "OPTS=-Xlog:disable -Xlog:all=error:stderr -Dio.netty.jfr.enabled=false --sun-misc-unsafe-memory-access=allow"
-"%JAVA%" "-Djangada.home=%HOME_DIR%" %OPTS% %JANGADA_JAVA_OPTS% -jar "%DIST%\lib\jangada-cli.jar" %*
+"%JAVA%" "-Djangada.home=%HOME_DIR%" "@%HOME_DIR%\bin\jvm\all.args" %JANGADA_JAVA_OPTS% -jar "%DIST%\lib\jangada-cli.jar" %*
 exit /b %ERRORLEVEL%
 
 :notBuilt

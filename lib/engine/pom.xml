@@ -77,6 +77,19 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- TaskJvms reads the launcher's options, because a sandbox does not show their files. -->
+      <resource>
+        <directory>../../bin/jvm</directory>
+        <targetPath>dev/jangada/engine/runtime</targetPath>
+      </resource>
+    </resources>
+  </build>
+
   <profiles>
     <profile>
       <id>long-form</id>

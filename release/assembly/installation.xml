@@ -12,6 +12,7 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>bin/jangada*</include>
+        <include>bin/jvm/*</include>
         <include>docker/**</include>
         <include>docs/**</include>
         <include>examples/**</include>

@@ -202,7 +202,7 @@ class LauncherIT {
 
     @Test
     void onlyEmbeddedRunsWaitForTheCompilerAndOnlyServersMoveTheArchive() throws Exception {
-        String waits = "BackgroundCompilation,dev.jangada.engine.*::*,false";
+        String waits = "@" + home.resolve("bin/jvm/embedded.args");
         String fixedAddress = "-XX:ArchiveRelocationMode=0";
         assertThat(start("", "run", "wordcount", "in")).contains(waits, fixedAddress);
         assertThat(start("m1:7101", "run", "wordcount", "in"))
@@ -254,7 +254,7 @@ class LauncherIT {
 
     @Test
     void onlyProcessesThatExecuteTasksUseC2() throws Exception {
-        String firstOnly = "-XX:TieredStopAtLevel=1";
+        String firstOnly = "@" + home.resolve("bin/jvm/no-tasks.args");
         assertThat(start("m1:7101", "run", "wordcount", "in")).contains(firstOnly);
         assertThat(start("", "run", "wordcount", "in", "--masters", "m1:7101")).contains(firstOnly);
         assertThat(start("", "run", "wordcount", "in", "--masters=m1:7101")).contains(firstOnly);

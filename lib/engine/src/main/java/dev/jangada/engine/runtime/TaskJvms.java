@@ -1,21 +1,15 @@
 package dev.jangada.engine.runtime;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** What executors share with the JVMs in which a plugin runs its tasks. */
 public final class TaskJvms {
-
-    /**
-     * With the default thresholds, C2 spends a second on startup code that never becomes hot. These are about ten times
-     * as high. In single runs, they took Hadoop's TeraSort from 16.0 s to 13.2 s. The launcher sets the same options.
-     */
-    public static final List<String> COMPILER_THRESHOLDS = List.of(
-            "-XX:Tier4InvocationThreshold=60000",
-            "-XX:Tier4MinInvocationThreshold=6000",
-            "-XX:Tier4CompileThreshold=150000",
-            "-XX:Tier4BackEdgeThreshold=400000");
 
     /** Tasks keep running during the cycles of a concurrent collector. Listing the beans is too slow for each task. */
     private static final List<GarbageCollectorMXBean> PAUSING_COLLECTORS =
@@ -24,6 +18,18 @@ public final class TaskJvms {
                     .toList();
 
     private TaskJvms() {}
+
+    /** Returns the options in a file of {@code bin/jvm}, such as {@code tasks.args}. */
+    public static List<String> options(String file) {
+        try (InputStream in = TaskJvms.class.getResourceAsStream(file)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("-"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Returns the time for which garbage collection has paused this JVM. */
     public static long gcMillis() {

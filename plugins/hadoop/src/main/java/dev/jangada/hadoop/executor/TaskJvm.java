@@ -75,7 +75,7 @@ final class TaskJvm {
         environment.put("PWD", directory.toString());
         settings.variables().forEach((name, value) -> environment.put(name, expand(value, environment)));
         List<String> options = new ArrayList<>(List.of("-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError"));
-        options.addAll(TaskJvms.COMPILER_THRESHOLDS); // The job's own options follow, and so override them.
+        options.addAll(TaskJvms.options("tasks.args")); // The job's own options follow, and so override them.
         options.add("-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")));
         if (settings.options().stream()
                 .noneMatch(option -> option.matches("-XX:\\+Use(G1|Parallel|Serial|Z|Shenandoah)GC"))) {

@@ -31,13 +31,6 @@ public final class ChildCommandBuilder {
     /** The system property that overrides the class-data archive of children. */
     public static final String ARCHIVE_PROPERTY = "jangada.executor.archive";
 
-    /**
-     * The ciphers use the processor's AES instructions only once C2 has compiled them. The launcher sets the same
-     * options.
-     */
-    private static final List<String> EARLY_CIPHERS = List.of(
-            "-XX:CompileCommand=quiet", "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02");
-
     private static final Path SHELL = Path.of("/bin/sh");
     private static final Path DESCRIPTORS = Path.of("/dev/fd");
     /** Moves the pipes off the standard streams, which processes started by user code may inherit. */
@@ -237,23 +230,19 @@ public final class ChildCommandBuilder {
         command.add(slots <= 2 ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
         // Larger compiled methods are not inlined, and on some processors emit() exceeds the default of 2,500 bytes.
         command.add("-XX:InlineSmallCode=5000");
-        command.addAll(TaskJvms.COMPILER_THRESHOLDS);
-        command.addAll(EARLY_CIPHERS);
+        command.addAll(TaskJvms.options("all.args"));
+        command.addAll(TaskJvms.options("tasks.args"));
         if (HAS_HUGE_PAGES) {
             command.add("-XX:+UseTransparentHugePages");
         }
         // Stdout may carry event frames, so a JVM warning there would make the worker kill the child.
         command.add("-XX:+DisplayVMOutputToStderr");
-        command.add("-Xlog:disable");
-        command.add("-Xlog:all=error:stderr");
         command.add("-XX:-UsePerfData");
         command.add("-XX:ErrorFile=" + crashReport);
         if (sharedArchive != null) {
             command.add("-XX:SharedArchiveFile=" + sharedArchive);
             command.add("-Xshare:auto");
-            command.add("-Xlog:cds*=off,aot*=off:stderr");
         }
-        command.add("--sun-misc-unsafe-memory-access=allow");
         // A restarted worker may have a new address. Cache DNS results for one second, as the worker does.
         command.add("-Dsun.net.inetaddr.ttl=1");
         command.add("-Dsun.net.inetaddr.negative.ttl=1");
