@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Derives the facts about the Java API from a signature file that {@code PublicApiTest} writes. */
+/** Derives the facts about the Java API from its {@link JavaSignatures}. */
 final class JavaFacts {
     private static final String EXPERIMENTAL = "@Experimental ";
     private static final Pattern HEADER = Pattern.compile("(.*?) (class|interface) ([\\w.$]+)(.*)");

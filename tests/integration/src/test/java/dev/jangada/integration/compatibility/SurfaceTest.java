@@ -12,10 +12,8 @@ import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,12 +38,12 @@ class SurfaceTest {
     }
 
     @Test
-    void javaApiIsKept() throws IOException {
+    void javaApiIsKept() throws Exception {
         List<String> facts = new ArrayList<>();
-        try (Stream<Path> files = Files.list(PROJECT.resolve("tests/architecture/src/test/resources/public-api"))) {
-            for (Path file : files.toList()) {
-                facts.addAll(JavaFacts.of(Files.readString(file)));
-            }
+        for (JavaSignatures.Artifact artifact : JavaSignatures.Artifact.values()) {
+            String signatures = JavaSignatures.of(artifact);
+            assertThat(signatures.lines()).isNotEmpty().noneMatch(JavaSignatures::mentionsAnInternalClass);
+            facts.addAll(JavaFacts.of(signatures));
         }
         Baseline.check("java", facts);
     }

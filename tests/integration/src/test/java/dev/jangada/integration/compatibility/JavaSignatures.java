@@ -1,6 +1,5 @@
-package dev.jangada.architecture;
+package dev.jangada.integration.compatibility;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.annotation.Experimental;
 import java.io.IOException;
@@ -19,21 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Compares the signatures of each public artifact with a committed file, so that every change to the API is visible in
- * review. After an intended change, run this test with {@code -Dgolden.update=true} and commit the file.
- *
- * <p>The signatures are formatted here, because the output of {@code javap} and {@code toGenericString()} depends
- * on the JDK version.
- */
-class PublicApiTest {
+/** Lists the public types and members of an artifact. The output of {@code javap} would depend on the JDK. */
+final class JavaSignatures {
     private static final Pattern QUALIFIED_NAME = Pattern.compile("\\b[a-z]\\w*(\\.[\\w$]+)+");
     private static final int MODIFIERS =
             Modifier.PUBLIC | Modifier.PROTECTED | Modifier.STATIC | Modifier.FINAL | Modifier.ABSTRACT;
@@ -62,31 +52,16 @@ class PublicApiTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void signaturesMatchTheCommittedFile(Artifact artifact) throws Exception {
-        Path golden = Path.of("src/test/resources/public-api", artifact.name().toLowerCase(Locale.ROOT) + ".txt");
-        String signatures = signatures(artifact);
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(golden, signatures);
-        }
+    private JavaSignatures() {}
 
-        assertThat(signatures.lines().toList())
-                .as("if you changed the API on purpose, run this test with -Dgolden.update=true and commit " + golden)
-                .containsExactlyElementsOf(Files.readAllLines(golden));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void noSignatureMentionsAnInternalClassOrALibrary(Artifact artifact) throws Exception {
-        assertThat(signatures(artifact).lines())
-                .filteredOn(line -> QUALIFIED_NAME
-                        .matcher(line)
-                        .results()
-                        .map(MatchResult::group)
-                        .anyMatch(name -> !name.startsWith("java.")
-                                && Stream.of(Artifact.values()).noneMatch(each -> each.offers(name))))
-                .isEmpty();
+    /** Returns whether a line names a class that is neither in the JDK nor meant for users. */
+    static boolean mentionsAnInternalClass(String line) {
+        return QUALIFIED_NAME
+                .matcher(line)
+                .results()
+                .map(MatchResult::group)
+                .anyMatch(name -> !name.startsWith("java.")
+                        && Stream.of(Artifact.values()).noneMatch(each -> each.offers(name)));
     }
 
     private static List<String> classNames(Path root) throws IOException {
@@ -99,7 +74,8 @@ class PublicApiTest {
         }
     }
 
-    private static String signatures(Artifact artifact) throws Exception {
+    /** Returns a block of lines for each type, with an empty line between the blocks. */
+    static String of(Artifact artifact) throws Exception {
         Path location = Path.of(Class.forName(artifact.member)
                 .getProtectionDomain()
                 .getCodeSource()
@@ -113,7 +89,7 @@ class PublicApiTest {
         }
         List<String> blocks = new ArrayList<>();
         for (String name : names) {
-            Class<?> type = Class.forName(name, false, PublicApiTest.class.getClassLoader());
+            Class<?> type = Class.forName(name, false, JavaSignatures.class.getClassLoader());
             if (isVisible(type)) {
                 blocks.add(header(type) + "\n" + String.join("", members(type)));
             }
