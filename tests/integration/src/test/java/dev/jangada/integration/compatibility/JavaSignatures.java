@@ -1,6 +1,5 @@
 package dev.jangada.integration.compatibility;
 
-
 import dev.jangada.api.annotation.Experimental;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
