@@ -55,6 +55,7 @@ class JavadocExamplesTest {
                 dev.jangada.api.staged.StagedOperator search;
                 abstract long total(Values<Long> values);
                 abstract byte[] download(String url);
+                abstract byte[] download(String url, String token);
             """;
 
     private static String source(String name) throws IOException {
