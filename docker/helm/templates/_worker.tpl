@@ -25,7 +25,7 @@
 {{- range $user, $secret := $workers.secrets }}
 {{- if $secret }}
 {{- $volume := printf "secrets-%s" (sha256sum $user | trunc 16) }}
-{{- $_ := set $settings "secrets" "/run/jangada-secrets" }}
+{{- $_ := set $settings "secret-dir" "/run/jangada-secrets" }}
 {{- $_ := set $pool "volumes" (append $pool.volumes (dict "name" $volume "secret" (dict "secretName" $secret "defaultMode" 288 "optional" true))) }}
 {{- $_ := set $pool "volumeMounts" (append $pool.volumeMounts (dict "name" $volume "mountPath" (print "/run/jangada-secrets/" $user) "readOnly" true)) }}
 {{- end }}

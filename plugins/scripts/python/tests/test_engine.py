@@ -103,7 +103,7 @@ class FailuresTest(EngineTest):
             token = job.secret("token")
             job.read_text().map(lambda line: int(token.get())).write_text()
 
-        os.environ["JANGADA_SECRETS"] = str(folder.parent)
+        os.environ["JANGADA_SECRET_DIR"] = str(folder.parent)
         with self.assertRaisesRegex(JobFailed, r"base 10: '\*\*\*'"):
             submit(define, self.input, output=self.root / "out")
 

@@ -75,7 +75,7 @@ class SecretFiles(dict):
     """The secrets of the local user, from the files that an embedded cluster would read."""
 
     def __missing__(self, name: str) -> str:
-        directory = os.environ.get("JANGADA_SECRETS") or os.path.expanduser("~/.jangada/secrets")
+        directory = os.environ.get("JANGADA_SECRET_DIR") or os.path.expanduser("~/.jangada/secrets")
         path = os.path.join(directory, getpass.getuser(), name)
         try:
             with open(path, encoding="utf-8", newline="") as file:

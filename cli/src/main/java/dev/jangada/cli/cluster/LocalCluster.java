@@ -199,7 +199,7 @@ public final class LocalCluster {
     public Path writeWorkerSettings() {
         Properties settings = new Properties();
         settings.putAll(security().poolSettings());
-        settings.put("secrets", LocalSecurity.secrets(Map.of()).toString());
+        settings.put("secret-dir", LocalSecurity.secrets(Map.of()).toString());
         settings.putAll(Map.of("masters", layout.apiAddresses(), "preemptible", "true", "listen-port", "0"));
         Path file = directory.resolve("worker.properties");
         try {

@@ -62,7 +62,7 @@ public final class WorkerCommand extends ServerCommand {
                     "NAME,...",
                     "environment variables to pass to job code, in addition to standard ones such"
                             + " as PATH and HOME"),
-            Setting.of("secrets", "DIR", "directory with one folder for each user, and one file for each secret"),
+            Setting.of("secret-dir", "DIR", "directory with one folder for each user, and one file for each secret"),
             Setting.of(
                     "memory-per-slot",
                     "SIZE",
@@ -223,7 +223,10 @@ public final class WorkerCommand extends ServerCommand {
     }
 
     private static SecretDirectory secrets(Settings settings) {
-        return settings.find("secrets").map(Path::of).map(SecretDirectory::at).orElse(SecretDirectory.NONE);
+        return settings.find("secret-dir")
+                .map(Path::of)
+                .map(SecretDirectory::at)
+                .orElse(SecretDirectory.NONE);
     }
 
     private static Sandbox sandbox(Settings settings, Security security) {
@@ -247,7 +250,7 @@ public final class WorkerCommand extends ServerCommand {
         }
         Optional<Path> secrets = secrets(settings).path(); // It need not exist yet.
         if (secrets.filter(workerDirectory::startsWith).isPresent()) {
-            settings.problem("secrets", "must not contain the worker's --directory");
+            settings.problem("secret-dir", "must not contain the worker's --directory");
         }
         Sandbox sandbox = isEnabled
                 ? Sandbox.hiding(

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SecretDirectory {
     /** The variable that names the directory. */
-    public static final String VARIABLE = "JANGADA_SECRETS";
+    public static final String VARIABLE = "JANGADA_SECRET_DIR";
 
     /** The directory of a worker that has no secrets. */
     public static final SecretDirectory NONE = new SecretDirectory(null);
@@ -90,7 +90,7 @@ public final class SecretDirectory {
             String subject = "the secret " + name + " of " + user;
             if (path == null) {
                 throw new UnavailableException(subject + " is missing on " + host + ": start the workers with"
-                        + " --secrets DIR, and put the value into the file DIR/" + user + "/" + name);
+                        + " --secret-dir DIR, and put the value into the file DIR/" + user + "/" + name);
             }
             values.put(name, read(path.resolve(user).resolve(name), subject, host));
         }

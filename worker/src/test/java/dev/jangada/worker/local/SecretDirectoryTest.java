@@ -50,7 +50,7 @@ class SecretDirectoryTest {
                 .hasMessage("the secret token of ana is missing on worker w1: put its value into the file "
                         + root.resolve("ana/token"));
         assertThatThrownBy(() -> SecretDirectory.NONE.read("ana", List.of("token"), "worker w1"))
-                .hasMessageContainingAll("--secrets DIR", "DIR/ana/token");
+                .hasMessageContainingAll("--secret-dir DIR", "DIR/ana/token");
     }
 
     @Test
@@ -70,7 +70,7 @@ class SecretDirectoryTest {
     void localClusterUsesTheHomeDirectoryUnlessTheVariableIsSet() {
         assertThat(SecretDirectory.ofUser(Map.of("HOME", root.toString())).path())
                 .contains(root.resolve(".jangada/secrets"));
-        assertThat(SecretDirectory.ofUser(Map.of("JANGADA_SECRETS", root.toString()))
+        assertThat(SecretDirectory.ofUser(Map.of("JANGADA_SECRET_DIR", root.toString()))
                         .path())
                 .contains(root);
     }

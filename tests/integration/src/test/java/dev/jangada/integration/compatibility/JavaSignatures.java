@@ -131,7 +131,7 @@ final class JavaSignatures {
         return Stream.<Member[]>of(type.getDeclaredFields(), type.getDeclaredConstructors(), type.getDeclaredMethods())
                 .flatMap(Stream::of)
                 .filter(member -> isVisible(member.getModifiers()) && !member.isSynthetic())
-                .sorted(Comparator.comparing(Member::getName).thenComparing(PublicApiTest::signature))
+                .sorted(Comparator.comparing(Member::getName).thenComparing(JavaSignatures::signature))
                 .map(member -> "    " + mark((AnnotatedElement) member)
                         + Modifier.toString(member.getModifiers() & MODIFIERS) + " " + signature(member) + "\n")
                 .toList();

@@ -51,7 +51,7 @@ class DebianPackageIT {
     void settingsSecretsAndLauncherAreClosedToOtherUsers() throws Exception {
         run(CONFIGURE);
         String secrets = setting("Environment").stream()
-                .filter(variable -> variable.startsWith("JANGADA_SECRETS="))
+                .filter(variable -> variable.startsWith("JANGADA_SECRET_DIR="))
                 .map(variable -> variable.substring(variable.indexOf('=') + 1))
                 .findFirst()
                 .orElseThrow();

@@ -132,7 +132,7 @@ class ManifestsIT {
         for (String pool : List.of("jangada-worker", "jangada-worker-preemptible")) {
             assertThat(find(all, "StatefulSet", pool))
                     .contains("\"localhostProfile\":\"jangada-worker\"", "\"hostUsers\":false", "Unmasked")
-                    .contains("\"runAsUser\":7100", "--secrets=/run/jangada-secrets", "ana-secrets", "bo-secrets")
+                    .contains("\"runAsUser\":7100", "--secret-dir=/run/jangada-secrets", "ana-secrets", "bo-secrets")
                     .containsPattern("\"/run/jangada-secrets/Bo_2\",\"name\":\"[a-z0-9-]+\",\"readOnly\":true");
             assertThat(find(all, "NetworkPolicy", "jangada-metadata")).contains('"' + pool + '"');
         }

@@ -48,7 +48,7 @@ class SecretsIT {
     static final JangadaCluster cluster = JangadaCluster.of(1, 1)
             .secured()
             .launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto")
-                    .withVariable("JANGADA_SECRETS", secrets.toString()));
+                    .withVariable("JANGADA_SECRET_DIR", secrets.toString()));
 
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
 

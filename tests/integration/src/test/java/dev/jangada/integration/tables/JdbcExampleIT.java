@@ -73,7 +73,7 @@ class JdbcExampleIT {
 
             run(List.of(
                     "env",
-                    "JANGADA_SECRETS=" + secrets.getParent(),
+                    "JANGADA_SECRET_DIR=" + secrets.getParent(),
                     System.getProperty("jangada.launcher"),
                     "run",
                     "../../examples/jdbc/CustomerTotals.java",
