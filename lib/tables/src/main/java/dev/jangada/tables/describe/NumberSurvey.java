@@ -221,7 +221,8 @@ final class NumberSurvey {
         for (String text : fractions) {
             for (int end = text.length(); text.charAt(end - 1) == '0' && text.charAt(end - 2) != '.'; end--) {
                 String shorter = text.substring(0, end - 1);
-                if (twoSpellings.isEmpty() && fractions.contains(shorter) && text.matches("[0-9.]*")) {
+                // Zero is no code, and programs often print it in another way than other numbers.
+                if (twoSpellings.isEmpty() && fractions.contains(shorter) && text.matches("[0.]*[1-9][0-9.]*")) {
                     twoSpellings = List.of(shorter, text);
                 }
             }
