@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
  * Serves server-sent events: the cluster status every second, and each journal entry once. Thread-safe.
  *
  * <p>An event's id is its journal sequence number, which is the same on all masters, so a client can resume at any of
- * them. One status call per second serves all clients of a user. A client that stops reading is sent nothing more, and the idle
- * timeout closes its connection.
+ * them. One status call per second serves all clients of a user. A client that stops reading is sent nothing
+ * more, and the idle timeout closes its connection.
  */
 final class EventStream implements AutoCloseable {
     static final String PATH = "/v1/stream";

@@ -75,11 +75,7 @@ final class TranscriptCommands {
             case "begin-incarnation" -> new Command.BeginIncarnation(rest.get(0));
             case "drain" -> new Command.DrainWorker(new WorkerId(rest.get(0)));
             case "revoke" -> new Command.Revoke(rest.get(0), Long.parseLong(rest.get(1)));
-            case "grant", "ungrant" ->
-                new Command.ChangeAccess(
-                        "olga",
-                        new Grant(rest.get(0), Grant.Right.valueOf(rest.get(1)), text(rest, 2)),
-                        words.get(0).equals("grant"));
+            case "grant", "ungrant" -> access(rest, words.get(0).equals("grant"));
             case "resume" -> new Command.ResumeWorker(new WorkerId(rest.get(0)));
             case "record" ->
                 new Command.RecordEvent(
@@ -105,6 +101,11 @@ final class TranscriptCommands {
             case "unreached" -> lost(rest, FetchErrorKind.UNREACHABLE);
             default -> ofAttempt(words.get(0), attempt(rest.get(0)), worker(rest.get(1)), rest.subList(2, rest.size()));
         };
+    }
+
+    private static Command access(List<String> words, boolean isGiven) {
+        Grant grant = new Grant(words.get(0), Grant.Right.valueOf(words.get(1)), text(words, 2));
+        return new Command.ChangeAccess("olga", grant, isGiven);
     }
 
     private static Command resume(List<String> words) {

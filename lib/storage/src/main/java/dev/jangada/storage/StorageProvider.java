@@ -1,6 +1,5 @@
 package dev.jangada.storage;
 
-import dev.jangada.storage.routing.Storages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,19 +62,16 @@ public interface StorageProvider {
 
     /**
      * Returns how the code of a job could get this process's identity in the storage although it is in the sandbox, as
-     * a sentence with the remedy and no final period. Such a job runs only for a trusted user. May block on the network.
-     * A provider that does not override this exposes the identity to every job that uses it.
+     * a sentence with the remedy and no final period. Such a job runs only for a trusted user. May block on the
+     * network. A provider that does not override this exposes the identity to every job that uses it.
      *
-     * @param locations the job's locations that are not local, in any storage
+     * @param locations the job's locations in this storage, which may be none
      */
     default Optional<String> exposure(List<String> locations) throws StorageException {
-        for (String location : locations) {
-            if (Storages.providerOf(location).equals(Optional.of(this))) {
-                return Optional.of("The job uses " + location.replaceFirst("(?s):.*", ":")
+        return locations.stream()
+                .findFirst()
+                .map(location -> "The job uses " + location.replaceFirst("(?s):.*", ":")
                         + ", where its code would have the worker's identity: use a file system or S3");
-            }
-        }
-        return Optional.empty();
     }
 
     /** Returns why {@link #grant} has given user code this process's own credentials, or an empty string. */

@@ -61,6 +61,8 @@ class ArchitectureTest {
                     api has no dependencies               | api.BringsALibrary
                     formats uses only its dependencies    | formats.KnowsTheEngine
                     tables uses only its dependencies     | tables.KnowsTheEngine
+                    common uses only its dependencies     | common.KnowsTheEngine
+                    usercode uses only its dependencies   | usercode.KnowsTheEngine
                     pipe uses only its dependencies       | pipe.KnowsTheEngine
                     exec uses only its dependencies       | exec.KnowsTheEngine
                     sql uses only its dependencies        | sql.KnowsTheEngine

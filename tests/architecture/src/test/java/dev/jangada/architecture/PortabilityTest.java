@@ -27,7 +27,7 @@ class PortabilityTest {
         LINUX_FILE_SYSTEMS(
                 "\"/(proc|sys|dev)[/\"]",
                 "Path.of(\"/proc/uptime\")",
-                "ContainerMemory FileVersion HostId HostMemory HostName HostUsage LibraryReads"
+                "Confinement ContainerMemory FileVersion HostId HostMemory HostName HostUsage LibraryReads"
                         + " MemoryWatch Mount MountNamespace Mounts StartedProcesses Terminal Worker"),
         POSIX_ATTRIBUTES(
                 "PosixFile|\"(unix|posix):",

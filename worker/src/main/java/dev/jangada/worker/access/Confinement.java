@@ -48,7 +48,7 @@ public final class Confinement {
     }
 
     /** Returns why this worker may not run a job, with both remedies. Blocks on the network. */
-    Optional<String> refusal(JobDescription step, String worker) throws StorageException {
+    public Optional<String> refusal(JobDescription step, String worker) throws StorageException {
         String user = PathRights.userOf(step.getRights());
         return (isRequiredBy(step) ? obstacle(step.getRequest()) : Optional.<String>empty())
                 .map(why -> "Worker " + worker + " cannot confine the code of " + user + ", who is not trusted. " + why
@@ -62,7 +62,9 @@ public final class Confinement {
         }
         List<String> locations = locations(request);
         for (StorageProvider storage : Storages.providers()) {
-            Optional<String> exposure = storage.exposure(locations);
+            Optional<String> exposure = storage.exposure(locations.stream()
+                    .filter(path -> Storages.providerOf(path).equals(Optional.of(storage)))
+                    .toList());
             if (exposure.isPresent()) {
                 return exposure;
             }

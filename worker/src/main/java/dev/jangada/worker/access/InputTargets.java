@@ -23,7 +23,7 @@ public final class InputTargets {
 
     /** Receives each match of an input, and each link. */
     public interface Visitor {
-        /** Returns the real path that {@code path} leads to, or empty if there is none. It throws to stop the search. */
+        /** Returns the real path that {@code path} leads to, if there is one. It throws to stop the search. */
         Optional<Path> visit(Path path) throws IOException;
     }
 

@@ -1,4 +1,4 @@
-package dev.jangada.worker.access;
+package dev.jangada.worker.executor;
 
 import dev.jangada.common.DaemonThreads;
 import dev.jangada.protocol.JobRequests;
@@ -16,9 +16,10 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.Rights;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.worker.access.Confinement;
+import dev.jangada.worker.access.PathRights;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.Outcomes;
-import dev.jangada.worker.executor.Executor;
 import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.JobRuntime;
 import java.io.IOException;

@@ -25,8 +25,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Sets up TLS on a data port's connections, and serves a job's outputs only to clients that have its job certificate. An
- * open connection loses its access when that certificate expires, or when the worker that signed it is revoked.
+ * Sets up TLS on a data port's connections, and serves a job's outputs only to clients that have its job certificate.
+ * An open connection loses its access when that certificate expires, or when the worker that signed it is revoked.
  * Thread-safe.
  */
 public final class DataPortAuthorizer {

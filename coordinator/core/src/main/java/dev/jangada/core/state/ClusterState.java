@@ -228,8 +228,8 @@ public final class ClusterState {
     }
 
     /**
-     * Returns the rights of a user who is no operator, or empty if nothing restricts them. Nothing does in the first log
-     * format, in which no operator could give a right.
+     * Returns the rights of a user who is no operator, or empty if nothing restricts them. Nothing does in the first
+     * log format, in which no operator could give a right.
      */
     public Optional<Grants.Rights> rightsOf(String user) {
         return format == LogFormat.FIRST ? Optional.empty() : grants.rightsOf(user);

@@ -120,29 +120,7 @@ class ReleaseUpgradeIT {
         String oldVersion = version(oldHome);
         String newVersion = version(newHome);
         assertThat(newVersion).isNotEqualTo(oldVersion);
-        masters = jangada(
-                oldHome,
-                "cluster",
-                "start",
-                "--dir",
-                directory.resolve("cluster"),
-                "--master-count",
-                3,
-                "--worker-count",
-                WORKERS.size(),
-                "--slots",
-                SLOTS);
-        String profile = jangada(
-                oldHome,
-                "security",
-                "issue",
-                "user",
-                "ana",
-                "--role=submit",
-                "--ca",
-                directory.resolve("cluster/security"));
-        String ana = profile + "@"
-                + jangadaJson("masters", "list").at("/masters/0/apiAddress").asText();
+        String ana = startCluster();
         boolean hadGrants =
                 jangadaJson("masters", "list").at("/masters/0/agreedFormat").asInt() > 1;
         if (hadGrants) {
@@ -174,13 +152,7 @@ class ReleaseUpgradeIT {
             assertThat(Outputs.parts(directory.resolve("upgraded")))
                     .isNotEmpty()
                     .isEqualTo(Outputs.parts(directory.resolve("undisturbed")));
-            for (Path home : List.of(oldHome, newHome)) {
-                JsonNode seen = new ObjectMapper()
-                        .readTree(jangada(home, "jobs", "status", job.id(), "--json", "--masters", masters));
-                assertThat(seen.path("id").asText())
-                        .as("the job, as the client in %s sees it", home)
-                        .isEqualTo(job.id());
-            }
+            assertThatBothClientsSee(job);
             assertThat(cluster.masterList().getMastersList())
                     .extracting(MasterInfo::getAgreedFormat)
                     .containsOnly(LogFormat.latest());
@@ -197,6 +169,43 @@ class ReleaseUpgradeIT {
             assertThat(Outputs.parts(directory.resolve("afterwards")))
                     .isEqualTo(Outputs.parts(directory.resolve("undisturbed")));
             System.out.println("upgraded from " + oldVersion + " to " + newVersion + ": " + end.attempts());
+        }
+    }
+
+    /** Starts the old release, and returns the masters as a user who is no operator names them. */
+    private String startCluster() throws Exception {
+        masters = jangada(
+                oldHome,
+                "cluster",
+                "start",
+                "--dir",
+                directory.resolve("cluster"),
+                "--master-count",
+                3,
+                "--worker-count",
+                WORKERS.size(),
+                "--slots",
+                SLOTS);
+        String profile = jangada(
+                oldHome,
+                "security",
+                "issue",
+                "user",
+                "ana",
+                "--role=submit",
+                "--ca",
+                directory.resolve("cluster/security"));
+        return profile + "@"
+                + jangadaJson("masters", "list").at("/masters/0/apiAddress").asText();
+    }
+
+    private void assertThatBothClientsSee(JobHandle job) throws Exception {
+        for (Path home : List.of(oldHome, newHome)) {
+            JsonNode seen = new ObjectMapper()
+                    .readTree(jangada(home, "jobs", "status", job.id(), "--json", "--masters", masters));
+            assertThat(seen.path("id").asText())
+                    .as("the job, as the client in %s sees it", home)
+                    .isEqualTo(job.id());
         }
     }
 
