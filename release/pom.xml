@@ -328,7 +328,7 @@
             </goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>wheel/WriteRecord.java target/wheel-files/${release.wheel}.dist-info</commandlineArgs>
+              <commandlineArgs>wheel/PrepareWheel.java target/wheel-files/${release.wheel}.dist-info</commandlineArgs>
             </configuration>
           </execution>
           <execution>
