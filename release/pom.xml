@@ -22,6 +22,8 @@
     <release.jdk>${java.home}</release.jdk>
     <!-- The Debian plugin does not read the modes of files. -->
     <release.executables>bin/jangada,**/*.sh,docker/chaos-test,examples/course/workflows,examples/reference/expect,examples/streaming/*.py</release.executables>
+    <!-- A pattern of more files for the wheel, in cli/target/dist. SQL's library would make it too large for PyPI. -->
+    <release.wheelExtras>none</release.wheelExtras>
     <!-- The images need a Docker engine, and are not reproducible. -->
     <release.skipImages>true</release.skipImages>
   </properties>

@@ -27,6 +27,13 @@
       </excludes>
     </fileSet>
     <fileSet>
+      <directory>../cli/target/dist</directory>
+      <outputDirectory>jangada_engine</outputDirectory>
+      <includes>
+        <include>${release.wheelExtras}</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>target/stamped/wheel/dist-info</directory>
       <outputDirectory>${release.wheel}.dist-info</outputDirectory>
     </fileSet>

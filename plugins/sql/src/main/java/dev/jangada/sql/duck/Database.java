@@ -81,7 +81,8 @@ final class Database {
         } catch (LinkageError e) {
             Files.delete(directory);
             throw new FormatException(
-                    "DuckDB's library cannot be loaded: run install.sh again with --with-sql, or unpack the"
+                    "DuckDB's library cannot be loaded: run install.sh again with --with-sql, install a Git URL again"
+                            + " with pip install --force-reinstall --no-cache-dir -C sql=true, or unpack the"
                             + " release's jangada-sql archive into the installation; on a cluster, do that on every worker ("
                             + Causes.of(e)
                                     .reduce((outer, inner) -> inner)
