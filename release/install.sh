@@ -1,9 +1,10 @@
 #!/bin/sh
 # Installs Jangada for one user. It needs neither root nor Java, and changes nothing outside the prefix.
 #
-#   sh install.sh [--from DIRECTORY|URL] [--prefix DIRECTORY] [--without-runtime] [--with-sql]
+#   sh install.sh [--from DIRECTORY|URL|git+URL[@REF]] [--prefix DIRECTORY] [--without-runtime] [--with-sql]
 #
-#   --from             where the files of the release are (default: beside this script, or else the project's releases)
+#   --from             where the files of the release are (default: beside this script, or else the project's releases),
+#                      or a Git repository from which it builds them with a JDK and Maven
 #   --prefix           unpacks into PREFIX/lib/jangada, and links PREFIX/bin/jangada (default: ~/.local)
 #   --without-runtime  installs the smaller archive, which needs a JDK 25 or later
 #   --with-sql         also installs the native library that SQL needs
@@ -31,12 +32,17 @@ parse() {
             --prefix) prefix=$value ;;
             --without-runtime) runtime='' ;;
             --with-sql) sql=yes ;;
-            -h | --help) echo 'usage: sh install.sh [--from DIRECTORY|URL] [--prefix DIRECTORY] [--without-runtime] [--with-sql]'; exit ;;
+            -h | --help) echo 'usage: sh install.sh [--from DIRECTORY|URL|git+URL[@REF]] [--prefix DIRECTORY] [--without-runtime] [--with-sql]'; exit ;;
             *) die "unknown option $1: the options are --from, --prefix, --without-runtime and --with-sql" ;;
         esac
         shift
     done
-    case $version in @*) die 'this is the template of the script: run "mvn -Prelease", and then release/target/files/install.sh' ;; esac
+    # A Git URL needs the prefix only if it could also be a directory of files.
+    case $from in git+*) ;; git://* | ssh://* | git@* | *.git) from=git+$from ;; esac
+    case $version:$from in
+        @*:git+*) ;;
+        @*) die 'this is the template of the script: pass --from git+URL, or run "mvn -Prelease" and then release/target/files/install.sh' ;;
+    esac
     # The shell does not expand the tilde in --prefix=~/x.
     # shellcheck disable=SC2088 # The pattern matches a tilde that the caller's shell has not expanded.
     case $prefix in '~' | '~/'*) prefix=$HOME${prefix#?} ;; '') die 'HOME is not set: pass --prefix DIRECTORY' ;; esac
@@ -60,7 +66,27 @@ fetch() {
             fi
             ;;
         *) cp "$from/$1" "$work/$1" ;;
-    esac || die "cannot get $from/$1: check that address, or pass the right one with --from DIRECTORY or --from URL"
+    esac || die "cannot get $from/$1: check that address, or pass the right one with --from DIRECTORY, --from URL or --from git+URL"
+}
+
+# Builds the release in a clone of the Git URL, and installs it with its own script, which knows its version.
+install_from_git() {
+    for tool in git mvn; do
+        command -v $tool >/dev/null || die "$tool is not on the PATH: a Git URL needs Git, a JDK 25 and Maven 3.10, or later versions"
+    done
+    url=${from#git+} ref=''
+    # As in pip, a branch, tag or commit follows an @ in the path. An @ before the path ends the user's name.
+    case $url in *://*) path=${url#*://*/} ;; *) path=${url#*:} ;; esac
+    case $path in *@*) ref=${url##*@} url=${url%@*} ;; esac
+    git clone -q -- "$url" "$work/clone" || die 'cannot clone the repository: check the URL'
+    [ -z "$ref" ] || git -C "$work/clone" checkout -q "$ref" -- || die "the repository has no branch, tag or commit $ref"
+    echo 'Building Jangada, which takes a few minutes ...'
+    if ! (cd "$work/clone" && mvn -B -q -Prelease -Dchecks.skip=true -Dmaven.javadoc.skip=true) </dev/null >"$work/log" 2>&1; then
+        tail -n 40 "$work/log" >&2
+        die 'the build failed, so nothing was installed: it needs a JDK 25 and Maven 3.10, or later versions'
+    fi
+    files=$work/clone/release/target/files
+    sh "$files/install.sh" "$@" --from "$files"
 }
 
 # Prints the checksum that the release lists for the file $1, or nothing.
@@ -115,6 +141,7 @@ main() {
     work=$(mktemp -d "$prefix/lib/jangada/.install.XXXXXX")
     trap 'rm -rf "$work"' EXIT
     trap 'exit 1' HUP INT TERM
+    case $from in git+*) install_from_git "$@"; exit ;; esac
     fetch SHA256SUMS
     archive=jangada-$version-$(platform).tar.gz
     if [ -n "$runtime" ] && [ -z "$(listed "$archive")" ]; then

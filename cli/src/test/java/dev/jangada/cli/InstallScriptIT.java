@@ -97,6 +97,44 @@ class InstallScriptIT {
         }
     }
 
+    /** Commits the releases 1.0.0, with the tag old, and 1.0.1. In place of Maven, a script copies their files. */
+    private void commitTwoReleases() throws IOException {
+        stage("1.0.1");
+        Files.copy(Path.of("../release/install.sh"), directory.resolve("template.sh"));
+        assertThat(shell("""
+                        mkdir tools; git init -q -b main repository.git; cd repository.git
+                        printf '#!/bin/sh\\nmkdir -p release/target; cp -r files release/target\\n' >../tools/mvn
+                        chmod +x ../tools/mvn; git config user.name Nobody; git config user.email nobody@example.invalid
+                        cp -r ../1.0.0 files; git add .; git commit -qm old; git tag old
+                        rm -r files; cp -r ../1.0.1 files; git add .; git commit -qm new
+                        """)).isEmpty();
+    }
+
+    @Test
+    void gitUrlInstallsTheVersionOfItsRevisionWithTheSameOptions() throws IOException {
+        commitTwoReleases();
+        String path = "PATH=$PWD/tools:$PATH ";
+
+        assertThat(shell(path + "sh template.sh --from \"git+file://$PWD/repository.git@old\" && " + JANGADA))
+                .endsWith("\n1.0.0-linux-x86_64\n");
+        assertThat(shell(path + "sh 1.0.0/install.sh --from repository.git --without-runtime && " + JANGADA))
+                .endsWith("\n1.0.1\n");
+        assertThat(shell("ls -A \"$HOME/.local/lib/jangada\"")).isEqualTo("jangada-1.0.0\njangada-1.0.1\n");
+    }
+
+    @Test
+    void gitUrlThatCannotBeBuiltInstallsNothing() throws IOException {
+        commitTwoReleases();
+        String install = "PATH=$PWD/tools:$PATH sh template.sh --from ";
+
+        assertThat(shell(install + "missing.git || echo failed")).contains("cannot clone", "failed");
+        assertThat(shell(install + "1.0.0")).contains("template of the script");
+        assertThat(shell(install + "git+repository.git@missing")).contains("no branch, tag or commit missing");
+        assertThat(shell("echo 'echo no compiler; exit 1' >>tools/mvn; " + install + "repository.git"))
+                .contains("no compiler", "the build failed");
+        assertThat(shell("ls -A \"$HOME/.local/lib/jangada\"")).isEmpty();
+    }
+
     @Test
     void anotherPlatformGetsTheArchiveWithoutARuntime() throws IOException {
         assertThat(shell("sed -i /linux/d 1.0.0/SHA256SUMS; sh 1.0.0/install.sh --prefix=~/x &&"
