@@ -56,7 +56,7 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         if (!template.equals(EXAMPLES) && !TEMPLATES.containsKey(template)) {
             throw CommandException.usage("there is no template '" + template + "': use " + NAMES);
         } else if (Files.isRegularFile(directory)) {
@@ -87,9 +87,9 @@ public final class InitCommand implements Callable<Integer> {
         return "Copied %d files to %s.%n".formatted(files.size(), directory.resolve(EXAMPLES));
     }
 
-    private String writeProject() throws IOException {
+    private String writeProject() throws IOException, InterruptedException {
         boolean isClone = Files.exists(home.resolve("pom.xml"));
-        Path repository = isClone ? Path.of(System.getProperty("user.home"), ".m2/repository") : home.resolve("maven");
+        Path repository = home.resolve(isClone ? "target/maven" : "maven");
         // These two characters are legal in a URI, but have a meaning in XML or in a Kotlin string.
         String url = repository.toUri().toASCIIString().replace("&", "%26").replace("$", "%24");
         String version = Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "unknown");
@@ -113,11 +113,10 @@ public final class InitCommand implements Callable<Integer> {
             report.append("Wrote %s%n".formatted(directory.resolve(file.getKey())));
         }
         report.append("\nTo test the job and run it:\n\n");
-        if (isClone) {
-            report.append(
-                    template.equals("python")
-                            ? "  pip install " + ShellWords.quote(home.resolve("plugins/scripts/python")) + "\n"
-                            : "  mvn -f " + ShellWords.quote(home) + " -DskipTests install\n");
+        if (isClone && template.equals("python")) {
+            report.append("  pip install " + ShellWords.quote(home.resolve("plugins/scripts/python")) + "\n");
+        } else if (isClone) {
+            new CloneRepository(home, repository, version).update(terminal);
         }
         return report + (directory.toString().isEmpty() ? "" : "  cd " + ShellWords.quote(directory) + "\n") + parts[0];
     }

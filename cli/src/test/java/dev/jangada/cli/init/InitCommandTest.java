@@ -7,6 +7,8 @@ import dev.jangada.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,9 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code ApplicationsIT} and {@code TutorialsIT} build and run the projects. */
+/** {@code ApplicationsIT}, {@code TutorialsIT} and {@code release/check-git} build and run the projects. */
 class InitCommandTest {
     private static final String HOME = "jangada.home";
+    private static final Instant COMMAND_BUILT = Instant.parse("2026-01-01T00:00:00Z");
 
     private final TestTerminal console = new TestTerminal();
     private final String usualHome = System.getProperty(HOME, "");
@@ -51,16 +54,45 @@ class InitCommandTest {
                 .content()
                 .contains(home.resolve("maven").toUri().toString())
                 .doesNotContain("@");
-        assertThat(console.out()).contains("  cd ", "  jangada run ").doesNotContain("-DskipTests");
+        assertThat(console.out()).contains("  cd ", "  jangada run ");
+        assertThat(console.err()).isEmpty();
     }
 
     @Test
-    void cloneMustInstallItsArtifactsFirst() throws IOException {
-        Files.createFile(home.resolve("pom.xml"));
+    void projectTakesTheLibrariesThatACloneHasBuiltSinceItsCommand() throws IOException {
+        cloneWithLibrariesOf(COMMAND_BUILT.plusSeconds(1));
 
         assertThat(init("maven")).isZero();
 
-        assertThat(console.out()).containsSubsequence("-DskipTests install", "mvn package");
+        assertThat(project.resolve("pom.xml"))
+                .content()
+                .contains(home.resolve("target/maven").toUri().toString());
+        assertThat(console.err()).isEmpty();
+    }
+
+    @Test
+    void olderLibrariesAreBuiltAgainAndAFailureLeavesTheProject() throws IOException {
+        cloneWithLibrariesOf(COMMAND_BUILT.minusSeconds(1));
+        // The build fails before it starts a process, because it cannot write its log.
+        Files.createDirectory(home.resolve("target/libraries-build.log"));
+
+        assertThat(init("gradle")).isZero();
+
+        assertThat(console.err()).containsSubsequence("building the libraries", "the project will not build");
+        assertThat(project.resolve("build.gradle.kts")).exists();
+    }
+
+    private void cloneWithLibrariesOf(Instant built) throws IOException {
+        Files.createFile(home.resolve("pom.xml"));
+        createInHome("cli/target/dist/lib/jangada-cli.jar", COMMAND_BUILT);
+        // Classes outside a jar have no version.
+        createInHome("target/maven/dev/jangada/jangada-embedded/unknown/jangada-embedded-unknown.jar", built);
+    }
+
+    private void createInHome(String name, Instant modified) throws IOException {
+        Path file = home.resolve(name);
+        Files.createDirectories(file.resolve("..").normalize());
+        Files.setLastModifiedTime(Files.createFile(file), FileTime.from(modified));
     }
 
     @Test
