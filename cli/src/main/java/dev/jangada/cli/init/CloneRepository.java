@@ -1,7 +1,7 @@
 package dev.jangada.cli.init;
 
-import dev.jangada.api.internal.Platform;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.common.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
