@@ -143,8 +143,8 @@ final class JarJobPlanner {
         String simpleName = className.substring(className.lastIndexOf('.') + 1);
         String similar = zip.stream()
                 .map(ZipEntry::getName)
-                .filter(name ->
-                        name.endsWith("/" + simpleName + ".class") || name.endsWith("$" + simpleName + ".class"))
+                .filter(name -> ("/" + name).endsWith("/" + simpleName + ".class")
+                        || name.endsWith("$" + simpleName + ".class"))
                 .limit(SUGGESTIONS)
                 .map(name ->
                         name.substring(0, name.length() - ".class".length()).replace('/', '.'))

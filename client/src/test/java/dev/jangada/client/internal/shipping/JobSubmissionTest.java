@@ -356,6 +356,7 @@ class JobSubmissionTest {
         byte[] classFromTheFuture = {(byte) 0xCA, (byte) 0xFE, (byte) 0xBA, (byte) 0xBE, 0, 0, 0, 99, 0, 1};
         Path newer = jarWith("New.class", classFromTheFuture);
         assertInvalid(Job.jar(newer, "New").input("a").output("b"), Fault.DEFINITION, "compiled for Java 55");
+        assertInvalid(Job.jar(newer, "org.x.New").input("a").output("b"), Fault.DEFINITION, "did you mean New?");
     }
 
     @Test

@@ -48,10 +48,8 @@ public enum Caller implements OptionSpelling {
 
     @Override
     public String encodingAdvice() {
-        if (this != SQL && this != PYTHON) {
-            return OptionSpelling.super.encodingAdvice();
-        }
-        return "name the encoding, as with " + option(TableOption.ENCODING, "windows-1252")
+        return "name the encoding, as with "
+                + spell("encoding", "windows-1252", "encoding(Charset.forName(\"windows-1252\"))")
                 + (this == SQL ? " in read_csv, or --read TABLE.encoding=windows-1252" : "");
     }
 
