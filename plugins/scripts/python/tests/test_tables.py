@@ -43,6 +43,50 @@ class TablesTest(unittest.TestCase):
         pathlib.Path(name).write_text(text)
         return name
 
+    def test_batches_have_the_values_of_the_rows(self):
+        lines = [
+            "id,name,price,day,at,sent,paid,big",
+            *(
+                f"{i},São {i},{i}.5,2026-01-02,1969-12-31 23:59:59.5,2026-01-02T03:00-03:00,true,1"
+                for i in range(40_000)
+            ),
+            ",x,NA,,,,,",
+            f"-1,,-0.0,1900-01-01,2026-01-02 00:00,2026-01-02T03:00Z,false,{2**63}",
+        ]
+        objects = ['{"a":1,"s":{"x":[1.5]},"t":""}'] * 30_000 + ['{"a":null,"s":{"x":[],"late":1},"later":"y"}']
+        self.write("t.csv", "\n".join(lines[:2] + lines[-2:] + lines[2:-2]))
+        self.write("t.json", "\n".join(objects))
+
+        rows = self.session.read_csv("t.csv").collect()
+        batches = self.session.read_csv("t.csv").map_batches(lambda table: table, size=50_000)
+        self.assertEqual(batches.collect(), rows)
+        self.assertEqual(self.session.read_csv("t.csv").to_arrow().to_pylist(), rows)
+        self.assertEqual(self.session.read_csv("t.csv").count().first(), len(rows))
+        for name in ("t.csv", "t.json"):
+            self.session.read_table(name).write_parquet("blocks", overwrite=True)
+            self.session.read_table(name).filter(bool).write_parquet("rows", overwrite=True)
+            self.assertEqual(pq.read_table("blocks"), pq.read_table("rows"))
+
+    def test_copy_gets_blocks_and_counts_their_rows(self):
+        self.write("t.csv", "n\n" + "1\n" * 20_000)
+        table = self.session.read_csv("t.csv")
+
+        blocks = self.session._collect(table._as_batches())
+        counters = table.write_parquet("out").counters
+
+        self.assertEqual(sum(map(len, blocks)), 20_000)
+        self.assertLess(len(blocks), 40)
+        self.assertIn(counters["map.input.records"], range(20_000, 20_040))
+
+    def test_bad_row_in_a_block_is_named(self):
+        self.write("t.csv", "n,at\n1,2026-01-02 00:00\nx,2026-01-02 00:00\n")
+        self.write("u.csv", "n,at\n1,2026-01-02 00:00:00.000000001\n")
+
+        with self.assertRaisesRegex(jangada.JobFailed, "t.csv.*line 3.*'x'"):
+            self.session.read_csv("t.csv", types={"n": int}).write_parquet("out")
+        with self.assertRaisesRegex(jangada.JobFailed, "u.csv.*'at' has nanoseconds"):
+            self.session.read_csv("u.csv", types={"at": "date_time"}).write_parquet("out")
+
     def test_values_as_people_save_them(self):
         path = self.write("a.csv", "city;n;day\nNA;1.200;31.01.2026\nBR;NA;-\nDE;9,50;01.02.2026\n")
         with contextlib.redirect_stderr(io.StringIO()) as summary:

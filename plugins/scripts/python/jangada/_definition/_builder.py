@@ -126,6 +126,8 @@ class Sources:
         self._options: dict[str, Any] = {}
         self._suppressed: set[str] = set()
         self._loop: Node | None = None
+        #: Whether tables come from the engine, and not from the rows of a unit test.
+        self._reads_blocks = True
 
     def _inputs(self, inputs: Sequence[Any]) -> dict[str, Any]:
         """Returns the members of a node that reads these inputs."""
@@ -190,6 +192,9 @@ class Sources:
         schemas.is_optional = notices.is_optional = True
         parsed = self._call(source, Function(stage, _values.pack, skips=bool(rejects)))
         rows: DataSet[Any] = DataSet(self, parsed, _tables.Origin((schemas,), keeps_columns=True))
+        if self._reads_blocks and not converters and not rejects and texts.get("detect_types") != "false":
+            rows._blocks, _ = self._read(kind, inputs, options, allowed, options=texts, described=True, blocks=True)
+            rows._blocks.is_optional = True
         if not converters:
             rows._types = rows._columns = functools.partial(self._types, source, kind, None)
         return rows
@@ -540,9 +545,12 @@ class JobBuilder(Sources):
         self._sinks.append(sink(output))
 
 
-def build(define: Callable[[JobBuilder], object], arguments: Mapping[str, str]) -> tuple[_plan.Plan, dict[str, Any]]:
+def build(
+    define: Callable[[JobBuilder], object], arguments: Mapping[str, str], is_local: bool = False
+) -> tuple[_plan.Plan, dict[str, Any]]:
     """Calls a definition, checks that it has used all arguments and data sets, and returns its plan and its options."""
     job = JobBuilder(arguments)
+    job._reads_blocks = not is_local
     define(job)
     unknown = sorted(set(arguments) - job._known_arguments)
     if unknown:

@@ -27,7 +27,7 @@ from typing import (
 )
 
 from .._errors import DefinitionError, describe
-from .._operators import _calls, _checks, _doubts, _functions, _lines, _task
+from .._operators import _blocks, _calls, _checks, _doubts, _functions, _lines, _task
 from .._operators._calls import Needs, Options, finished
 from .._operators._functions import Function, Stage, as_dict, check, check_condition
 from .._operators._task import Counter
@@ -242,6 +242,8 @@ class _Elements:
         self._origin = origin
         #: A node with the same records as Arrow tables, if they come from such tables.
         self._batches: Node | None = None
+        #: A node that reads the same rows as blocks of columns, if they are those of a table that the engine decodes.
+        self._blocks: Node | None = None
         #: Returns the types of the columns without a job, if the records are the rows of a table.
         self._types: Callable[[], dict[str, str]] | None = None
         #: Like `_types`, but also after a filter, whose function could have changed the rows.
@@ -299,6 +301,17 @@ class _Elements:
         return _calls.Caller(
             check(function, may_be_async=True), _plan.label(), options, self._node.is_located, is_class
         )
+
+    def _from_blocks(self, stage: Stage) -> Node | None:
+        """Returns a call that reads the blocks in place of the rows, unless there are none, or the rows are cached."""
+        if self._blocks is None or self._node.cache:
+            return None
+        self._node.is_optional = self._node.inputs[0].is_optional = True
+        return self._job._call(self._blocks, Function(stage, _values.pack))
+
+    def _as_batches(self, keeps_types: bool = False) -> Node | None:
+        """Returns a node with the records as Arrow tables, if it can get those without a Python object for each."""
+        return self._batches or self._from_blocks(functools.partial(_blocks.tables, keeps_types))
 
     def _plain(self) -> Node:
         """Returns a node whose records have the usual form of this class."""
@@ -392,7 +405,7 @@ class _Elements:
             raise DefinitionError(
                 f"{_plan.label()} needs a name of 1 to 60 characters on one line, not {describe(name)}"
             )
-        for node in filter(None, (self._node, self._batches)):
+        for node in filter(None, (self._node, self._batches, self._blocks)):
             source = node
             while source.op == "call" and source.method.startswith("read_"):
                 source = source.inputs[0]
@@ -576,8 +589,9 @@ class DataSet(_Elements, Generic[T]):
             )
         from .._operators import _arrow
 
-        stage = functools.partial(_arrow.map_batches, caller, size, format, self._batches is None)
-        tables = self._call(stage, _values.pack, "records", broadcasts, caller, self._batches)
+        batches = self._as_batches()
+        stage = functools.partial(_arrow.map_batches, caller, size, format, batches is None)
+        tables = self._call(stage, _values.pack, "records", broadcasts, caller, batches)
         tables.is_located = False
         return DataSet._of_batches(self._job, tables, self._origin.changed())
 
@@ -639,9 +653,13 @@ class DataSet(_Elements, Generic[T]):
 
         The result has one record, even if there are none. In a session, ``count().first()`` gives it.
         """
-        measure = len if self._batches else lambda record: 1
+        sizes = self._from_blocks(_blocks.counts)
+        measure: Callable[[Any], int] = int if sizes else len if self._batches else lambda record: 1
         counts = self._call(
-            lambda records: [((), sum(map(measure, records)))], _values.pack_pair, "pairs", source=self._batches
+            lambda records: [((), sum(map(measure, records)))],
+            _values.pack_pair,
+            "pairs",
+            source=sizes or self._batches,
         )
         return KeyedDataSet[Any, int](self._job, counts).union(self._job.of([((), 0)]).as_pairs()).sum().values()
 
@@ -815,8 +833,9 @@ class DataSet(_Elements, Generic[T]):
         _tables.uses_pyarrow(True)
         from .._operators import _arrow
 
-        if self._batches:
-            return _arrow.concatenate(self._job._collect(self._batches))
+        batches = self._as_batches()
+        if batches:
+            return _arrow.concatenate(self._job._collect(batches))
         if self._origin.is_unchanged:
             return _arrow.concatenate(self._job._collect(self._job._call(*_tables.conformed(self, None))))
         return _arrow.table_of(self.collect())

@@ -328,10 +328,11 @@ def conformed(rows: Any, schema: Any) -> tuple[Node, Function, str, Sequence[Nod
             "records",
             (),
         )
-    if rows._batches and not origin.is_unchanged:
-        seen = job._add("collect", job._call(source, Function(_arrow.column_types, _values.pack)))
+    batches = None if origin.is_unchanged else rows._as_batches(True)
+    if batches:
+        seen = job._add("collect", job._call(batches, Function(_arrow.column_types, _values.pack)))
         stage = functools.partial(_arrow.conform_to_side, False)
-        return source, Function(stage, _values.pack, (_arrow.unified_columns,)), "records", [seen]
+        return batches, Function(stage, _values.pack, (_arrow.unified_columns,)), "records", [seen]
     stored = origin.collected(job)
     found = stored
     if not origin.is_unchanged:

@@ -62,7 +62,7 @@ def run_local(
     """
     sources = {**(inputs or {}), **({} if input is None else {"": input})}
     arguments = {name: str(value) for name, value in (args or {}).items()}
-    plan, options = _builder.build(define, arguments)
+    plan, options = _builder.build(define, arguments, is_local=True)
     try:
         values = {name: ({} if secrets is None else secrets)[name] for name in options.get("secrets", ())}
     except KeyError as missing:

@@ -107,7 +107,7 @@ def named_type(name: str) -> Any:
     return pa.decimal128(int(size[1]), int(size[2])) if size and int(size[1]) <= 38 else _PLAIN_TYPES.get(name)
 
 
-def _described_type(name: str) -> Any:
+def described_type(name: str) -> Any:
     """Like `named_type`, but also for nested values."""
     word, _, rest = name.partition("(")
     if word not in ("list", "map", "record"):
@@ -119,7 +119,7 @@ def _described_type(name: str) -> Any:
             parts.append(rest[start : mark.start()])
             start = mark.end()
     fields = [part.partition(":")[::2] if word == "record" else ("", part) for part in parts]
-    kinds = [_described_type(kind) for _, kind in fields]
+    kinds = [described_type(kind) for _, kind in fields]
     if not kinds or any(kind is None for kind in kinds):
         return None
     if word == "record":
@@ -480,7 +480,7 @@ def _as_rows(records: list, names: Any = None) -> list:
     return result
 
 
-def _by_column(records: list) -> dict[str, list]:
+def by_column(records: list) -> dict[str, list]:
     all_rows = _as_rows(records)
     names = dict.fromkeys(itertools.chain.from_iterable(all_rows))
     if not all(isinstance(name, str) for name in names):
@@ -489,13 +489,23 @@ def _by_column(records: list) -> dict[str, list]:
 
 
 def table_of(records: list) -> Any:
-    """A column without values, or of decimals, gets the type that it has in the table that the task reads."""
+    return table_of_columns(by_column(records), False)
+
+
+def table_of_columns(lists: Mapping[str, Any], keeps_types: bool) -> Any:
+    """Converts columns that are lists or Arrow arrays.
+
+    A list without values, or of decimals, gets the type that it has in the table that the task reads. With
+    `keeps_types`, so does any list whose values have that type.
+    """
     hints = _task.current().column_types if _task.is_running() else {}
-    lists = _by_column(records)
-    columns = {name: _column(name, values, None, False) for name, values in lists.items()}
-    for name, column in columns.items():
-        if pa.types.is_null(column.type) and name in hints:
-            columns[name] = pa.nulls(len(column), named_type(hints[name]) or pa.null())
+    columns = dict(lists)
+    for name, values in lists.items():
+        if isinstance(values, list):
+            kept = described_type(hints.get(name, "")) if keeps_types else None
+            column = _column(name, values, kept if kept is not None and _keeps(name, values, kept) else None, False)
+            is_untyped = pa.types.is_null(column.type) and name in hints
+            columns[name] = pa.nulls(len(column), named_type(hints[name]) or pa.null()) if is_untyped else column
     sizes = {name: named_type(kind) for name, kind in hints.items() if kind.startswith("decimal(")}
     table = _doubts.marked(pa.table(columns), _doubts.of_values(lists.items()))
     return _with_decimals_of(sizes, table) if sizes else table
@@ -522,7 +532,7 @@ def infer(records: Iterator[Any], stored: Iterable[Any] = ()) -> Iterator[Any]:
     schema = pa.schema([])
     for chunk in _functions.lists(records, _ROWS_AT_ONCE):
         fields = []
-        for name, values in _by_column(chunk).items():
+        for name, values in by_column(chunk).items():
             kept = next((kind for kind in hints.get(name, ()) if _keeps(name, values, kind)), None)
             fields.append((name, _column(name, values, None, False).type if kept is None else kept))
         schema = _unify([schema, pa.schema(fields)])
@@ -573,7 +583,7 @@ def unpacked(records: list) -> list:
 def stored_schemas(records: list) -> list:
     """Returns the schemas of a job's inputs. A column whose type only its values show has the type null."""
     return [
-        pa.schema((name, _described_type(kind) or pa.null()) for name, kind in each.items())
+        pa.schema((name, described_type(kind) or pa.null()) for name, kind in each.items())
         if isinstance(each, dict)
         else each
         for each in unpacked(list(dict.fromkeys(map(bytes, records))))
@@ -600,7 +610,8 @@ def _cast(table: Any, schema: Any, is_declared: bool) -> Any:
             raise DefinitionError(
                 f"the column '{field.name}' has the type {column.type} instead of {field.type}: convert it"
             )
-        columns.append(column.cast(field.type))
+        has_other_members = column.type != field.type and "struct<" in str(field.type)  # Old pyarrow cannot add any.
+        columns.append(pa.array(column.to_pylist(), field.type) if has_other_members else column.cast(field.type))
     return pa.Table.from_arrays(columns, schema=schema)
 
 

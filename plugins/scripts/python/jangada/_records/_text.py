@@ -123,10 +123,14 @@ def _untag(members: dict) -> Any:
     return members
 
 
+#: With a hook, ``json.loads`` would build a decoder for each row.
+_decode_tagged = json.JSONDecoder(object_hook=_untag).decode
+
+
 def loads(row: bytes, errors: str = "surrogateescape") -> Any:
     """Parses JSON that the engine has written."""
     text = row.decode("utf-8", errors)
-    return json.loads(text, object_hook=_untag) if '{"\\u0000' in text else json.loads(text)
+    return _decode_tagged(text) if '{"\\u0000' in text else json.loads(text)
 
 
 def line(record: Any) -> bytes:

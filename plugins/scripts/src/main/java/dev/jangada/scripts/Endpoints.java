@@ -17,6 +17,7 @@ import dev.jangada.planner.SchemaSources;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.scripts.json.JsonStrings;
 import dev.jangada.scripts.streaming.Lines;
+import dev.jangada.scripts.table.ColumnBlocks;
 import dev.jangada.scripts.table.JsonLinesOutput;
 import dev.jangada.scripts.table.SchemaJson;
 import dev.jangada.scripts.table.ScriptInput;
@@ -83,7 +84,7 @@ public final class Endpoints {
                 }
                 JsonView rows = new JsonView(TableOptions.parse(given).from(Caller.PYTHON), true);
                 yield new ScriptInput<>(
-                        rows,
+                        node.flag("blocks") ? new ColumnBlocks(rows) : rows,
                         row -> row,
                         Optional.of(rows.options()).filter(each -> node.flag("described")),
                         skips,

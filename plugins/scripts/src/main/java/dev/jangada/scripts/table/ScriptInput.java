@@ -223,6 +223,11 @@ public record ScriptInput<T>(
         }
 
         @Override
+        public long filteredRecords() {
+            return records == null ? 0 : records.filteredRecords();
+        }
+
+        @Override
         public void close() throws IOException {
             if (records != null) {
                 records.close();
