@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Locale;
@@ -104,11 +105,12 @@ final class ColumnBuffer {
     }
 
     private static long micros(LocalDateTime time) {
-        if (time.getNano() % 1_000 != 0) {
+        int nanos = time.get(ChronoField.NANO_OF_SECOND);
+        if (nanos % 1_000 != 0) {
             throw new IllegalArgumentException(
                     "has nanoseconds, which Python lacks (read the file with pyarrow and pandas)");
         }
-        return Math.addExact(Math.multiplyExact(time.toEpochSecond(ZoneOffset.UTC), 1_000_000), time.getNano() / 1_000);
+        return Math.addExact(Math.multiplyExact(time.toEpochSecond(ZoneOffset.UTC), 1_000_000), nanos / 1_000);
     }
 
     private void writeJson(int row, Object stored) throws IOException {
