@@ -122,23 +122,16 @@
     <palantir-format.version>2.103.0</palantir-format.version>
     <spotless-plugin.version>3.12.0</spotless-plugin.version>
     <checks.skip>false</checks.skip>
-    <!-- Lints to turn off in one module. Starts with a comma. -->
-    <checks.lint.module/>
-    <!-- NullAway checks generics only with -Dchecks.jspecify-mode=true. -->
-    <checks.jspecify-mode>false</checks.jspecify-mode>
     <!--
-      Off in Error Prone:
-        MissingSummary  a method whose Javadoc is one @return line says enough
-        IfChainToSwitch  a switch over types generates a class at its first use, which slows down short processes
-        UnnamedVariable  the name of an unused variable can tell the reader what it is
-        StringSplitter  proposes a library that we do not use
-        ReferenceEquality  we compare mutable entities, graph nodes and constants by identity on purpose
-        MixedMutabilityReturnType  callers do not change the collections that they get
-      Generated protobuf code is exempt, and its packages count as unannotated for NullAway.
+      The compiler's lints. The build applies them to the tests, and .ci/lint-java to the main code. Left out of "all":
+        processing  javac complains that no processor claimed an annotation; we run none
+        classfile   libraries refer to annotations that they do not ship
+        path        their manifests name jars that we do not have
+        serial      nothing here is ever serialized by Java
+        try         a resource may be opened for its scope alone (a lock, a span)
+        this-escape our constructors call only methods of classes that we extend ourselves
     -->
-    <checks.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:IfChainToSwitch:OFF -Xep:UnnamedVariable:OFF -Xep:StringSplitter:OFF -Xep:ReferenceEquality:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.jangada -XepOpt:NullAway:UnannotatedSubPackages=dev\.jangada\.protocol\.v[0-9]+ -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${checks.jspecify-mode}</checks.errorprone>
-    <!-- Error Prone checks tests only in the long form of a suite, because loading it for each module takes longer than most tests. -->
-    <checks.errorprone.tests>-proc:none</checks.errorprone.tests>
+    <checks.lint>-Xlint:all,-processing,-classfile,-path,-serial,-try,-this-escape</checks.lint>
 
     <!-- Plugins. -->
     <clean-plugin.version>3.5.0</clean-plugin.version>
@@ -1362,14 +1355,29 @@
       </activation>
       <properties>
         <test.jvm.timeout.seconds>10800</test.jvm.timeout.seconds>
-        <checks.errorprone.tests>${checks.errorprone} -XepDisableAllWarnings</checks.errorprone.tests>
         <test.security>certificates</test.security>
         <test.sandbox>auto</test.sandbox>
         <test.writable>${java.io.tmpdir}</test.writable>
         <test.executor.jvm>-XX:+TieredCompilation</test.executor.jvm>
       </properties>
     </profile>
-    <!-- The static checks. -Dchecks.skip=true turns them off for a quick compilation. -->
+    <!-- .ci/lint-java asks for the jars of Error Prone with this. -->
+    <profile>
+      <id>error-prone</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${errorprone.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>${nullaway.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- The rules for dependencies, and the lints for tests. -Dchecks.skip=true turns them off, and the architecture tests too. -->
     <profile>
       <id>checks</id>
       <activation>
@@ -1379,63 +1387,21 @@
         </property>
       </activation>
       <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <showWarnings>true</showWarnings>
-                <compilerArgs>
-                  <!--
-                    Left out of "all":
-                      processing  javac complains that no processor claimed an annotation; we run none
-                      classfile   libraries refer to annotations that they do not ship
-                      serial      nothing here is ever serialised by Java
-                      try         a resource may be opened for its scope alone (a lock, a span)
-                      this-escape our constructors call only methods of classes that we extend ourselves
-                  -->
-                  <arg>-Xlint:all,-processing,-classfile,-serial,-try,-this-escape${checks.lint.module}</arg>
-                  <arg>-Werror</arg>
-                  <arg>-Xmaxwarns</arg>
-                  <arg>1000</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${errorprone.version}</version>
-                  </path>
-                  <path>
-                    <groupId>com.uber.nullaway</groupId>
-                    <artifactId>nullaway</artifactId>
-                    <version>${nullaway.version}</version>
-                  </path>
-                </annotationProcessorPaths>
-              </configuration>
-              <executions>
-                <execution>
-                  <id>default-compile</id>
-                  <configuration>
-                    <compilerArgs combine.children="append">
-                      <arg>${checks.errorprone}</arg>
-                    </compilerArgs>
-                  </configuration>
-                </execution>
-                <execution>
-                  <id>default-testCompile</id>
-                  <configuration>
-                    <compilerArgs combine.children="append">
-                      <arg>${checks.errorprone.tests}</arg>
-                    </compilerArgs>
-                  </configuration>
-                </execution>
-              </executions>
-            </plugin>
-          </plugins>
-        </pluginManagement>
         <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs>
+                    <arg>${checks.lint}</arg>
+                    <arg>-Werror</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
             <version>${enforcer-plugin.version}</version>
@@ -1488,52 +1454,6 @@
                       </excludes>
                     </bannedDependencies>
                   </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Forces recompilation of classes that were compiled without the static checks. -->
-    <profile>
-      <id>checks-skipped</id>
-      <activation>
-        <property>
-          <name>checks.skip</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>forget-compilation</id>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>clean</goal>
-                </goals>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset>
-                      <directory>${project.build.directory}/maven-status</directory>
-                    </fileset>
-                  </filesets>
                 </configuration>
               </execution>
             </executions>

@@ -19,6 +19,20 @@ jobs:
       - id: list
         run: echo "suites=$(tests/suite --list | jq -Rcn '[inputs]')" >>"$GITHUB_OUTPUT"
 
+  lint:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: .ci/install-maven
+        shell: bash
+      - run: mvn -B -DskipTests package && .ci/lint-java --tests
+
   suite:
     needs: list
     runs-on: ubuntu-24.04

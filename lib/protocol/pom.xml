@@ -13,11 +13,6 @@
   <name>Jangada Protocol</name>
   <description>The protobuf messages and gRPC services, with shared transport code</description>
 
-  <properties>
-    <!-- The code that protoc generates falls through switch cases. -->
-    <checks.lint.module>,-fallthrough</checks.lint.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>

@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
+      <artifactId>jangada-examples</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
       <artifactId>jangada-tables</artifactId>
     </dependency>
     <dependency>
