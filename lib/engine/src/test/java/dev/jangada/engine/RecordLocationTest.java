@@ -83,7 +83,7 @@ class RecordLocationTest {
     void failureNamesTheLocationAfterASecondUse(ProgramRunner runner) {
         JobDefinition program = job -> {
             DataSet<String> words = words(job);
-            words.map(word -> 1 / word.compareTo("c")).writeText("quotients");
+            words.map(word -> 1 / (word.charAt(0) - 'c')).writeText("quotients");
             words.distinct().writeText("distinct");
         };
 

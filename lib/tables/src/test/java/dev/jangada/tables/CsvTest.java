@@ -36,6 +36,7 @@ class CsvTest {
     private static final Csv<Row> ROWS = Csv.of(Row.class);
 
     @Test
+    @SuppressWarnings("NullAway") // A component without an annotation can be null.
     void readsQuotesNullsAndBothLineEnds() throws IOException {
         assertThat(TableFiles.read(ROWS, "\ufeffNote,ID,name\r\n\"\",1,\"a,\r\n\"\"b\"\"\"\r\n\n,2.0,\n5\" disk,3,x"))
                 .containsExactly(
@@ -98,6 +99,7 @@ class CsvTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // A component without an annotation can be null.
     void raggedRowsLoseNoValue() throws IOException {
         assertThat(TableFiles.read(ROWS.allowRaggedRows(), "id,name,note\n1,a,b,,\n2\n"))
                 .containsExactly(new Row(1, "a", Optional.of("b")), new Row(2, null, Optional.empty()));

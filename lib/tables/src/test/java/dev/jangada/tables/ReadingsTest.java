@@ -446,6 +446,7 @@ class ReadingsTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // A component without an annotation can be null.
     void emptyFieldIsNullUnlessTheComponentCannotBe() throws IOException {
         record Names(String plain, @NonNull String required) {}
 

@@ -118,7 +118,7 @@ class JoinedPartsTest {
     void planAboveTheLimitIsRefusedBeforeAnyTaskRuns() {
         assertThatThrownBy(() -> run(job -> job.generate(1_000_000)
                         .union(job.generate(1))
-                        .map(n -> n / (n - n))
+                        .map(n -> n / (n * 0))
                         .writeText()))
                 .hasMessageContaining("a step may have at most 1000000 tasks");
     }

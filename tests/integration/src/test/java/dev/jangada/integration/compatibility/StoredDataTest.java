@@ -102,6 +102,7 @@ class StoredDataTest {
 
     @ParameterizedTest
     @ValueSource(strings = {EARLIER, FORMAT_1})
+    @SuppressWarnings("NullAway") // A component without an annotation can be null.
     void recordsOfEverySchemaLiveOn(String commit) throws IOException {
         Warehouse warehouse = warehouse(commit);
         NamedDataSet<Key, Value> records = warehouse.data("records", Key.class, Value.class);
@@ -133,6 +134,7 @@ class StoredDataTest {
 
     @ParameterizedTest
     @ValueSource(strings = {EARLIER, FORMAT_1})
+    @SuppressWarnings("NullAway") // A component without an annotation can be null.
     void boxedComponentsLoadIntoTheClassThatSavedThem(String commit) throws IOException {
         Warehouse warehouse = warehouse(commit);
         Map<Boxed, Boxed> stored = new HashMap<>();

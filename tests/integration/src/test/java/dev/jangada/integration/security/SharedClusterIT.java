@@ -117,7 +117,7 @@ class SharedClusterIT {
                         .out())
                 .containsPattern("ana +read +" + ofAna.getParent() + "\n");
         users.grants()
-                .give("bob", Right.READ, ofBob.getParent())
+                .give("bob", Right.READ, ofBob.resolve("..").normalize())
                 .give("bob", Right.READ, "s3://bucket/bob")
                 .give("everyone", Right.WRITE, scratch)
                 .give("everyone", Right.WRITE, "s3://bucket/scratch");
@@ -275,7 +275,7 @@ class SharedClusterIT {
         assertThat(refusal("bob", count(ofBob).output(ofAna.resolveSibling("out"))))
                 .contains("bob may not write");
         assertThat(refusal("bob", count(ofBob).output("s3://bucket/bob/out"))).contains("bob may not write");
-        assertThat(ofAna.getParent().toFile().list()).containsExactly("in");
+        assertThat(ofAna.resolve("..").toFile().list()).containsExactly("in");
     }
 
     @Test
