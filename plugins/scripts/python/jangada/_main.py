@@ -4,12 +4,14 @@ It imports nothing of the package before that, and runs on any version of Python
 """
 
 
-def _jangada_start():
+def _jangada_start(may_fork=False):
     import json
     import os
     import sys
     import time
 
+    given = dict(os.environ)
+    may_fork = may_fork and not sys.argv[1:] and given.get("JANGADA_TASK_MEMORY", "0") == "0"
     if __name__ == "__main__":
         os.environ["JANGADA_PROCESS_DIRECTORY"] = os.getcwd()
     else:  # A child of multiprocessing starts in the directory that its parent has changed to.
@@ -46,13 +48,19 @@ def _jangada_start():
             " functions: start the workers with the same version on their PATH, name another interpreter of theirs"
             " with --python, or bring one with --environment" % (settings["python"], sys.executable, version)
         )
+    if may_fork and settings["forks"]:  # The libraries of earlier jobs would count against a reservation of memory.
+        del sys.path[0]
+        from jangada import _forks
+
+        _forks.serve(__file__, given)
+        return _jangada_start()
     from jangada import _worker
 
     return _worker, settings
 
 
 if __name__ == "__main__":
-    _jangada_worker, _jangada_settings = _jangada_start()
+    _jangada_worker, _jangada_settings = _jangada_start(may_fork=True)
     raise SystemExit(_jangada_worker.main(_jangada_settings))
 if __name__ == "__mp_main__":  # A child of multiprocessing needs the script's definitions.
     _jangada_os = __import__("os")

@@ -14,7 +14,7 @@ import threading
 import time
 from typing import Any, Iterator, Sequence
 
-from . import _package
+from . import _forks, _package
 from ._code import _restore
 from ._errors import DefinitionError, describe
 from ._operators import _reads, _task
@@ -22,7 +22,6 @@ from ._operators import _reads, _task
 _MAX_BATCH_RECORDS = 1000
 _MAX_BATCH_BYTES = 256 << 10
 _MAX_MESSAGE_LENGTH = 1000
-_PICKLE = os.path.abspath(os.path.join(".jangada", "job.pickle"))
 #: The fcntl F_SETPIPE_SZ of Linux, and its usual limit. Larger pipes save most switches between the processes.
 _PIPE_SIZE = 1031, 1 << 20
 
@@ -158,10 +157,15 @@ def _check_libraries(versions: dict) -> None:
             )
 
 
+def _shipped(*names: str) -> str:
+    """Returns a path in the directory in which the process has started."""
+    return os.path.join(os.environ["JANGADA_PROCESS_DIRECTORY"], *names)
+
+
 def _load(is_first: bool) -> _restore.Job:
     global is_in_task
     is_in_task = True
-    with open(_PICKLE, "rb") as file:
+    with open(_shipped(".jangada", "job.pickle"), "rb") as file:
         return _restore.load(file.read(), is_first)
 
 
@@ -194,7 +198,7 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
     import linecache
     import traceback  # It takes longer to import than a small task takes to run.
 
-    with open(os.path.join(os.path.dirname(_PICKLE), "sources.json"), "rb") as file:
+    with open(_shipped(".jangada", "sources.json"), "rb") as file:
         for name, lines in json.load(file).items():
             known = {
                 **dict(enumerate(linecache.getlines(name), 1)),
@@ -218,9 +222,7 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
         link.stack = traceback.StackSummary.from_list(own)
         frames = frames or own
         link = link.__cause__ or link.__context__
-    sys.stderr.write(
-        "".join(report.format()).replace(f'File "{os.path.dirname(os.path.dirname(_PICKLE))}{os.sep}', 'File "')
-    )
+    sys.stderr.write("".join(report.format()).replace(f'File "{_shipped("")}', 'File "'))
     text = (str(error) if type(error) is DefinitionError else f"{type(error).__name__}: {error}")[
         :_MAX_MESSAGE_LENGTH
     ] + _advice(error)
@@ -288,7 +290,9 @@ def main(settings: dict) -> int:
     job = None
     outside = _reads.Reads(os.getcwd(), settings["is_packed"])
     state = None  # Of the modules at the start. A process in which that has changed serves only its own call.
-    for _, payload in iter(engine.receive, (b"", b"")):
+    for letter, payload in iter(engine.receive, (b"", b"")):
+        if letter == b"X":
+            _forks.end_child()
         header = json.loads(payload)
         task = _task.Task(engine.store, instances, header["code"])
         task.secrets = header["secrets"]
@@ -322,6 +326,7 @@ def main(settings: dict) -> int:
             if instances or is_marked or (state is not None and state != _restore.state(job)):
                 state = None
             last = {"count": count, "counters": task.counters, "reusable": True, "shared": state is not None}
+            last["forked"] = _forks.is_child() and not outside.has_children
             last.update(_dependencies(outside, task, header["cache"], call))
         except BaseException as error:
             last = _failure(error, task, reads)

@@ -14,7 +14,7 @@ from .. import _package, _worker
 from .._code import _identity, _modules, _restore, _usage
 from .._definition import _plan
 from .._errors import DefinitionError
-from .._operators import _calls, _task
+from .._operators import _calls, _libraries, _task
 from .._operators._functions import Chain
 from .._records import _text
 from .._records._values import cloudpickle
@@ -169,6 +169,8 @@ class Shipment:
             "path": _modules.library_paths() if is_same else [],
             "reads_environment": any(each.usage.environment for each in self._identities.values()),
             "ships_package": not is_same,
+            "forks": is_same and sys.platform == "linux",  # The libraries of macOS do not survive a fork.
+            "preloads": all(_ignores_other_modules(each.usage) for each in self._identities.values()),
             "is_packed": bool(take(words, "--environment", removes=False)),
             "only_computes": not any(usage.libraries for usage in usages),
             "calls": self._prepare_calls(python, working_directory, words, session_cache is not None),
@@ -249,6 +251,11 @@ def _sources(node: dict) -> list[int]:
 def _unpickles(usage: _usage.Usage) -> bool:
     words = usage.words
     return "read_pickle" in words or bool(words & {"load", "loads", "Unpickler"} and words & _PICKLERS)
+
+
+def _ignores_other_modules(usage: _usage.Usage) -> bool:
+    """A task judges a library that is not known by the modules that its process has; see `_libraries.unobserved`."""
+    return all(map(_libraries.is_known, usage.names())) and not _unpickles(usage)
 
 
 def _script_classes() -> list[type]:

@@ -78,6 +78,11 @@ public abstract class CommandScope implements AutoCloseable {
         return Optional.empty();
     }
 
+    /** Like {@link #scratchDirectory}, but it lasts as long as the step. */
+    public Path stepDirectory() throws IOException {
+        return scratchDirectory();
+    }
+
     /** Names the machine in messages. */
     public String host() {
         return "this machine";

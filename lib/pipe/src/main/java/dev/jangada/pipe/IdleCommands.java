@@ -1,45 +1,66 @@
 package dev.jangada.pipe;
 
 import dev.jangada.common.DaemonThreads;
-import java.io.IOException;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps commands alive between the tasks of one step, so that an interpreter loads its libraries and models once for
- * each slot. A command is either here or in use by a task, so there are no more of them than slots. Thread-safe.
+ * each slot. A command is either here or in use by a task, so there are no more of them than slots. Afterwards, a {@link
+ * ForkServer} waits for a later step or job in another set of this kind, the <i>spares</i>. Thread-safe.
  */
 public final class IdleCommands implements AutoCloseable {
     /**
      * The next task of a step normally arrives within milliseconds. Until then, the command holds memory that nobody
      * counts.
      */
-    private static final long MAX_IDLE_MILLIS = 5_000;
+    private static final Duration MAX_IDLE = Duration.ofSeconds(5);
 
-    private final Directory directory;
+    /** A person may think this long between two actions of a session. A spare holds only its libraries. */
+    private static final Duration MAX_SPARE = Duration.ofMinutes(15);
+
+    private final Duration maxIdle;
+    private final int capacity;
+    private final Optional<IdleCommands> spares;
+    private final Set<IdleCommands> steps = ConcurrentHashMap.newKeySet();
     private final List<Entry> entries = new ArrayList<>();
     private boolean isClosed;
-
-    /** Creates a directory that lasts as long as the step. */
-    @FunctionalInterface
-    public interface Directory {
-        Path create() throws IOException;
-    }
 
     /** Each period of idleness has its own timer, which distinguishes two entries for one command. */
     private record Entry(List<Object> keys, RunningCommand command, CountDownLatch taken) {}
 
-    /** Creates an empty set, given the place for the working directories of its commands. */
-    public IdleCommands(Directory directory) {
-        this.directory = directory;
+    private IdleCommands(Duration maxIdle, int capacity, Optional<IdleCommands> spares) {
+        this.maxIdle = maxIdle;
+        this.capacity = capacity;
+        this.spares = spares;
     }
 
-    Path directory() throws IOException {
-        return directory.create();
+    /** Creates the spares of an executor. Steps that hold models have servers of their own, so there may be more than slots. */
+    public static IdleCommands spares(int slots) {
+        return new IdleCommands(MAX_SPARE, 2 * slots, Optional.empty());
+    }
+
+    /** Creates the set of a step, which passes its fork servers on to this one. */
+    public IdleCommands newStep() {
+        IdleCommands step = new IdleCommands(MAX_IDLE, Integer.MAX_VALUE, Optional.of(this));
+        steps.add(step);
+        return step;
+    }
+
+    /** Removes and returns a fork server without a child: a spare, or else one that another step can do without. */
+    Optional<RunningCommand> takeForkServer(Object key) {
+        return spares.flatMap(all -> all.take(List.of(key))
+                .filter(RunningCommand::closeUnlessQuiet)
+                .or(() -> all.steps.stream()
+                        .flatMap(step -> step.take(List.of(key)).stream())
+                        .filter(command -> command.closeUnlessQuiet() && command.endChildOrClose())
+                        .findFirst()));
     }
 
     /** Removes and returns a command that was kept under one of some keys. It prefers the earlier keys. */
@@ -55,9 +76,12 @@ public final class IdleCommands implements AutoCloseable {
         return entries.remove(entry);
     }
 
-    /** Keeps a command for a while, and returns whether it has done so. */
+    /** Keeps a command for a while, and returns whether it has done so. It may replace the one that is oldest. */
     synchronized boolean keep(List<Object> keys, RunningCommand command) {
         if (!isClosed) {
+            entries.reversed().stream()
+                    .skip(capacity - 1)
+                    .forEach(old -> old.taken().countDown());
             Entry entry = new Entry(keys, command, new CountDownLatch(1));
             entries.add(entry);
             DaemonThreads.start("idle-command", () -> expire(entry));
@@ -67,19 +91,20 @@ public final class IdleCommands implements AutoCloseable {
 
     private void expire(Entry entry) {
         try {
-            boolean unused = entry.taken().await(MAX_IDLE_MILLIS, TimeUnit.MILLISECONDS);
+            boolean unused = entry.taken().await(maxIdle.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         if (remove(entry)) {
-            entry.command().close();
+            spares.ifPresentOrElse(entry.command()::becomeSpare, entry.command()::close);
         }
     }
 
-    /** Ends all idle commands in the background, and keeps no more. */
+    /** Ends or passes on all idle commands in the background, and keeps no more. */
     @Override
     public synchronized void close() {
         isClosed = true;
+        spares.ifPresent(all -> all.steps.remove(this));
         entries.forEach(entry -> entry.taken().countDown());
     }
 }

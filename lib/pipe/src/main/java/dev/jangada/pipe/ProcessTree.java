@@ -80,6 +80,18 @@ final class ProcessTree {
         return memory;
     }
 
+    /** Adds the mark by which the guard finds a process to an environment, and returns it. */
+    Map<String, String> marked(Map<String, String> environment) {
+        environment.put(MARK_VARIABLE, mark);
+        return environment;
+    }
+
+    /** From now on, only {@link #kill} or the end of this JVM ends the processes. */
+    void outliveJob() {
+        StartedProcesses.exempt(guard);
+        StartedProcesses.exempt(supervisor);
+    }
+
     /** Starts a command in its working directory. */
     static ProcessTree start(Command command, DataChannels channels, WorkingDirectory directory, String host)
             throws IOException {

@@ -7,13 +7,14 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.common.DaemonThreads;
 import dev.jangada.common.Platform;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of an external command. Owned by the task's thread, which also receives the output.
@@ -37,12 +38,18 @@ public final class RunningCommand implements AutoCloseable {
     /** How messages refer to the command. */
     private final String subject;
 
-    private final WorkingDirectory directory;
+    private WorkingDirectory directory;
     private final ProcessTree processes;
     private final BlockExchange blocks = new BlockExchange();
     private final ByteSink input = new ByteSink(BlockExchange.BLOCK_BYTES);
     private final List<Thread> threads = new ArrayList<>();
     private boolean hasUnsentInput;
+
+    /** Set while the command can serve another job. */
+    private @Nullable Spare spare;
+
+    /** How a command serves another job, and the key under which it waits for one. */
+    private record Spare(ForkServer server, Object key) {}
 
     /** The next five fields belong to the task that uses the command. */
     private CommandScope scope;
@@ -80,7 +87,7 @@ public final class RunningCommand implements AutoCloseable {
     public static RunningCommand start(
             Command command, String subject, List<CommandScope.Input> inputs, Consumer<Utf8> out) {
         LineSplitter lines = new LineSplitter(subject, out);
-        RunningCommand running = launch(command, subject, DataChannels.STANDARD, Optional.empty());
+        RunningCommand running = launch(command, subject, DataChannels.STANDARD);
         running.attach(inputs, lines::accept, false);
         running.endOfOutput = lines::finish;
         return running;
@@ -88,7 +95,8 @@ public final class RunningCommand implements AutoCloseable {
 
     /**
      * Like {@link #start}, for a command that uses {@link DataChannels#SEPARATE}. It takes over a command that an
-     * earlier task has {@linkplain #release released} under an equal key, or else one that accepts any key.
+     * earlier task has {@linkplain #release released} under an equal key, or else one that accepts any key, or else
+     * a spare.
      *
      * @param out receives the output in blocks of any size
      */
@@ -97,7 +105,9 @@ public final class RunningCommand implements AutoCloseable {
         Optional<IdleCommands> idle = scope.idleCommands();
         RunningCommand running = idle.flatMap(all -> all.take(keys(command, key, true)))
                 .filter(RunningCommand::closeUnlessQuiet)
-                .orElseGet(() -> launch(command, subjectOf(command), DataChannels.SEPARATE, idle));
+                .or(() -> idle.flatMap(all -> all.takeForkServer(spareKey(command)))
+                        .map(found -> found.startChild(command)))
+                .orElseGet(() -> launch(command, subjectOf(command), DataChannels.SEPARATE));
         running.attach(scope.inputs(), out, true);
         return running;
     }
@@ -107,8 +117,64 @@ public final class RunningCommand implements AutoCloseable {
         return isShared ? List.of(List.of(any, key), any) : List.of(List.of(any, key));
     }
 
+    /** A process reads some variables only at its start. No spare has secrets. */
+    private static Object spareKey(Command command) {
+        return List.of(
+                command.toString(),
+                command.variables(),
+                command.secrets().isEmpty(),
+                CommandScope.current().variables());
+    }
+
+    private RunningCommand startChild(Command of) {
+        CommandScope taker = CommandScope.current();
+        try {
+            directory = WorkingDirectory.create(taker, taker.stepDirectory());
+            Objects.requireNonNull(spare)
+                    .server()
+                    .startChild(directory.path(), processes.marked(directory.environment(of, taker.host())), input);
+            return this;
+        } catch (IOException e) {
+            close();
+            throw new CommandSetupException(e);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Gives an idle command to the spares if it is a fork server, and otherwise closes it. */
+    void becomeSpare(IdleCommands spares) {
+        if (endChildOrClose()
+                && !spares.keep(List.of(Objects.requireNonNull(spare).key()), this)) {
+            close();
+        }
+    }
+
+    /** Ends the child of an idle fork server, and returns whether it has done so. */
+    boolean endChildOrClose() {
+        try {
+            if (spare != null) {
+                attach(List.of(), block -> {}, true);
+                spare.server().endChild(input);
+                long start = System.nanoTime();
+                await(() -> errors.isIdle() || System.nanoTime() - start > MAX_LINGER_MILLIS * 1_000_000);
+                if (errors.isIdle()) {
+                    WorkingDirectory.delete(directory.path());
+                    return true;
+                }
+            }
+        } catch (CommandException e) {
+            // The command is replaced.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        close();
+        return false;
+    }
+
     /** The supervisor reports the exit of a command on the standard error, so a quiet command is still alive. */
-    private boolean closeUnlessQuiet() {
+    boolean closeUnlessQuiet() {
         try {
             if (!hasExited() && processes.supervisor().getErrorStream().available() == 0) {
                 return true;
@@ -120,15 +186,14 @@ public final class RunningCommand implements AutoCloseable {
         return false;
     }
 
-    private static RunningCommand launch(
-            Command command, String subject, DataChannels channels, Optional<IdleCommands> idle) {
+    private static RunningCommand launch(Command command, String subject, DataChannels channels) {
         if (Platform.isWindows()) {
             throw CommandException.permanent(Platform.refusal("a task that runs a command, Python or Node"));
         }
         CommandScope scope = CommandScope.current();
         try {
-            Path parent = idle.isPresent() ? idle.get().directory() : scope.scratchDirectory();
-            WorkingDirectory directory = WorkingDirectory.create(scope, parent);
+            WorkingDirectory directory = WorkingDirectory.create(
+                    scope, channels == DataChannels.SEPARATE ? scope.stepDirectory() : scope.scratchDirectory());
             ProcessTree processes;
             try {
                 processes = ProcessTree.start(command, channels, directory, scope.host());
@@ -229,15 +294,25 @@ public final class RunningCommand implements AutoCloseable {
      * write the line {@code reporter:idle} to its standard error.
      *
      * @param isShared whether a task with another key may take the command
+     * @param server the protocol of the command, if it can serve another job after this step
      * @return true if the command was kept, in which case the caller must not use or close it
      */
-    public boolean release(Object key, boolean isShared, TaskContext context) throws InterruptedException {
+    public boolean release(Object key, boolean isShared, Optional<ForkServer> server, TaskContext context)
+            throws InterruptedException {
         await(errors::isIdle);
+        spare = server.filter(any -> command.secrets().isEmpty())
+                .map(protocol -> new Spare(protocol, spareKey(command)))
+                .orElse(null);
+        List<Object> keys = new ArrayList<>(keys(command, key, isShared));
+        if (spare != null) {
+            processes.outliveJob();
+            if (isShared) { // Its child holds nothing that is costly to load again.
+                keys.add(spare.key());
+            }
+        }
         errors.addCountersTo(context);
         return !hasExited()
-                && scope.idleCommands()
-                        .map(idle -> idle.keep(keys(command, key, isShared), this))
-                        .orElse(false);
+                && scope.idleCommands().map(idle -> idle.keep(keys, this)).orElse(false);
     }
 
     private boolean hasExited() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Finds and kills the processes that user code has started, and their descendants. Thread-safe.
@@ -30,6 +31,8 @@ public final class StartedProcesses {
     /** Later passes catch the processes that were started during an earlier one. */
     private static final int MAX_PASSES = 6;
 
+    private static final Set<ProcessHandle> EXEMPT = ConcurrentHashMap.newKeySet();
+
     private final Set<Watch> running = new HashSet<>();
     private final Set<ProcessHandle> started = new HashSet<>();
     private boolean ended;
@@ -40,6 +43,12 @@ public final class StartedProcesses {
         List<ProcessHandle> descendants = process.descendants().toList();
         process.destroyForcibly();
         descendants.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Lets a process outlive the job whose thread has started it. */
+    static void exempt(Process process) {
+        EXEMPT.removeIf(known -> !known.isAlive());
+        EXEMPT.add(process.toHandle());
     }
 
     /** Adds a new mark to the environment of a child JVM that is about to start. */
@@ -95,6 +104,7 @@ public final class StartedProcesses {
     public synchronized void end() {
         ended = true;
         running.forEach(watch -> started.addAll(watch.newChildren()));
+        started.removeAll(EXEMPT);
         started.forEach(StartedProcesses::killTree);
         started.clear();
     }

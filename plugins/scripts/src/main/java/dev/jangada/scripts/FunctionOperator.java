@@ -12,6 +12,7 @@ import dev.jangada.api.type.JsonValue;
 import dev.jangada.common.CacheReport;
 import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.CommandScope;
+import dev.jangada.pipe.ForkServer;
 import dev.jangada.pipe.RunningCommand;
 import dev.jangada.planner.graph.AttemptReads;
 import dev.jangada.planner.graph.UnitScope;
@@ -64,6 +65,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
     private boolean hasEnded;
     private boolean isReusable;
     private boolean isShared;
+    private Optional<ForkServer> server = Optional.empty();
 
     /**
      * What a process has to run.
@@ -213,6 +215,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
         addDependencies(last);
         isReusable = last.flag("reusable");
         isShared = last.flag("shared");
+        server = last.flag("forked") ? Optional.of(new ForkFrames()) : Optional.empty();
         hasEnded = true;
     }
 
@@ -251,7 +254,7 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
             throw violation("exited before it had sent all of its results: do not end the process in a function");
         } else if (!isReusable) {
             process.finish(out.context());
-        } else if (process.release(header, isShared, out.context())) {
+        } else if (process.release(header, isShared, server, out.context())) {
             running = null;
         }
     }

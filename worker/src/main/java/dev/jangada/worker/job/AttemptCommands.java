@@ -67,6 +67,11 @@ public final class AttemptCommands extends CommandScope {
     }
 
     @Override
+    public Path stepDirectory() throws IOException {
+        return job.directory().makeRuntime();
+    }
+
+    @Override
     public String host() {
         return "worker " + job.context().worker().getWorker();
     }

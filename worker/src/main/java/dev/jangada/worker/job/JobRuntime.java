@@ -59,7 +59,8 @@ public final class JobRuntime implements Closeable {
     private final Object unpacking = new Object();
     private volatile JobPaths paths;
     private volatile StepSecrets secrets;
-    private volatile IdleCommands idleCommands = newIdleCommands();
+    private final IdleCommands spares;
+    private volatile IdleCommands idleCommands;
     /** Written under {@link #unpacking}. */
     private volatile @Nullable RuntimeJob runtime;
 
@@ -75,11 +76,14 @@ public final class JobRuntime implements Closeable {
 
     /** Creates the runtime of a job, with its own classes. */
     public JobRuntime(JobDescription description, SharedResources shared) {
-        this(description, shared, new JobClasses(shared.artifacts()));
+        this(description, shared, new JobClasses(shared.artifacts()), IdleCommands.spares(1));
+        spares.close();
     }
 
     /** Creates the runtime of a step that shares the classes of its job. The caller closes the classes. */
-    JobRuntime(JobDescription description, SharedResources shared, JobClasses classes) {
+    JobRuntime(JobDescription description, SharedResources shared, JobClasses classes, IdleCommands spares) {
+        this.spares = spares;
+        this.idleCommands = spares.newStep();
         this.job = description.getJob();
         this.description = description;
         this.shared = shared;
@@ -103,7 +107,7 @@ public final class JobRuntime implements Closeable {
         if (newer.getVersion() != description.getVersion()) {
             paths = new JobPaths(newer.getRequest(), shared.artifacts());
             idleCommands.close(); // They have the files from before the resume.
-            idleCommands = newIdleCommands();
+            idleCommands = spares.newStep();
         }
 
         secrets = secrets.replacedBy(newer.getSecrets());
@@ -261,10 +265,6 @@ public final class JobRuntime implements Closeable {
     /** Returns whether the job runs only built-in code. */
     public boolean isBuiltIn() {
         return JobLoader.isBuiltIn(request());
-    }
-
-    private IdleCommands newIdleCommands() {
-        return new IdleCommands(() -> directory().makeRuntime());
     }
 
     IdleCommands idleCommands() {

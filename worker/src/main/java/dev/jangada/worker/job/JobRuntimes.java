@@ -1,5 +1,6 @@
 package dev.jangada.worker.job;
 
+import dev.jangada.pipe.IdleCommands;
 import dev.jangada.protocol.v1.JobDescription;
 import java.io.IOException;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.Set;
 /** The jobs and steps that are open in one executor. The steps of a job share its classes. Thread-safe. */
 public final class JobRuntimes {
     private final JobRuntime.SharedResources shared;
+    private final IdleCommands spares;
     private final Map<String, JobRuntime> known = new HashMap<>();
     /** The known runtimes, plus the removed ones whose attempts have not finished. */
     private final Set<JobRuntime> open = new HashSet<>();
@@ -21,6 +23,7 @@ public final class JobRuntimes {
     /** Creates an empty registry. */
     public JobRuntimes(JobRuntime.SharedResources shared) {
         this.shared = shared;
+        this.spares = IdleCommands.spares(shared.context().slots());
     }
 
     /** Adds a job or step, or updates its description. */
@@ -29,7 +32,7 @@ public final class JobRuntimes {
         if (runtime == null) {
             JobClasses shared =
                     classes.computeIfAbsent(JobRuntime.owner(job), owner -> new JobClasses(this.shared.artifacts()));
-            JobRuntime begun = new JobRuntime(job, this.shared, shared);
+            JobRuntime begun = new JobRuntime(job, this.shared, shared, spares);
             open.add(begun);
             known.put(job.getJob(), begun);
         } else {
@@ -73,6 +76,7 @@ public final class JobRuntimes {
 
     /** Closes all runtimes, even if attempts are still running. */
     public synchronized void closeAll() {
+        spares.close();
         Set.copyOf(open).forEach(this::close);
     }
 }

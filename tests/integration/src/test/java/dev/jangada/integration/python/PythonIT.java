@@ -57,6 +57,11 @@ class PythonIT {
     }
 
     @Test
+    void sessionKeepsItsInterpretersButNoStateOfAJob() {
+        assertThat(tests("test_forks")).contains("OK");
+    }
+
+    @Test
     void tablesHaveOneMeaningAndLookingIsCheap() {
         assertThat(tests("test_tables")).contains("OK");
     }
