@@ -48,7 +48,7 @@ class TablesTest(unittest.TestCase):
             "id,name,price,day,at,sent,paid,big",
             *(
                 f"{i},São {i},{i}.5,2026-01-02,1969-12-31 23:59:59.5,2026-01-02T03:00-03:00,true,1"
-                for i in range(40_000)
+                for i in range(17_000)  # More than one block.
             ),
             ",x,NA,,,,,",
             f"-1,,-0.0,1900-01-01,2026-01-02 00:00,2026-01-02T03:00Z,false,{2**63}",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,13 +47,25 @@ class MutantsSimTest {
         LoggerFactory.getILoggerFactory();
     }
 
+    /** The short form plants only some of them. */
     @Test
     void everyMutantIsCaught() throws IOException {
-        List<String> missed = mutants().parallelStream() // Each mutant has its own class loader.
+        List<Mutant> all = mutants();
+        List<String> missed = IntStream.range(0, all.size())
+                .parallel() // Each mutant has its own class loader.
+                .filter(index -> Tier.isLongForm() || index % 6 == 0)
+                .mapToObj(all::get)
                 .filter(mutant -> !isCaught(mutant))
                 .map(Mutant::name)
                 .toList();
         assertThat(missed).as("mutants that no check catches").isEmpty();
+    }
+
+    @Test
+    void everyMutantStillFitsTheSource() throws IOException {
+        for (Mutant mutant : mutants()) {
+            assertThat(Mutant.sources(ROOT, List.of(mutant))).as(mutant.name()).isNotEmpty();
+        }
     }
 
     private static boolean isCaught(Mutant mutant) {

@@ -21,6 +21,7 @@ import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.OutputPart;
 import dev.jangada.client.WorkerStatus;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -230,6 +231,7 @@ class ChangingMachinesIT {
     }
 
     @Test
+    @LongForm
     void jobSurvivesAWorkerWhoseMountHangs() throws IOException {
         assumeTrue(Files.exists(Path.of("/dev/fuse")), "a mount that hangs needs /dev/fuse");
         // No process reads the requests of this file system.
@@ -244,6 +246,7 @@ class ChangingMachinesIT {
     }
 
     @Test
+    @LongForm
     void jobSurvivesAWorkerWhoseMountBecomesReadOnly() throws IOException {
         cluster.host("w2").shell("mount -o remount,bind,ro " + cluster.data());
         faults.add(() -> cluster.host("w2").shell("mount -o remount,bind,rw " + cluster.data()));

@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tier;
 import io.trino.tpcds.Results;
 import io.trino.tpcds.Session;
 import io.trino.tpcds.Table;
@@ -102,7 +103,8 @@ class BenchmarkQueriesIT {
                             requireNonNull(TpchTable.class.getResourceAsStream("queries/q" + number + ".sql"))) {
                         String query = new String(in.readAllBytes(), UTF_8)
                                 .replaceFirst("(?is)CREATE OR REPLACE VIEW (\\w+) AS(.*?);", "WITH $1 AS ($2)");
-                        for (QueryRun run : List.of(QueryRun.hashing(400_000), QueryRun.broadcasting(400_000))) {
+                        for (QueryRun run : Tier.variants(
+                                query, List.of(QueryRun.hashing(400_000), QueryRun.broadcasting(400_000)))) {
                             assertThat(oracle.check(run, query, true).notes()).isEmpty();
                         }
                     }

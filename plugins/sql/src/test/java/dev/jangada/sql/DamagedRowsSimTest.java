@@ -62,7 +62,10 @@ class DamagedRowsSimTest {
     private record Outcome(List<String> ids, int rejects, String error) {}
 
     static LongStream seeds() {
-        return LongStream.range(0, Tier.isLongForm() ? 600 : 60);
+        // The short form has each damage in each format, at one of the three places.
+        return Tier.isLongForm()
+                ? LongStream.range(0, 600)
+                : LongStream.range(0, 20).map(seed -> seed + seed % 3 * 20);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tier;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Slow
 class QueriesTest {
     private static final QueryRun SPLIT = QueryRun.hashing(600);
+    private static final List<QueryRun> RUNS = List.of(SPLIT, QueryRun.broadcasting(600), QueryRun.DEFAULTS);
 
     @TempDir
     private Path directory;
@@ -89,7 +91,7 @@ class QueriesTest {
         for (String limit : List.of("", " LIMIT 20")) {
             String query = "WITH s AS (FROM t ORDER BY n DESC" + limit + ") SELECT s.n FROM " + from;
             List<List<String>> sorted = oracle.answer(query + " ORDER BY s.n DESC");
-            for (QueryRun run : List.of(SPLIT, QueryRun.broadcasting(600), QueryRun.DEFAULTS)) {
+            for (QueryRun run : Tier.variants(query, RUNS)) {
                 assertThat(run.run(query, oracle).rows())
                         .as("%s with %s", query, run)
                         .isEqualTo(sorted);
@@ -162,7 +164,7 @@ class QueriesTest {
                 "SELECT k, json_group_array(n) FROM (FROM %s) GROUP BY k ORDER BY k",
                 "SELECT DISTINCT ON (k) k, n FROM (FROM %s) ORDER BY k",
                 "SELECT n, lag(n) OVER () FROM (FROM %s) WHERE k = 1")) {
-            for (QueryRun run : List.of(SPLIT, QueryRun.broadcasting(600), QueryRun.DEFAULTS)) {
+            for (QueryRun run : Tier.variants(query + from, RUNS)) {
                 assertThat(run.run(query.formatted(from), oracle).rows())
                         .as("%s with %s", query.formatted(from), run)
                         .isEqualTo(oracle.answer(query.formatted("t")));
@@ -238,7 +240,8 @@ class QueriesTest {
     /** Checks that a query is distributed, and that it has the rows and the order that DuckDB gives for another. */
     private void checkAgainst(String query, String explicit, int taskBytes) throws Exception {
         List<List<String>> expected = oracle.answer(explicit);
-        for (QueryRun run : List.of(QueryRun.hashing(taskBytes), QueryRun.broadcasting(taskBytes), QueryRun.DEFAULTS)) {
+        List<QueryRun> runs = List.of(QueryRun.hashing(taskBytes), QueryRun.broadcasting(taskBytes), QueryRun.DEFAULTS);
+        for (QueryRun run : Tier.variants(query, runs)) {
             var result = run.run(query, oracle);
             assertThat(result.names()).as(query).noneMatch(name -> name.contains("compute in one task"));
             assertThat(result.rows()).as("%s with %s", query, run).isEqualTo(expected);

@@ -26,7 +26,7 @@ class RandomQuerySimTest {
 
     @Test
     void someQueriesAgree() throws Exception {
-        compare(Integer.getInteger("sql.queries", 40));
+        compare(Integer.getInteger("sql.queries", 15));
     }
 
     @Test

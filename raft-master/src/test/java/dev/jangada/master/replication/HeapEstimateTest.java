@@ -34,6 +34,7 @@ import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.protocol.v1.LoggedCommand;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tier;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.util.Collections;
@@ -42,8 +43,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the size that counts against the memory quota with the real heap, before and after a snapshot. */
 @Slow
@@ -64,8 +66,12 @@ class HeapEstimateTest {
         LONG_HISTORIES
     }
 
+    static Stream<Shape> shapes() {
+        return Tier.isLongForm() ? Stream.of(Shape.values()) : Stream.of(Shape.MAPS_WITH_PARTS, Shape.LONG_HISTORIES);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("shapes")
     void estimateIsAtLeastTheRealHeap(Shape shape) throws MalformedMessageException {
         apply(new Command.SetQuota(Limits.MAX_QUOTA_BYTES));
         WorkerProfile profile = new WorkerProfile("w:1", "host", "/d", 2, "1", false, Resources.NONE);

@@ -1,7 +1,9 @@
 package dev.jangada.testsupport;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.SplittableRandom;
 
 /** Says which command runs a test. The name of its class decides, unless it has {@link Slow} or {@link LongForm}. */
 public enum Tier {
@@ -21,6 +23,14 @@ public enum Tier {
     /** Returns whether the long form is running. A test may then use more seeds or larger inputs. */
     public static boolean isLongForm() {
         return LONG.option().equals(System.getProperty(PROPERTY));
+    }
+
+    /**
+     * Returns all variants of a case in the long form, and otherwise the one that the hash of its text selects. A test
+     * with many cases then still runs each case and each variant, but not each combination.
+     */
+    public static <T> List<T> variants(String testCase, List<T> all) {
+        return isLongForm() ? all : List.of(all.get(new SplittableRandom(testCase.hashCode()).nextInt(all.size())));
     }
 
     /** Returns whether {@code mvn verify} is running. */

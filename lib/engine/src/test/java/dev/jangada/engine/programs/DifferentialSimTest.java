@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 class DifferentialSimTest {
     private static final long FIRST = Long.getLong("programs.first", 0);
-    private static final long COUNT = Long.getLong("programs.count", Tier.isLongForm() ? 2000 : 30);
+    private static final long COUNT = Long.getLong("programs.count", Tier.isLongForm() ? 2000 : 16);
     private static final long BATCH = 20;
 
     @TempDir

@@ -21,6 +21,8 @@ import dev.jangada.s3server.S3Server;
 import dev.jangada.sql.plugin.SqlJob;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.s3.client.TestStore;
+import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tier;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.testsupport.Tool;
 import java.io.IOException;
@@ -29,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -40,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Tests that a job reads the files that existed at its start. Its output must equal that of an undisturbed run. */
@@ -64,6 +67,11 @@ class GrowingInputsIT {
     enum Place {
         FILES,
         S3
+    }
+
+    /** In the short form, the tests of a rollback and of a removed object cover S3. */
+    static List<Place> places() {
+        return Tier.isLongForm() ? List.of(Place.values()) : List.of(Place.FILES);
     }
 
     /** Reads each input in a step of its own. The argument "shape" chooses a variant. */
@@ -226,7 +234,7 @@ class GrowingInputsIT {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("places")
     void joinIgnoresNewFiles(Place where) throws IOException {
         writeInputs(where);
         writeManyFiles();
@@ -234,6 +242,7 @@ class GrowingInputsIT {
     }
 
     @Test
+    @LongForm
     void loopIgnoresNewFiles() throws IOException {
         writeInputs(Place.FILES);
         assertIgnoresNewFiles(counts("loop").reducers(2));
@@ -246,6 +255,7 @@ class GrowingInputsIT {
     }
 
     @Test
+    @LongForm
     void jobThatOutgrowsOneTaskIgnoresNewFiles() throws IOException {
         writeInputs(Place.FILES);
         JobStatus end = assertIgnoresNewFiles(counts("wide"));
@@ -253,7 +263,7 @@ class GrowingInputsIT {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("places")
     void queryIgnoresNewFiles(Place where) throws IOException {
         writeInputs(where);
         assertIgnoresNewFiles(Job.of(SqlJob.class)
@@ -265,6 +275,7 @@ class GrowingInputsIT {
     }
 
     @Test
+    @LongForm
     void pythonJoinIgnoresNewFiles() throws IOException {
         Tool.PYTHON3.require();
         writeInputs(Place.FILES);
@@ -312,6 +323,7 @@ class GrowingInputsIT {
     }
 
     @Test
+    @LongForm
     void rollbackWithoutAnOutputIgnoresNewFiles() throws IOException {
         writeInputs(Place.FILES);
 
@@ -330,7 +342,7 @@ class GrowingInputsIT {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("places")
     void resumeKeepsTheListingAndCountsTheNewFiles(Place where) throws IOException {
         writeInputs(where);
         Job job = counts("join").reducers(2);
@@ -345,6 +357,7 @@ class GrowingInputsIT {
     }
 
     @Test
+    @LongForm
     void resumeFromTheFirstStepListsAgain() throws IOException {
         writeInputs(Place.FILES);
         writeManyFiles();
@@ -376,7 +389,7 @@ class GrowingInputsIT {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("places")
     void changedFileFailsTheJobAndIsNamed(Place where) {
         writeInputs(where);
         write("right/empty.csv", "");

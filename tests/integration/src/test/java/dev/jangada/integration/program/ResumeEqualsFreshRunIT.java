@@ -6,6 +6,7 @@ import dev.jangada.cli.TestTerminal;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.client.Jangada;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,6 +127,7 @@ class ResumeEqualsFreshRunIT {
     }
 
     @Test
+    @LongForm
     void summedValueChanges() throws IOException {
         assertThat(resumeAndCompare("", """
                         sales.filter(s -> check(true, s.net() > 1000)).keyBy(Sale::country)
@@ -134,6 +136,7 @@ class ResumeEqualsFreshRunIT {
     }
 
     @Test
+    @LongForm
     void columnOfAFinishedStepChanges() throws IOException {
         assertThat(resumeAndCompare("@Column(\"<<net~gross>>\")", """
                         sales.keyBy(Sale::country).aggregate(Total.class, all -> all.sum(Sale::net))
@@ -161,6 +164,7 @@ class ResumeEqualsFreshRunIT {
     }
 
     @Test
+    @LongForm
     void newStepsFollowTheKeptOnes() throws IOException {
         assertThat(resumeAndCompare("", """
                         sales.keyBy(Sale::country).aggregate(Total.class, all -> all.sum(Sale::net))
@@ -178,6 +182,7 @@ class ResumeEqualsFreshRunIT {
     }
 
     @Test
+    @LongForm
     void conversionOfAFinishedStepChanges() throws IOException {
         assertThat(resumeAndCompare("", """
                         class Money { final long cents; Money(long cents) { this.cents = cents; } }

@@ -42,17 +42,17 @@ class PythonVersionsIT {
     @Test
     void packageWorksWithTheOldestVersions() {
         String printed = shell(Tool.PYTHON_OLDEST)
-                .succeed(UNITTEST + "test_identity test_local test_values test_versions test_engine.OperatorsTest"
-                        + " test_session.ActionsTest test_session.BadDataTest test_session.ArrowTest"
-                        + " test_session.SqlTest");
+                .succeed(UNITTEST + "test_identity test_local test_values test_versions test_session.ActionsTest"
+                        + " test_session.ArrowTest");
 
         assertThat(printed).endsWith("OK\n");
     }
 
     @Test
     @LongForm
-    void filesAndFailuresWorkWithTheOldestVersions() {
-        shell(Tool.PYTHON_OLDEST).succeed(UNITTEST + "test_engine.FilesTest test_engine.FailuresTest");
+    void otherJobsWorkWithTheOldestVersions() {
+        shell(Tool.PYTHON_OLDEST)
+                .succeed(UNITTEST + "test_engine test_session.BadDataTest test_session.SqlTest test_forks");
     }
 
     /** Python 3.13 is the newest that these releases can serve. Debian 12 has 2.2.0, and Ubuntu 24.04 has 3.0.0. */

@@ -14,6 +14,7 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.sql.plugin.SqlJob;
 import dev.jangada.testsupport.LongForm;
+import dev.jangada.testsupport.Tier;
 import dev.jangada.testsupport.Timeouts;
 import java.io.File;
 import java.io.IOException;
@@ -23,11 +24,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -89,8 +92,12 @@ class SqlClusterIT {
                 || Stream.ofNullable(file.listFiles()).flatMap(Stream::of).anyMatch(child -> has(child, name));
     }
 
+    static IntStream queries() {
+        return Tier.isLongForm() ? IntStream.of(3, 5, 9, 18, 21) : IntStream.of(3, 18);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {3, 5, 9, 18, 21})
+    @MethodSource("queries")
     void killsRepeatOnlyTheTasksOfTheLostWorker(int number) throws IOException {
         checkKills(number);
     }

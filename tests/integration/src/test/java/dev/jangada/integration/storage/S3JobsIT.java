@@ -181,6 +181,7 @@ class S3JobsIT {
     }
 
     @Test
+    @LongForm
     void clusterReadsAndWritesBoth() throws Exception {
         String in = directory.resolve("in").toString();
         String sorted = directory.resolve("sorted").toString();

@@ -142,12 +142,14 @@ public abstract class CacheContract {
         cached();
         List<Change> changes = new ArrayList<>();
         long hits = 0;
-        for (int round = 0; round < (Tier.isLongForm() ? 12 : 4); round++) {
+        for (int round = 0; round < (Tier.isLongForm() ? 12 : 2); round++) {
             if (changes.isEmpty()) {
                 changes.addAll(List.of(Change.values()));
                 Collections.shuffle(changes, random);
             }
-            List<Change> applied = List.of(changes.remove(0), changes.remove(0));
+            List<Change> applied = Stream.generate(changes::removeFirst)
+                    .limit(Tier.isLongForm() ? 2 : 4)
+                    .toList();
             for (Change change : applied) {
                 apply(change, random);
             }
