@@ -11,6 +11,7 @@ import shutil
 import subprocess
 import tempfile
 import unittest
+from typing import Optional
 
 import jangada
 import pyarrow as pa
@@ -66,6 +67,15 @@ class TablesTest(unittest.TestCase):
             self.session.read_table(name).write_parquet("blocks", overwrite=True)
             self.session.read_table(name).filter(bool).write_parquet("rows", overwrite=True)
             self.assertEqual(pq.read_table("blocks"), pq.read_table("rows"))
+
+    def test_batches_of_avro_have_the_values_of_the_rows(self):
+        schema = {"id": int, "name": Optional[str], "day": Optional[datetime.date], "tags": list[str]}
+        rows = [{"id": 1, "name": "São", "day": datetime.date(1900, 1, 2), "tags": ["a"]}]
+        rows.append({**dict.fromkeys(rows[0]), "id": 2, "tags": []})
+        self.session.of(rows).write_avro("t", schema=schema)
+
+        self.assertEqual(self.session.read_avro("t").to_arrow().to_pylist(), rows)
+        self.assertEqual(self.session.read_avro("t").map_batches(lambda table: table).collect(), rows)
 
     def test_copy_gets_blocks_and_counts_their_rows(self):
         self.write("t.csv", "n\n" + "1\n" * 20_000)

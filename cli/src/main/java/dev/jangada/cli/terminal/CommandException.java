@@ -28,11 +28,6 @@ public final class CommandException extends RuntimeException {
         return exitCode;
     }
 
-    /** Returns the exception for a usage error that has a cause. */
-    public static CommandException usage(String message, Throwable cause) {
-        return new CommandException(ExitCode.USAGE, message, cause);
-    }
-
     /** Returns the exception for a command that was valid, but failed. */
     public static CommandException failed(String message) {
         return new CommandException(ExitCode.FAILED, message, null);

@@ -97,11 +97,6 @@ public sealed interface AttemptResult {
             changes = List.copyOf(changes);
         }
 
-        /** Creates the result for a job whose input files are as it listed them. */
-        public Checked(Blob inputs, Blob freshInputs, List<Change> changes, List<Resources> needs) {
-            this(inputs, freshInputs, changes, needs, InputNotice.NONE, Optional.empty(), "");
-        }
-
         /**
          * What follows the current step in the new program.
          *

@@ -324,11 +324,6 @@ public final class Job {
         return summaryBytes;
     }
 
-    /** Returns the number of history entries that are kept. */
-    public int historySize() {
-        return history.size();
-    }
-
     /** Returns the counters of the committed attempts of all steps that were not rolled back or discarded. */
     public CounterSet counters() {
         Step current = currentStep();

@@ -52,12 +52,6 @@ public record TaskEnvironment(
                 PartCache.NONE);
     }
 
-    /** Returns a copy with another storage for input. */
-    public TaskEnvironment with(Storage input) {
-        return new TaskEnvironment(
-                workDirectory, memoryBytes, input, output, progress, cancellation, skipMode, steps, cache);
-    }
-
     /** Returns a copy with another budget for buffers. */
     public TaskEnvironment withMemory(long bytes) {
         return new TaskEnvironment(

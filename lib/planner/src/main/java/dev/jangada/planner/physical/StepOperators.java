@@ -25,11 +25,6 @@ public record StepOperators(List<List<Integer>> branches, List<Integer> reduce, 
         return Stream.concat(beforeReduce(), reduce.stream());
     }
 
-    /** Returns whether the plan and the map outputs of the step do not depend on an operator that it runs. */
-    public boolean isOnlyInReduce(int operator) {
-        return reduce.contains(operator) && beforeReduce().noneMatch(other -> other == operator);
-    }
-
     private Stream<Integer> beforeReduce() {
         return Stream.concat(branches.stream().flatMap(List::stream), shuffles.stream());
     }

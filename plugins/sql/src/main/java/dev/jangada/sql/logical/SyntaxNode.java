@@ -176,11 +176,6 @@ final class SyntaxNode implements Iterable<SyntaxNode> {
         return !find(condition).isEmpty();
     }
 
-    /** Returns the outermost occurrences of a part in this tree. */
-    List<SyntaxNode> findAll(Part part) {
-        return views(json.findValues(part.field()));
-    }
-
     SyntaxNode copy() {
         return new SyntaxNode(json.deepCopy());
     }

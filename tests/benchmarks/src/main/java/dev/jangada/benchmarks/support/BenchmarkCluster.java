@@ -17,10 +17,6 @@ public final class BenchmarkCluster implements AutoCloseable {
 
     private final Map<String, String> environment;
 
-    public BenchmarkCluster(Path directory, String masters) {
-        this(directory, masters, Map.of());
-    }
-
     private BenchmarkCluster(Path directory, String masters, Map<String, String> environment) {
         this.environment = environment;
         this.directory = directory;
