@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps commands alive between the tasks of one step, so that an interpreter loads its libraries and models once for
- * each slot. A command is either here or in use by a task, so there are no more of them than slots. Afterwards, a {@link
- * ForkServer} waits for a later step or job in another set of this kind, the <i>spares</i>. Thread-safe.
+ * each slot. A command is either here or in use by a task, so there are no more of them than slots. Afterwards, a
+ * {@link ForkServer} waits for a later step or job in another set of this kind, the <i>spares</i>. Thread-safe.
  */
 public final class IdleCommands implements AutoCloseable {
     /**
@@ -41,7 +41,7 @@ public final class IdleCommands implements AutoCloseable {
         this.spares = spares;
     }
 
-    /** Creates the spares of an executor. Steps that hold models have servers of their own, so there may be more than slots. */
+    /** Creates the spares of an executor. Steps that overlap may need more servers than there are slots. */
     public static IdleCommands spares(int slots) {
         return new IdleCommands(MAX_SPARE, 2 * slots, Optional.empty());
     }

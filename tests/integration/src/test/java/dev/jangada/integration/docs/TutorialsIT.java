@@ -46,6 +46,7 @@ class TutorialsIT {
     }
 
     @Test
+    @LongForm
     void cacheTutorialPrintsTheOutputThatItShows() throws Exception {
         Tool.PYTHON_NEWEST.require();
         new PageScript().follow("docs/tutorials/growing-directory.md").run(directory, python());

@@ -94,6 +94,7 @@ class MembershipChangeIT {
     }
 
     @Test
+    @LongForm
     void lostMasterIsReplacedOnItsOwnPorts() {
         try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 1)) {
             group.awaitEqual("m1", "m2", "m3");

@@ -80,6 +80,7 @@ class JavaCacheIT extends CacheContract {
             interface Priced { long price(); } public static class Sale implements Priced { public long amount; public long price() { return amount * 11; } } | job.read(Csv.of(Sale.class)).map(Priced::price) | the class Edited$Sale
             static class Money { final long cents; Money(long c) { cents = c; } } record Sale(Money amount) {} | job.type(Money.class, Long.class, m -> m.cents / 11, n -> new Money(n * 11)); job.read(Csv.of(Sale.class)).map(sale -> sale.amount().cents) | the class Edited
             """)
+    @LongForm
     void editOfCodeThatOnlyTheFrameworkCallsIsAMiss(String members, String operators, String changed)
             throws IOException {
         String code = """

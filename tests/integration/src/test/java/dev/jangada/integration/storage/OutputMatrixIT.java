@@ -370,6 +370,7 @@ class OutputMatrixIT {
     }
 
     @Test
+    @LongForm
     void jobsOfOneCluster() throws IOException {
         run(new Processes(directory.resolve("servers"), Loss.NONE));
     }

@@ -2,6 +2,7 @@ package dev.jangada.integration.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.api.Broadcast;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
@@ -55,6 +56,7 @@ class CrashCostIT {
     }
 
     @Test
+    @LongForm
     void lossOfASmallTableDoesNotDiscardTheStepThatReadsIt() {
         JobStatus calm = cluster.client().run(lookup("calm"));
         Gate gate = new Gate(cluster.data().resolve("gate")).close();
