@@ -2,7 +2,6 @@ package dev.jangada.integration.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.testsupport.LongForm;
 import dev.jangada.api.Broadcast;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
@@ -12,6 +11,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WorkerStatus;
 import dev.jangada.integration.jobs.Gate;
+import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Path;
 import java.util.List;
