@@ -10,7 +10,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[1]
 
 #: A module may import only from its own subpackage and from earlier layers. Every module belongs to one.
 LAYERS = (
-    "_errors _package _versions",
+    "_errors _forks _package _versions",
     "_records",
     "_operators",
     "_code",

@@ -55,6 +55,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -117,7 +118,7 @@ class SharedClusterIT {
                         .out())
                 .containsPattern("ana +read +" + ofAna.getParent() + "\n");
         users.grants()
-                .give("bob", Right.READ, ofBob.resolve("..").normalize())
+                .give("bob", Right.READ, Objects.requireNonNull(ofBob.getParent()))
                 .give("bob", Right.READ, "s3://bucket/bob")
                 .give("everyone", Right.WRITE, scratch)
                 .give("everyone", Right.WRITE, "s3://bucket/scratch");
@@ -275,7 +276,7 @@ class SharedClusterIT {
         assertThat(refusal("bob", count(ofBob).output(ofAna.resolveSibling("out"))))
                 .contains("bob may not write");
         assertThat(refusal("bob", count(ofBob).output("s3://bucket/bob/out"))).contains("bob may not write");
-        assertThat(ofAna.resolve("..").toFile().list()).containsExactly("in");
+        assertThat(Objects.requireNonNull(ofAna.getParent()).toFile().list()).containsExactly("in");
     }
 
     @Test
