@@ -56,6 +56,22 @@ jobs:
             **/target/surefire-reports
             **/target/failsafe-reports
 
+  containers:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: .ci/install-maven
+        shell: bash
+      - run: bin/jangada --prepare
+      - name: Inject faults into a cluster in Docker
+        run: .ci/chaos-in-containers
+
   # The parts that docs/reference/platforms.md supports on a laptop.
   laptop:
     runs-on: ${{ matrix.system }}

@@ -32,6 +32,7 @@ jobs:
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
+      - run: .ci/chaos-in-containers
       - uses: actions/upload-pages-artifact@v3
         with:
           path: target/site
