@@ -216,6 +216,7 @@ class ChangingMachinesIT {
     }
 
     @Test
+    @LongForm
     void outputsBehindASlowLinkAreComputedAgainAndTheLinkIsNamed() throws IOException {
         JobHandle job = runToGate(job("slow", 20_000).withoutSpeculation(), "w2");
 

@@ -3,6 +3,7 @@ package dev.jangada.integration.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.LongForm;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +44,7 @@ class SqlResumeIT {
     }
 
     @Test
+    @LongForm
     void moreMemory() {
         String column = "hash(list(text ORDER BY text))";
 
