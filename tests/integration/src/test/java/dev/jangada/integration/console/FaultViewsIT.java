@@ -8,6 +8,7 @@ import dev.jangada.client.WorkerStatus;
 import dev.jangada.integration.jobs.IncidentJobs;
 import dev.jangada.integration.support.Browser;
 import dev.jangada.integration.support.OperatorSession;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.util.Comparator;
 import org.junit.jupiter.api.AfterAll;
@@ -78,6 +79,7 @@ class FaultViewsIT {
     }
 
     @Test
+    @LongForm
     void deadWorkerIsLostOnEveryPageAndItsOutputsAreAtRisk() throws IOException {
         JobHandle job = cluster.client()
                 .submit(IncidentJobs.holding(cluster, "risky", 40).arg("free", "12"));

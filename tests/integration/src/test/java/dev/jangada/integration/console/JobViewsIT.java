@@ -109,6 +109,7 @@ class JobViewsIT {
     }
 
     @Test
+    @LongForm
     void slowStepIsFoundAndTheReportShowsItWithoutACluster() throws IOException {
         gated = "orders";
         String id = cluster.client()

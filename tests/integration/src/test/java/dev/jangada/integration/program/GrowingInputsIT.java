@@ -373,6 +373,7 @@ class GrowingInputsIT {
     }
 
     @Test
+    @LongForm
     void pausedJobWhoseFileHasChangedStartsAgainOnlyOnRequest() throws IOException {
         writeInputs(Place.FILES);
         Job job = counts("join").reducers(2);

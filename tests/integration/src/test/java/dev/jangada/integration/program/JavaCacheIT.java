@@ -138,6 +138,7 @@ class JavaCacheIT extends CacheContract {
     }
 
     @Test
+    @LongForm
     void libraryThatReadsAFileBehindAnInterfaceIsNotCached() throws IOException {
         String job = source("numbers.map(n -> n * %s).cache()".formatted(rate()))
                 + " few --library=rates.jar --cache=cache --overwrite --output=out";

@@ -45,6 +45,7 @@ class TableAgreementIT {
     }
 
     @Test
+    @LongForm
     void awkwardTables() throws IOException {
         Path root = directory.resolve("tables");
         new UserShell(directory).succeed(SCRIPT + " write " + root);
